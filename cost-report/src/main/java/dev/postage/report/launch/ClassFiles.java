@@ -1,7 +1,10 @@
 package dev.postage.report.launch;
 
 import dev.postage.report.runs.MethodKey;
+import java.io.File;
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.FileVisitOption;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
@@ -21,6 +24,10 @@ import java.util.zip.ZipEntry;
  */
 public final class ClassFiles implements Function<String, Set<MethodKey>> {
     private static final String SUFFIX = ".class";
+    private static final String SPRING_BOOT = "BOOT-INF/classes/";
+
+    /** A folder of the class path may be a home with all that is in it. */
+    private static final int MOST_FILES = 200_000;
 
     private final Program program;
     private Optional<List<Place>> places = Optional.empty();
@@ -32,12 +39,28 @@ public final class ClassFiles implements Function<String, Set<MethodKey>> {
     /** The methods that a class refers to; none when it is not found in a folder or a jar of the class path. */
     @Override
     public Set<MethodKey> apply(String className) {
+        return find(className).map(MethodReferences::in).orElse(Set.of());
+    }
+
+    /** The class file of a binary name. */
+    Optional<byte[]> find(String className) {
         String file = className.replace('.', '/') + SUFFIX;
         return places().stream()
-                .flatMap(place -> place.find(file).stream())
-                .findFirst()
-                .map(MethodReferences::in)
-                .orElse(Set.of());
+                .flatMap(place -> place.find(file).or(() -> place.find(SPRING_BOOT + file)).stream())
+                .findFirst();
+    }
+
+    /** The binary names of all classes, as their files tell them. */
+    List<String> names() {
+        return places().stream()
+                .flatMap(place -> place.names().stream())
+                .map(file -> file.substring(
+                        file.startsWith(SPRING_BOOT) ? SPRING_BOOT.length() : 0, file.length() - SUFFIX.length()))
+                // neither module-info nor what lies in META-INF
+                .filter(file -> !file.contains("-"))
+                .map(file -> file.replace('/', '.'))
+                .distinct()
+                .toList();
     }
 
     private List<Place> places() {
@@ -85,9 +108,24 @@ public final class ClassFiles implements Function<String, Set<MethodKey>> {
     private sealed interface Place {
         /** The class file of a name, with slashes and suffix. */
         Optional<byte[]> find(String name);
+
+        /** The names of all class files, written alike. */
+        Set<String> names();
     }
 
     private record Folder(Path path) implements Place {
+        @Override
+        public Set<String> names() {
+            try (Stream<Path> files = Files.walk(path, FileVisitOption.FOLLOW_LINKS)) {
+                return files.limit(MOST_FILES)
+                        .map(file -> path.relativize(file).toString().replace(File.separatorChar, '/'))
+                        .filter(name -> name.endsWith(SUFFIX))
+                        .collect(Collectors.toSet());
+            } catch (IOException | UncheckedIOException e) {
+                return Set.of();
+            }
+        }
+
         @Override
         public Optional<byte[]> find(String name) {
             try {

@@ -160,18 +160,10 @@ public final class ScenarioRunner {
                             + LastWords.ofAgent(lastLines).orElse("the program must end through main or System.exit"),
                     lastLines);
         } catch (RunException e) {
-            // a program whose input ends at once does no work and ends well
-            String hint = switch (e.reason()) {
-                case WRONG_DELIVERIES -> InputHint.of(child.command(), lastLines);
-                case ZERO_COUNTS ->
-                    plan.inside().isEmpty()
-                            ? ""
-                            : "; only what runs below " + String.join(", ", plan.inside())
-                                    + " is counted: name the class that declares it, and let"
-                                    + " each run handle enough for it to be called, as with --at 10,100,200";
-                default -> "";
-            };
-            throw new LaunchException(ScenarioEnd.subject(plan, deliveries) + ": " + e.getMessage() + hint, lastLines);
+            throw new LaunchException(
+                    ScenarioEnd.subject(plan, deliveries) + ": "
+                            + UselessCounts.why(e, plan, program, InputHint.of(child.command(), lastLines)),
+                    lastLines);
         } catch (IOException e) {
             throw new LaunchException(ScenarioEnd.subject(plan, deliveries) + ": " + e.getMessage(), lastLines);
         }

@@ -10,15 +10,26 @@ public final class RunException extends Exception {
     private static final long serialVersionUID = 1L;
 
     private final Reason reason;
+    private final boolean neverEntered;
 
     RunException(Reason reason, String message) {
+        this(reason, message, false);
+    }
+
+    RunException(Reason reason, String message, boolean neverEntered) {
         super(message);
+        this.neverEntered = neverEntered;
         this.reason = reason;
     }
 
     /** Why the counts cannot be used. */
     public Reason reason() {
         return reason;
+    }
+
+    /** Whether no thread at all came to what was to be counted, as when its name is wrong. */
+    public boolean neverEntered() {
+        return neverEntered;
     }
 
     /** Why counts cannot be used. */

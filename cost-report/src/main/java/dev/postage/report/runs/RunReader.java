@@ -136,7 +136,9 @@ final class RunReader {
                 ? "the delivery point was never passed, check its class and method"
                 : "the scenario must handle exactly the number on its command line";
         return new RunException(
-                Reason.WRONG_DELIVERIES, counts.deliveries() + " deliveries were handled, expected " + n + ": " + next);
+                Reason.WRONG_DELIVERIES,
+                counts.deliveries() + " deliveries were handled, expected " + n + ": " + next,
+                counts.deliveries() == 0);
     }
 
     private void requireWork(Tally tally, Snapshot exit, String where) throws RunException {
@@ -148,7 +150,9 @@ final class RunReader {
                 : "the thread filter chooses none that works, threads of this run are "
                         + String.join(", ", snapshots.threads(exit).keySet());
         throw new RunException(
-                Reason.ZERO_COUNTS, "no instruction was counted " + where + ", expected more than 0: " + threads);
+                Reason.ZERO_COUNTS,
+                "no instruction was counted " + where + ", expected more than 0: " + threads,
+                exit.threads().stream().allMatch(thread -> thread.instructions() == 0));
     }
 
     private Coverage coverage() {

@@ -60,6 +60,16 @@ final class ProgramIT {
     }
 
     @Test
+    void aClassWithoutItsPackageIsAnsweredWithItsFullName() throws Exception {
+        for (String option : List.of("inside", "delivery")) {
+            assertThat(run(List.of("count", "--" + option, "Messages#handle"), MESSAGES, "plain", "{n}")
+                            .ends(1)
+                            .out())
+                    .contains(option + " 'Messages#handle' found", "write '" + MESSAGES + "#handle'\n");
+        }
+    }
+
+    @Test
     void whatTheSystemHasEndedIsSaidToHaveRunOutOfMemory() throws Exception {
         assertThat(run(List.of("count"), MESSAGES, "killed", "{n}").ends(1).out())
                 .contains("was ended by the system (exit code 137), which does so when memory runs out");
