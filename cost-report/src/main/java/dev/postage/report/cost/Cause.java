@@ -51,8 +51,8 @@ public enum Cause {
     /** Threads that wait for each other, retry, or hand over work. */
     CONTENTION(
             "contention",
-            "Threads wait for each other, and whoever comes second does more: handle messages on one thread, or choose with"
-                    + " --threads whose work counts."),
+            "Threads race for a value or wait for each other, and whoever comes second does more: handle messages on one"
+                    + " thread, or choose with --threads whose work counts."),
     /** Threads that are started, and what a thread does first. */
     THREAD_START(
             "thread start",

@@ -8,6 +8,8 @@ import java.util.regex.Pattern;
 final class Causes {
     private static final List<Rule> RULES = List.of(
             rule(Cause.LAZY_INITIALISATION, ".*#<clinit>"),
+            rule(Cause.CONTENTION, Races.ATTEMPTS),
+            rule(Cause.UNKNOWN, Races.ON_THE_WAY),
             rule(
                     Cause.COLLECTION,
                     "java\\.lang\\.ref\\..*",

@@ -20,10 +20,11 @@ public record Disturbance(long deliveries, Counts more, Optional<MethodSpread> m
     }
 
     private static Disturbance of(Run disturbed, Run peer) {
+        List<MethodSpread> differing = MethodSpreads.of(List.of(peer.measured(), disturbed.measured()));
         return new Disturbance(
                 disturbed.n(),
                 disturbed.measured().total().minus(peer.measured().total()),
-                MethodSpreads.of(List.of(peer.measured(), disturbed.measured())).stream()
+                Races.named(differing, Suspects.of(peer.measured(), differing)).stream()
                         .findFirst());
     }
 }

@@ -3,6 +3,7 @@ package dev.postage.report.document;
 import dev.postage.report.baseline.Recorded;
 import dev.postage.report.cost.Exactness;
 import dev.postage.report.cost.Metric;
+import dev.postage.report.cost.Races;
 import dev.postage.report.runs.Allocation;
 import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.MethodKey;
@@ -31,7 +32,7 @@ final class CauseAssembly {
         Optional<Exactness.Differing> differing =
                 judged.cost().exactness() instanceof Exactness.Differing found ? Optional.of(found) : Optional.empty();
         return new Causes(
-                differing.map(Exactness.Differing::methods),
+                differing.map(each -> Races.named(each.methods(), each.suspects())),
                 differing.map(Exactness.Differing::suspects),
                 Stream.of(Metric.values()).flatMap(this::top).distinct().toList(),
                 before.map(recorded -> judged.changed(TOP_CHANGES)),

@@ -45,7 +45,7 @@ final class ReportDocumentTest {
         }
     }
 
-    /** Files and markdown that the first release with this schema wrote of one measurement. */
+    /** A file that the first release with this schema wrote, and the markdown of that measurement. */
     @Test
     void aStoredFileIsReadWholeAndShownAsItWasWhenItWasMeasured() throws Exception {
         String stored = Files.readString(STORED.resolve("stored.json"));

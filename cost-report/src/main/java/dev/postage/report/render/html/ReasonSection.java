@@ -57,14 +57,14 @@ final class ReasonSection {
             case NOT_EXACT ->
                 Stream.of(
                                 undecided(measured),
-                                Stream.of("Not counted alike, or not the same for later messages:"),
-                                differing(measured).distinct(),
                                 SpreadWords.remedies(
                                         measured.causes().differingMethods().orElse(List.of()).stream()
                                                 .limit(MOST)
                                                 .toList(),
                                         measured.causes().suspectMethods().orElse(List.of()))
-                                        .stream())
+                                        .stream(),
+                                Stream.of("Not counted alike, or not the same for later messages:"),
+                                differing(measured).distinct())
                         .flatMap(lines -> lines)
                         .toList();
             case NO_BASELINE -> List.of("Baseline " + baseline + " does not know it: save one with --save-baseline.");
@@ -84,6 +84,9 @@ final class ReasonSection {
                         .flatMap(List::stream)
                         .map(spread -> line(spread.method(), spread.cause())),
                 measured.certainty().proof().linearity().stream()
+                        // JVMs that differ make later messages differ too, in the same methods
+                        .filter(linearity ->
+                                measured.causes().differingMethods().isEmpty())
                         .flatMap(linearity -> linearity.methods().stream())
                         .map(change -> line(change.method(), change.cause())));
     }

@@ -62,7 +62,10 @@ final class Reasons {
 
     private static String differing(Measured measured, List<MethodSpread> methods) {
         return "is not exact: " + ExactnessWords.compared(measured.certainty().proof()) + " were not counted alike, "
-                + methods(methods.stream().map(MethodSpread::method).toList());
+                + methods(methods.stream().map(MethodSpread::method).toList())
+                + SpreadWords.firstCause(measured)
+                        .map(cause -> "; usual cause: " + cause.label())
+                        .orElse("");
     }
 
     private static String growing(Linearity growth) {

@@ -6,6 +6,7 @@ import dev.postage.report.cost.Disturbance;
 import dev.postage.report.cost.Exactness;
 import dev.postage.report.cost.MethodSpread;
 import dev.postage.report.cost.Metric;
+import dev.postage.report.cost.Races;
 import dev.postage.report.document.Certainty.Range;
 import dev.postage.report.document.Measured;
 import dev.postage.report.runs.Counts;
@@ -116,15 +117,31 @@ public final class SpreadWords {
     }
 
     /**
-     * What to do about the causes of these methods, those of the widest spread first. Methods that are known to make others
-     * differ are the cause of those that nothing is known of.
+     * What to do about the causes of these methods, a race first, then those of the widest spread. Methods that are known to
+     * make others differ are the cause of those that nothing is known of.
      */
     public static List<String> remedies(List<MethodSpread> methods, List<Exactness.Suspect> suspects) {
-        return remedies(methods.stream()
-                .map(MethodSpread::cause)
-                .flatMap(cause -> cause == Cause.UNKNOWN && !suspects.isEmpty()
-                        ? suspects.stream().map(Exactness.Suspect::cause)
-                        : Stream.of(cause)));
+        return remedies(causes(methods, suspects));
+    }
+
+    /** The cause that is told first; nothing where it is unknown. */
+    public static Optional<Cause> firstCause(Measured measured) {
+        return causes(
+                        measured.causes().differingMethods().orElse(List.of()),
+                        measured.causes().suspectMethods().orElse(List.of()))
+                .findFirst()
+                .filter(cause -> cause != Cause.UNKNOWN);
+    }
+
+    private static Stream<Cause> causes(List<MethodSpread> methods, List<Exactness.Suspect> suspects) {
+        Stream<Cause> race = Races.among(methods) ? Stream.of(Cause.CONTENTION) : Stream.empty();
+        return Stream.concat(
+                race,
+                methods.stream()
+                        .map(MethodSpread::cause)
+                        .flatMap(cause -> cause == Cause.UNKNOWN && !suspects.isEmpty()
+                                ? suspects.stream().map(Exactness.Suspect::cause)
+                                : Stream.of(cause)));
     }
 
     /** What to do about each of these causes. */
