@@ -147,7 +147,8 @@ final class Assembly {
                 judged.replaced(),
                 verdict instanceof Verdict.Breach breach ? Optional.of(breach.grown()) : Optional.empty(),
                 verdict instanceof Verdict.Breach breach ? breach.types() : List.of(),
-                verdict instanceof Verdict.NotComparable not ? not.obstacles() : List.of());
+                verdict instanceof Verdict.NotComparable not ? not.obstacles() : List.of(),
+                judged.grownOwn());
     }
 
     private Judgement.Earlier earlier(Baseline baseline) {

@@ -24,6 +24,7 @@ import java.util.Optional;
  * @param grownMethods of a breach, the methods that grew most in what the broken limits are on
  * @param grownTypes of a breach, the allocated types that grew most in what the broken limits are on
  * @param obstacles why the numbers are not compared
+ * @param grownOwnMethods of a breach, the program's own methods that grew, in whichever metric
  */
 public record Judgement(
         Word verdict,
@@ -36,7 +37,23 @@ public record Judgement(
         List<TypeGrowth> grownTypes,
 
         @JsonInclude(Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
-        List<Verdict.Obstacle> obstacles) {
+        List<Verdict.Obstacle> obstacles,
+
+        @JsonInclude(Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
+        List<MethodGrowth> grownOwnMethods) {
+
+    /** A judgement that does not tell the program's own methods from others. */
+    public Judgement(
+            Word verdict,
+            Optional<Earlier> baseline,
+            List<LimitCheck> limits,
+            List<ReplacedLimit> replacedLimits,
+            Optional<List<MethodGrowth>> grownMethods,
+            List<TypeGrowth> grownTypes,
+            List<Verdict.Obstacle> obstacles) {
+        this(verdict, baseline, limits, replacedLimits, grownMethods, grownTypes, obstacles, List.of());
+    }
+
     /** Verdicts, the best first. */
     public enum Word {
         /** Every limit holds. */
@@ -76,7 +93,8 @@ public record Judgement(
                 replacedLimits,
                 grownMethods,
                 grownTypes,
-                obstacles);
+                obstacles,
+                grownOwnMethods);
     }
 
     /** The limits with this outcome. */

@@ -98,4 +98,9 @@ public record Measured(
                         .limit(MOST_GROWN)
                         .toList());
     }
+
+    /** The program's own methods that grew, of a breach; empty where {@link #grown()} shows them all. */
+    public List<MethodGrowth> grownOwn() {
+        return grown().containsAll(judgement.grownOwnMethods()) ? List.of() : judgement.grownOwnMethods();
+    }
 }

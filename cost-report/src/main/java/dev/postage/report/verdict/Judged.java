@@ -58,6 +58,20 @@ public record Judged(
                 .orElse(List.of());
     }
 
+    /**
+     * Of a breach, at most five methods of the program's own packages that grew, however little and in whichever metric. Empty
+     * where {@link #grown()} is.
+     */
+    public List<MethodGrowth> grownOwn() {
+        return comparable()
+                .filter(recorded -> verdict instanceof Verdict.Breach && !grown().isEmpty())
+                .map(recorded -> MethodGrowths.mostOf(
+                        new OwnMethods(cost.runs().fingerprint()),
+                        recorded.methods(),
+                        recorded.methodsLikeThese(cost.methods())))
+                .orElse(List.of());
+    }
+
     /** What has changed against the baseline; empty where there is nothing comparable. */
     public Optional<Changes> changes() {
         return comparable().map(recorded -> Changes.between(recorded, cost));

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 
 /** Finds the methods that grew most. */
 final class MethodGrowths {
@@ -19,6 +20,15 @@ final class MethodGrowths {
     /** At most five, taken in turn from the top of each metric's ranking, so that every metric names its culprit. */
     static List<MethodGrowth> most(Map<MethodKey, Counts> before, Map<MethodKey, Counts> now, List<Metric> metrics) {
         return Rankings.most(all(before, now), MethodGrowth::more, metrics);
+    }
+
+    /** The same of some methods, by all metrics: who has the JDK allocate more grows in instructions alone. */
+    static List<MethodGrowth> mostOf(
+            Predicate<MethodKey> chosen, Map<MethodKey, Counts> before, Map<MethodKey, Counts> now) {
+        List<MethodGrowth> some = all(before, now).stream()
+                .filter(growth -> chosen.test(growth.method()))
+                .toList();
+        return Rankings.most(some, MethodGrowth::more, List.of(Metric.values()));
     }
 
     /** The same of methods that changed in either direction. */
