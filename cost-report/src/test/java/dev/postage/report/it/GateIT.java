@@ -185,7 +185,7 @@ final class GateIT {
         assertThat(folder.resolve("baselines/main.txt")).content().contains("\n  lowest ", "\n  highest ");
         String[] judged = {"--delivery", POINT, "--baseline", "main", "--limit", "*:instructions<=+1000000%"};
         count("chance", 1, judged).ends(0);
-        assertThat(count("chance", 2, judged).ends(3).out()).contains("broke 1 limit", "blocks<=+0%");
+        assertThat(count("chance", 2, judged).ends(3).out()).contains("broke 1 default limit", "blocks<=+0%");
     }
 
     @Test

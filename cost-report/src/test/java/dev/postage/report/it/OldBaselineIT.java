@@ -51,7 +51,7 @@ final class OldBaselineIT {
         String baseline = "unpackaged-" + feature;
         recordedHere(java, baseline);
         count(java, baseline, 1).ends(0);
-        assertThat(count(java, baseline, 2).ends(3).out()).contains("broke 1 limit");
+        assertThat(count(java, baseline, 2).ends(3).out()).contains("broke 1 default limit");
     }
 
     private CommandLineRun count(Path java, String baseline, int blocks, String... options) throws Exception {

@@ -82,7 +82,7 @@ public final class JUnitXml {
 
     /** What a person reads who looks at the one test. */
     private static String told(Entry entry) {
-        return TestText.render(new ReportDocument(ReportDocument.SCHEMA, 0, Map.of(), List.of(entry), List.of()));
+        return TestText.ofScenario(new ReportDocument(ReportDocument.SCHEMA, 0, Map.of(), List.of(entry), List.of()));
     }
 
     private static String number(List<Outcome> outcomes, Outcome wanted) {

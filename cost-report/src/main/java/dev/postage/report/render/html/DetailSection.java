@@ -47,7 +47,7 @@ final class DetailSection {
 
     private Html html(boolean few, List<FlameLink> flames) {
         boolean open = few || measured.verdict() == Judgement.Word.BREACH;
-        Html content = Html.of(links(flames), changed(), grownTypes(), methods(), types())
+        Html content = Html.of(links(flames), grownOwn(), changed(), grownTypes(), methods(), types())
                 .in("div id=\"" + id + "\"");
         return Html.text(measured.name())
                 .in("h3")
@@ -68,6 +68,15 @@ final class DetailSection {
         return links.isEmpty()
                 ? Html.NOTHING
                 : Html.of(links).in("ul class=\"flames\"").line();
+    }
+
+    private Html grownOwn() {
+        Table table = new Table(id + "-grown-own", "Your own methods that grew, per message, without what they call");
+        table.head("Method", ">Instructions", ">Blocks", ">Bytes");
+        measured.judgement()
+                .grownOwnMethods()
+                .forEach(growth -> table.row(Names.method(growth), cells(growth.now(), Optional.of(growth.before()))));
+        return table.isEmpty() ? Html.NOTHING : table.html();
     }
 
     private Html changed() {

@@ -2,6 +2,7 @@ package dev.postage.report.render.html;
 
 import dev.postage.report.document.Measured;
 import dev.postage.report.document.ReportDocument;
+import dev.postage.report.render.text.BreachWords;
 import dev.postage.report.render.text.CheckNumbers;
 import dev.postage.report.render.text.LimitWords;
 import dev.postage.report.verdict.LimitCheck;
@@ -14,7 +15,10 @@ final class LimitSection {
 
     static Html broken(ReportDocument report) {
         Table table = table(report, "broken", "Broken limits", Outcome.BROKEN);
-        return table.isEmpty() ? Html.NOTHING : table.html();
+        List<Html> notes = BreachWords.notes(report).stream()
+                .map(note -> Html.text(note).in("p").line())
+                .toList();
+        return table.isEmpty() ? Html.NOTHING : table.html().then(Html.of(notes));
     }
 
     static Html held(ReportDocument report) {

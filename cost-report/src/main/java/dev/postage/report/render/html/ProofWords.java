@@ -12,10 +12,13 @@ final class ProofWords {
 
     /** What the words stand for in this report, a sentence each. */
     static List<String> meanings(ReportDocument report) {
-        return report.measured().stream().map(ProofWords::meaning).distinct().toList();
+        return report.measured().stream()
+                .map(measured -> meaning(report, measured))
+                .distinct()
+                .toList();
     }
 
-    private static String meaning(Measured measured) {
+    private static String meaning(ReportDocument report, Measured measured) {
         Certainty.Proof proof = measured.certainty().proof();
         return switch (ExactnessWords.word(measured)) {
             case "exact" -> "exact: the same in " + ExactnessWords.compared(proof) + ", method by method.";
@@ -26,7 +29,7 @@ final class ProofWords {
                 "not linear: the same each time, but later messages cost something else than earlier ones.";
             case "once" -> "once: measured once, so that nothing shows whether the numbers are the same every time.";
             default ->
-                "varies: not the same in " + ExactnessWords.compared(proof)
+                ExactnessWords.varies(report).orElseThrow() + " Compared: " + ExactnessWords.compared(proof)
                         + "; a number that varies is that of the measurement in the middle.";
         };
     }

@@ -11,23 +11,30 @@ import dev.postage.report.verdict.MethodGrowth;
 import dev.postage.report.verdict.TypeGrowth;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 
 /** The methods and the allocated types that grew most against the baseline. */
 final class GrownRows {
     private GrownRows() {}
 
     static String methods(ReportDocument report) {
+        return methods("Methods that grew most", Measured::grown, report);
+    }
+
+    static String ownMethods(ReportDocument report) {
+        return methods("Your own methods that grew", Measured::grownOwn, report);
+    }
+
+    private static String methods(String title, Function<Measured, List<MethodGrowth>> grown, ReportDocument report) {
         Rows rows = new Rows("scenario", "method", ">instructions", ">blocks", ">bytes");
         for (Measured measured : report.measured()) {
             String scenario = Literal.code(measured.name());
-            for (MethodGrowth growth : measured.grown()) {
+            for (MethodGrowth growth : grown.apply(measured)) {
                 rows.add(cells(scenario, MethodNames.of(growth), growth.more(), List.of(Metric.values()), measured));
                 scenario = "";
             }
         }
-        return rows.isEmpty()
-                ? ""
-                : "**Methods that grew most**, per message, without what they call\n\n" + rows.text();
+        return rows.isEmpty() ? "" : "**" + title + "**, per message, without what they call\n\n" + rows.text();
     }
 
     static String types(ReportDocument report) {

@@ -2,9 +2,11 @@ package dev.postage.report.render.markdown;
 
 import dev.postage.report.document.Measured;
 import dev.postage.report.document.ReportDocument;
+import dev.postage.report.render.text.BreachWords;
 import dev.postage.report.render.text.CheckNumbers;
 import dev.postage.report.render.text.LimitWords;
 import dev.postage.report.verdict.LimitCheck;
+import java.util.stream.Collectors;
 
 /** Every broken limit, old beside new, and where it was set. */
 final class LimitRows {
@@ -16,6 +18,12 @@ final class LimitRows {
             measured.judgement().limits(LimitCheck.Outcome.BROKEN).forEach(check -> add(rows, measured, check));
         }
         return rows.isEmpty() ? "" : "**Broken limits**\n\n" + rows.text();
+    }
+
+    static String notes(ReportDocument report) {
+        return BreachWords.notes(report).stream()
+                .map(note -> Literal.sentence(note) + "\n")
+                .collect(Collectors.joining("\n"));
     }
 
     private static void add(Rows rows, Measured measured, LimitCheck check) {

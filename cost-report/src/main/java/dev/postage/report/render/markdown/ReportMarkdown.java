@@ -25,7 +25,9 @@ public final class ReportMarkdown {
         sections.add("what to know before you believe it", UpgradeText.notes(report));
         sections.add("the broken limits", LimitRows.broken(report));
         sections.add("the methods that grew", GrownRows.methods(report));
+        sections.add("your own methods that grew", GrownRows.ownMethods(report));
         sections.add("the types that grew", GrownRows.types(report));
+        sections.add("the next steps", LimitRows.notes(report));
         sections.add("all scenarios", fold("All scenarios, steady and cold", CostRows.all(report)));
         sections.add("what the numbers mean", fold("What the numbers mean", Meaning.text(report)));
         sections.add("the fingerprint", fold("What the numbers depend on", Conditions.text(report)));

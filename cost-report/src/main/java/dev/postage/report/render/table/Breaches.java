@@ -3,6 +3,7 @@ package dev.postage.report.render.table;
 import dev.postage.report.document.Judgement.Word;
 import dev.postage.report.document.Measured;
 import dev.postage.report.document.ReportDocument;
+import dev.postage.report.render.text.BreachWords;
 import dev.postage.report.render.text.CheckNumbers;
 import dev.postage.report.render.text.LimitWords;
 import dev.postage.report.verdict.LimitCheck;
@@ -21,6 +22,11 @@ final class Breaches {
         }
         page.section(Style.BAD, "Broken limits");
         broken.forEach(measured -> scenario(measured, page));
+        List<String> notes = BreachWords.notes(report);
+        if (!notes.isEmpty()) {
+            page.blank();
+            notes.forEach(page::line);
+        }
     }
 
     private static void scenario(Measured measured, Page page) {

@@ -37,6 +37,10 @@ final class MethodRows {
     private static void grown(Measured measured, Page page) {
         page.line("  Methods that grew most, per message:");
         methods(measured.grown(), measured.messages(), page);
+        if (!measured.grownOwn().isEmpty()) {
+            page.line("  Your own methods that grew, per message, without what they call:");
+            methods(measured.grownOwn(), measured.messages(), page);
+        }
         if (!measured.judgement().grownTypes().isEmpty()) {
             page.line("  Allocated types that grew most, per message:");
             types(measured.judgement().grownTypes(), measured.messages(), page);

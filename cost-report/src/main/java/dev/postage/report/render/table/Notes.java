@@ -9,9 +9,9 @@ import dev.postage.report.render.text.LimitWords;
 import dev.postage.report.render.text.PlaceWords;
 import dev.postage.report.render.text.SpreadWords;
 import dev.postage.report.render.text.UnitWords;
-import dev.postage.report.render.text.Words;
 import dev.postage.report.verdict.LimitCheck;
 import dev.postage.report.verdict.ReplacedLimit;
+import java.util.List;
 
 /** What a reader must know of the table above: what the words stand for, which limits did not apply. */
 final class Notes {
@@ -29,14 +29,14 @@ final class Notes {
         UnitWords.notes(report).forEach(line -> page.line(Style.DOUBTFUL, line));
         PlaceWords.notes(report).forEach(line -> page.line(Style.DOUBTFUL, line));
         BuildWords.notes(report).forEach(line -> page.line(Style.DOUBTFUL, line));
-        long unchecked = report.measured().stream()
+        List<LimitCheck> unchecked = report.measured().stream()
                 .flatMap(measured -> measured.judgement().limits(LimitCheck.Outcome.UNCHECKED).stream())
                 .filter(check -> !check.undecided())
-                .count();
-        if (unchecked > 0) {
+                .toList();
+        if (!unchecked.isEmpty()) {
             page.line(
                     Style.DOUBTFUL,
-                    Words.counted(unchecked, "limit")
+                    LimitWords.counted(unchecked)
                             + " on growth not checked: there is nothing comparable to grow from.");
         }
         report.measured()

@@ -5,10 +5,12 @@ import dev.postage.report.cost.Phase;
 import dev.postage.report.document.Judgement.Word;
 import dev.postage.report.document.Measured;
 import dev.postage.report.document.ReportDocument;
+import dev.postage.report.render.text.BreachWords;
 import dev.postage.report.render.text.CheckNumbers;
 import dev.postage.report.render.text.ExactnessWords;
 import dev.postage.report.render.text.Numbers;
 import dev.postage.report.verdict.LimitCheck;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -19,6 +21,25 @@ public final class TestText {
 
     /** Each broken limit in a sentence, what a message costs, then what is behind it; ends with a line feed. */
     public static String render(ReportDocument report) {
+        List<String> notes = new ArrayList<>();
+        report.measured().forEach(measured -> ExactnessWords.variesIn(measured).ifPresent(notes::add));
+        if (report.measured().stream().anyMatch(measured -> measured.verdict() == Word.BREACH)) {
+            notes.add(
+                    "If it is meant to cost that: -Dpostage.cost=renew records it anew, and a limit that is a number is"
+                            + " yours to raise.");
+        }
+        return render(report, notes);
+    }
+
+    /** The same of a scenario that a command has measured, with the next steps of the command line. */
+    public static String ofScenario(ReportDocument report) {
+        return render(
+                report,
+                Stream.concat(ExactnessWords.varies(report).stream(), BreachWords.notes(report).stream())
+                        .toList());
+    }
+
+    private static String render(ReportDocument report, List<String> notes) {
         Page page = new Page(false);
         for (Measured measured : report.measured()) {
             List<LimitCheck> broken = measured.judgement().limits(LimitCheck.Outcome.BROKEN);
@@ -27,11 +48,9 @@ public final class TestText {
             page.line(line(measured));
             if (measured.verdict() == Word.BREACH) {
                 MethodRows.print(measured, page);
-                page.line(
-                        "  If it is meant to cost that: -Dpostage.cost=renew records it anew, and a limit that is a number is"
-                                + " yours to raise.");
             }
         }
+        notes.forEach(note -> page.line("  " + note));
         if (report.measured().stream().anyMatch(measured -> measured.verdict() == Word.NO_BASELINE)) {
             page.line(
                     "Nothing recorded found to hold it against, expected a file of src/test/postage: run the test where the"

@@ -4,6 +4,7 @@ import dev.postage.report.cost.Linearity;
 import dev.postage.report.document.Certainty;
 import dev.postage.report.document.Certainty.Proof;
 import dev.postage.report.document.Certainty.Sameness;
+import dev.postage.report.document.Judgement.Word;
 import dev.postage.report.document.Measured;
 import dev.postage.report.document.ReportDocument;
 import java.util.ArrayList;
@@ -16,6 +17,8 @@ import java.util.stream.Collectors;
 public final class ExactnessWords {
     private static final String EXACT = "exact";
     private static final String ONCE = "once";
+    private static final String VARIES = "varies";
+    private static final String VARIES_MEANS = VARIES + ": the same work did not count the same each time";
     private static final String PROVED = "proved";
     private static final String NOT_LINEAR = "not linear";
 
@@ -31,7 +34,7 @@ public final class ExactnessWords {
             return ONCE;
         }
         boolean repeatable = proof.repeated().equals(Optional.of(Sameness.IDENTICAL));
-        return repeatable && grows(measured).isPresent() ? NOT_LINEAR : "varies";
+        return repeatable && grows(measured).isPresent() ? NOT_LINEAR : VARIES;
     }
 
     /** How later messages cost something else than earlier ones, if they do. */
@@ -44,6 +47,7 @@ public final class ExactnessWords {
         List<String> lines = new ArrayList<>();
         add(lines, report, EXACT, proof -> "the same in " + compared(proof));
         add(lines, report, PROVED, ExactnessWords::proof);
+        varies(report).ifPresent(lines::add);
         if (any(report, NOT_LINEAR)) {
             lines.add(NOT_LINEAR + ": the same each time, but later messages cost something else than earlier ones.");
         }
@@ -52,6 +56,32 @@ public final class ExactnessWords {
                     + " --repeat 2 does.");
         }
         return lines;
+    }
+
+    /** What {@code varies} stands for and how a command names the causes, in a line; empty where nothing varies. */
+    public static Optional<String> varies(ReportDocument report) {
+        if (!any(report, VARIES)) {
+            return Optional.empty();
+        }
+        boolean named = report.measured().stream()
+                .filter(measured -> word(measured).equals(VARIES))
+                .allMatch(measured -> measured.verdict() == Word.NOT_EXACT);
+        return Optional.of(VARIES_MEANS + "; "
+                + (named ? "this report" : "postage count --exact, or 'expect: exact' in postage.yaml,")
+                + " names the methods and causes.");
+    }
+
+    /** The same with the method that differs most and the cause, for a test, which has no way to ask for them. */
+    public static Optional<String> variesIn(Measured measured) {
+        String method = measured.causes()
+                .differingMethods()
+                .flatMap(methods -> methods.stream().findFirst())
+                .map(spread -> ", most in " + MethodNames.of(spread.method()))
+                .orElse("");
+        String cause = SpreadWords.firstCause(measured)
+                .map(first -> "; usual cause: " + first.label())
+                .orElse("");
+        return word(measured).equals(VARIES) ? Optional.of(VARIES_MEANS + method + cause + ".") : Optional.empty();
     }
 
     private static boolean any(ReportDocument report, String word) {

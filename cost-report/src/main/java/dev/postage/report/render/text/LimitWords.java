@@ -2,8 +2,10 @@ package dev.postage.report.render.text;
 
 import dev.postage.report.verdict.Bound;
 import dev.postage.report.verdict.Limit;
+import dev.postage.report.verdict.LimitCheck;
 import dev.postage.report.verdict.Origin;
 import java.math.BigDecimal;
+import java.util.List;
 
 /** Limits as they are written, and where they were set. */
 public final class LimitWords {
@@ -21,6 +23,22 @@ public final class LimitWords {
             return Words.printable(line.file() + ":" + line.line());
         }
         return "the defaults for baselines";
+    }
+
+    /** How many limits these are, and how many of them nobody set: {@code 3 limits and 2 default limits}. */
+    public static String counted(List<LimitCheck> checks) {
+        long defaults = defaults(checks);
+        String set = Words.counted(checks.size() - defaults, "limit");
+        if (defaults == 0) {
+            return set;
+        }
+        return (defaults == checks.size() ? "" : set + " and ") + Words.counted(defaults, "default limit");
+    }
+
+    static long defaults(List<LimitCheck> checks) {
+        return checks.stream()
+                .filter(check -> check.limit().origin() instanceof Origin.BuiltIn)
+                .count();
     }
 
     private static String bound(Bound bound) {

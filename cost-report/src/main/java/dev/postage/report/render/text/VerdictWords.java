@@ -4,6 +4,7 @@ import dev.postage.report.document.Judgement.Word;
 import dev.postage.report.document.Measured;
 import dev.postage.report.verdict.LimitCheck;
 import dev.postage.report.verdict.LimitCheck.Outcome;
+import java.util.List;
 
 /** Verdicts in a few words. */
 public final class VerdictWords {
@@ -14,10 +15,7 @@ public final class VerdictWords {
         return switch (measured.verdict()) {
             case PASS -> "pass" + held(measured);
             case IMPROVED -> "improved" + held(measured);
-            case BREACH ->
-                "broke "
-                        + Words.counted(
-                                measured.judgement().limits(Outcome.BROKEN).size(), "limit");
+            case BREACH -> "broke " + LimitWords.counted(measured.judgement().limits(Outcome.BROKEN));
             case NO_BASELINE -> "no baseline";
             case NOT_EXACT -> isUndecided(measured) ? "undecided" : "not exact";
             case NOT_COMPARABLE -> "not comparable";
@@ -31,7 +29,7 @@ public final class VerdictWords {
     }
 
     private static String held(Measured measured) {
-        int held = measured.judgement().limits(Outcome.HELD).size();
-        return held == 0 ? " (no limit)" : " (" + Words.counted(held, "limit") + ")";
+        List<LimitCheck> held = measured.judgement().limits(Outcome.HELD);
+        return held.isEmpty() ? " (no limit)" : " (" + LimitWords.counted(held) + ")";
     }
 }
