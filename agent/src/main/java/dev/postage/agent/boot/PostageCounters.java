@@ -288,7 +288,7 @@ public final class PostageCounters {
     // ---- the same where counters are kept by call path
 
     /**
-     * A method begins.
+     * A method begins. Inlined, this and what follows would be compiled again with every woven method.
      *
      * @param last the thread that counted last
      * @param thread its thread
@@ -296,17 +296,20 @@ public final class PostageCounters {
      * @param slots how many it needs
      * @return its counters on the path by which it was called, from place 1 on
      */
+    @DontInline
     public static long[] enter(PostageThread last, Thread thread, int classNumber, int method, int slots) {
         PostageThread state = thread == Thread.currentThread() ? last : PostageThreads.current();
         return PostagePaths.enter(state, classNumber, method, slots);
     }
 
     /** The method with these counters ends, by return or by exception. */
+    @DontInline
     public static void leave(long[] counts) {
         PostagePaths.leave(counts);
     }
 
     /** The method with these counters has caught an exception and goes on. */
+    @DontInline
     public static void caught(long[] counts) {
         PostagePaths.caught(counts);
     }

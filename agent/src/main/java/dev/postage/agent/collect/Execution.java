@@ -5,6 +5,7 @@ import com.sun.management.VMOption;
 import java.lang.management.ManagementFactory;
 import java.util.Locale;
 import java.util.SortedMap;
+import java.util.StringTokenizer;
 import java.util.TreeSet;
 
 /**
@@ -65,10 +66,8 @@ record Execution(String vmInfo) {
     private static String sorted(String names) {
         TreeSet<String> sorted = new TreeSet<>();
         // an option given twice has both values, on a line each
-        for (String name : names.split("[,\\s]+", -1)) {
-            if (!name.isEmpty()) {
-                sorted.add(name);
-            }
+        for (StringTokenizer each = new StringTokenizer(names, ", \t\n\r\f"); each.hasMoreTokens(); ) {
+            sorted.add(each.nextToken());
         }
         return String.join(",", sorted);
     }

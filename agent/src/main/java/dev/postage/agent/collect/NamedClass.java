@@ -21,6 +21,12 @@ final class NamedClass {
     /** Where what each site allocates is in the same list; -1 until it is asked for. */
     final int[] allocated;
 
+    /** Where it is in the file's list of types; -1 until it is asked for. */
+    final int[] types;
+
+    /** Whether only the run knows its type, by which it is counted elsewhere. */
+    final boolean[] apart;
+
     NamedClass(ClassSites sites) {
         this.sites = sites;
         List<MethodSite> found = sites.methods();
@@ -35,6 +41,27 @@ final class NamedClass {
         Arrays.fill(blockBytes, -1);
         allocated = new int[allocations.length];
         Arrays.fill(allocated, -1);
+        types = new int[allocations.length];
+        Arrays.fill(types, -1);
+        apart = new boolean[allocations.length];
+        for (int i = 0; i < apart.length; i++) {
+            apart[i] = allocations[i].type().equals(AllocationSite.COUNTED_APART);
+        }
+    }
+
+    /** The method whose counters begin at a slot. */
+    int methodAt(int slot) {
+        int low = 0;
+        int high = slots.length - 1;
+        while (low < high) {
+            int middle = (low + high) >>> 1;
+            if (slots[middle] < slot) {
+                low = middle + 1;
+            } else {
+                high = middle;
+            }
+        }
+        return low;
     }
 
     /** The first allocation site of a method, or of one behind it; sites stand in the order of their methods. */

@@ -1,16 +1,13 @@
 package dev.postage.agent.collect;
 
 import dev.postage.agent.boot.PostageNode;
-import dev.postage.agent.counts.MethodCounts;
 import dev.postage.agent.counts.MethodName;
 import dev.postage.agent.counts.Snapshot;
 import dev.postage.agent.counts.ThreadCounts;
-import dev.postage.agent.counts.TypeCounts;
 import dev.postage.agent.sites.AllocationSite;
 import dev.postage.agent.sites.MethodSite;
 import dev.postage.agent.sites.SiteRegistry;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -55,7 +52,7 @@ final class Naming {
     }
 
     private ThreadCounts counts(ThreadImage thread) {
-        Sums sums = new Sums();
+        ThreadSums sums = new ThreadSums();
         long[][] pages = thread.pages();
         for (int number = 0; number < pages.length; number++) {
             if (pages[number] != null) {
@@ -65,24 +62,23 @@ final class Naming {
         return sums.counts(thread);
     }
 
-    private void add(Sums sums, int number, long[] page) {
+    private void add(ThreadSums sums, int number, long[] page) {
         NamedClass named = named(number);
         for (int i = 0; i < named.slots.length; i++) {
             if (page[named.slots[i]] != 0) {
-                sums.method(method(named, i))[0] += page[named.slots[i]];
+                sums.executed(method(named, i), page[named.slots[i]]);
             }
         }
         for (int i = 0; i < named.allocations.length; i++) {
             AllocationSite site = named.allocations[i];
             long blocks = page[site.slot()];
             if (blocks != 0) {
-                long bytes =
-                        site.measured() ? page[site.slot() + 1] : blocks * sizes.of(entries.get(number), site.type());
+                long bytes = site.measured() ? page[site.slot() + 1] : blocks * blockBytes(named, number, i);
                 if (site.method() != AllocationSite.ANY_METHOD) {
                     sums.madeBy(method(named, site.method()), blocks, bytes);
                 }
-                if (!site.type().equals(AllocationSite.COUNTED_APART)) {
-                    sums.madeOf(type(site.type()), blocks, bytes);
+                if (!named.apart[i]) {
+                    sums.madeOf(type(named, i), blocks, bytes);
                 }
             }
         }
@@ -101,7 +97,7 @@ final class Naming {
     /** Index of the last method of a path. */
     int method(PostageNode path) {
         NamedClass named = named(path.classNumber);
-        return method(named, Arrays.binarySearch(named.slots, path.method));
+        return method(named, named.methodAt(path.method));
     }
 
     /**
@@ -112,14 +108,14 @@ final class Naming {
      */
     void allocations(PostageNode path, long[] counts, int place, Allocations made) {
         NamedClass named = named(path.classNumber);
-        int method = Arrays.binarySearch(named.slots, path.method);
+        int method = named.methodAt(path.method);
         for (int i = named.firstSite(method);
                 i < named.allocations.length && named.allocations[i].method() == method;
                 i++) {
             AllocationSite site = named.allocations[i];
             int slot = place + site.slot() - path.method;
             long blocks = counts[slot];
-            if (blocks != 0 && !site.type().equals(AllocationSite.COUNTED_APART)) {
+            if (blocks != 0 && !named.apart[i]) {
                 long bytes = site.measured() ? counts[slot + 1] : blocks * blockBytes(named, path.classNumber, i);
                 made.add(allocated(named, i), blocks, bytes);
             }
@@ -181,6 +177,13 @@ final class Naming {
         return named.methods[number];
     }
 
+    private int type(NamedClass named, int site) {
+        if (named.types[site] < 0) {
+            named.types[site] = type(named.allocations[site].type());
+        }
+        return named.types[site];
+    }
+
     private int type(String name) {
         Integer known = typeIndex.get(name);
         if (known == null) {
@@ -189,65 +192,5 @@ final class Naming {
             types.add(name);
         }
         return known;
-    }
-
-    /** Sums of one thread. */
-    private static final class Sums {
-        private final List<long[]> methods = new ArrayList<>();
-        private final List<long[]> types = new ArrayList<>();
-
-        long[] method(int index) {
-            return at(methods, index);
-        }
-
-        private static long[] at(List<long[]> sums, int index) {
-            while (sums.size() <= index) {
-                sums.add(null);
-            }
-            long[] sum = sums.get(index);
-            if (sum == null) {
-                sum = new long[3];
-                sums.set(index, sum);
-            }
-            return sum;
-        }
-
-        void madeBy(int method, long blocks, long bytes) {
-            add(at(methods, method), blocks, bytes);
-        }
-
-        void madeOf(int type, long blocks, long bytes) {
-            add(at(types, type), blocks, bytes);
-        }
-
-        private static void add(long[] sum, long blocks, long bytes) {
-            sum[1] += blocks;
-            sum[2] += bytes;
-        }
-
-        ThreadCounts counts(ThreadImage thread) {
-            long[] total = new long[3];
-            List<MethodCounts> methodCounts = new ArrayList<>();
-            for (int i = 0; i < methods.size(); i++) {
-                long[] sum = methods.get(i);
-                if (sum != null) {
-                    methodCounts.add(new MethodCounts(i, sum[0], sum[1], sum[2]));
-                    for (int k = 0; k < 3; k++) {
-                        total[k] += sum[k];
-                    }
-                }
-            }
-            List<TypeCounts> typeCounts = new ArrayList<>();
-            for (int i = 0; i < types.size(); i++) {
-                long[] sum = types.get(i);
-                if (sum != null) {
-                    typeCounts.add(new TypeCounts(i, sum[1], sum[2]));
-                }
-            }
-            long vm = thread.allocated == ThreadCounts.VM_BYTES_UNKNOWN
-                    ? ThreadCounts.VM_BYTES_UNKNOWN
-                    : thread.allocated - total[2];
-            return new ThreadCounts(thread.name, total[0], total[1], total[2], vm, methodCounts, typeCounts);
-        }
     }
 }

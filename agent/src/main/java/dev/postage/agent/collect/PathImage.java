@@ -32,37 +32,42 @@ final class PathImage {
 
     /** The sums over all paths, by class and slot as a thread has them whose counters are not kept by path. */
     long[][] pages() {
-        long[][] pages = new long[classes()][];
+        long[][] pages = new long[0][];
         int place = 0;
         for (int i = 0; i < number; i++) {
-            PostageNode path = nodes[i];
-            int slots = path.counts.length - 1;
-            if (slots > 0) {
-                add(pages, path, place, slots);
-            }
-            place += slots;
+            pages = added(pages, nodes[i], counts, place);
+            place += nodes[i].counts.length - 1;
         }
         return pages;
     }
 
-    private int classes() {
-        int highest = -1;
-        for (int i = 0; i < number; i++) {
-            highest = Math.max(highest, nodes[i].classNumber);
+    /** The same of counters as they are now, in one pass and without a copy: a start leaves up to a million paths. */
+    static long[][] pages(PostageTree tree) {
+        int paths = tree.number;
+        PostageNode[] all = tree.nodes;
+        long[][] pages = new long[0][];
+        for (int i = 0; i < paths; i++) {
+            pages = added(pages, all[i], all[i].counts, 1);
         }
-        return highest + 1;
+        return pages;
     }
 
-    private void add(long[][] pages, PostageNode path, int place, int slots) {
+    /** Adds the counters of a path, which begin at a place; gives the same pages, or more of them. */
+    private static long[][] added(long[][] before, PostageNode path, long[] from, int place) {
+        int slots = path.counts.length - 1;
+        if (slots == 0) {
+            return before;
+        }
+        long[][] pages = path.classNumber < before.length ? before : Arrays.copyOf(before, 2 * path.classNumber + 1);
         long[] page = pages[path.classNumber];
         if (page == null) {
             page = new long[PostagePages.slots(path.classNumber)];
             pages[path.classNumber] = page;
         }
         // a path may have more slots than its method needs, all of them 0
-        int used = Math.min(slots, page.length - path.method);
-        for (int k = 0; k < used; k++) {
-            page[path.method + k] += counts[place + k];
+        for (int k = 0; k < slots && path.method + k < page.length; k++) {
+            page[path.method + k] += from[place + k];
         }
+        return pages;
     }
 }

@@ -94,9 +94,7 @@ public final class PointCosts {
     }
 
     private long[] counted(PostageThread state) {
-        PathImage image = new PathImage();
-        image.copy(state.tree);
-        return sums.of(image.pages());
+        return sums.of(PathImage.pages(state.tree));
     }
 
     private synchronized PointSum point(int classNumber, int method, String className) {

@@ -63,9 +63,7 @@ final class ThreadImage {
         if (byPath) {
             paths.copy(from);
         } else {
-            PathImage copy = new PathImage();
-            copy.copy(from);
-            pages = copy.pages();
+            pages = PathImage.pages(from);
         }
     }
 

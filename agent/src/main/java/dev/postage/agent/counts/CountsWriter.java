@@ -151,8 +151,7 @@ public final class CountsWriter {
     private void methodCounts(List<MethodCounts> methods) {
         payload.number(methods.size());
         int before = -1;
-        for (int i = 0; i < methods.size(); i++) {
-            MethodCounts counts = methods.get(i);
+        for (MethodCounts counts : methods.toArray(new MethodCounts[0])) {
             before = step(before, counts.method());
             payload.number(counts.instructions());
             payload.number(counts.blocks());

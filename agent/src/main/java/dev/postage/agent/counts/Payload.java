@@ -38,15 +38,15 @@ final class Payload {
     }
 
     void text(String value) {
-        int units = value.length();
+        char[] units = value.toCharArray();
         int size = 0;
-        for (int i = 0; i < units; i++) {
-            size += octetsOf(value.charAt(i));
+        for (char unit : units) {
+            size += octetsOf(unit);
         }
         number(size);
         ensure(size);
-        for (int i = 0; i < units; i++) {
-            unit(value.charAt(i));
+        for (char unit : units) {
+            unit(unit);
         }
     }
 
@@ -81,8 +81,9 @@ final class Payload {
     }
 
     private void ensure(int more) {
-        int needed = Math.addExact(length, more);
-        if (needed > octets.length) {
+        // even Math is woven, and this runs for each number
+        if (more > octets.length - length) {
+            int needed = Math.addExact(length, more);
             // int arithmetic could turn negative beyond 1 GiB
             long doubled = Math.min(2L * octets.length, Integer.MAX_VALUE - 8);
             octets = Arrays.copyOf(octets, (int) Math.max(doubled, needed));
