@@ -39,14 +39,26 @@ public final class PostageCounters {
     private PostageCounters() {}
 
     /**
-     * The current thread's counters of a class. Woven code looks itself, where it can do so without a call, and comes here
-     * for a page that is not there yet. Inlined, it would make every woven method larger.
+     * The current thread's counters of a class. Not inlined: in a run of a few thousand messages the first compiler
+     * would take longer for it in every woven method than all the calls take.
      */
     @DontInline
     public static long[] page(int classNumber) {
-        PostageThread state = PostageThreads.current();
+        PostageThread state = PostageThreads.last;
+        // what current() does first: one call less for the interpreter
+        if (state.thread != Thread.currentThread()) {
+            state = PostageThreads.current();
+        }
         long[] page = state.counts[classNumber];
         return page == null ? PostagePages.open(state, classNumber) : page;
+    }
+
+    /** The same for JVMs with compilers of their own choice, which work beside the program and may run for days. */
+    @ForceInline
+    public static long[] pageInlined(int classNumber) {
+        PostageThread state = PostageThreads.last;
+        long[] page = state.thread == Thread.currentThread() ? state.counts[classNumber] : null;
+        return page == null ? page(classNumber) : page;
     }
 
     /** Counts an array just allocated. */
@@ -290,16 +302,13 @@ public final class PostageCounters {
     /**
      * A method begins. Inlined, this and what follows would be compiled again with every woven method.
      *
-     * @param last the thread that counted last
-     * @param thread its thread
      * @param method its first slot in the page of its class
      * @param slots how many it needs
      * @return its counters on the path by which it was called, from place 1 on
      */
     @DontInline
-    public static long[] enter(PostageThread last, Thread thread, int classNumber, int method, int slots) {
-        PostageThread state = thread == Thread.currentThread() ? last : PostageThreads.current();
-        return PostagePaths.enter(state, classNumber, method, slots);
+    public static long[] enter(int classNumber, int method, int slots) {
+        return PostagePaths.enter(PostageThreads.current(), classNumber, method, slots);
     }
 
     /** The method with these counters ends, by return or by exception. */

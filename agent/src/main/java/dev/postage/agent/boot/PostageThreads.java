@@ -2,19 +2,14 @@ package dev.postage.agent.boot;
 
 import jdk.internal.vm.annotation.DontInline;
 
-/**
- * The counters of all threads: the one that counted last at once, the others by a table.
- *
- * <p>There are no instances. It extends {@code Thread} so that woven code reaches {@code currentThread} by this name: the
- * loader of a class is asked for every class that its code names, and {@code Thread} may be one it would never be asked for.
- */
-public final class PostageThreads extends Thread {
+/** The counters of all threads: the one that counted last at once, the others by a table. */
+public final class PostageThreads {
     private static final PostageThread NOBODY = new PostageThread((Thread) null, new long[0][]);
 
     /** Size of a {@link PostageThread} in bytes. */
     public static long stateBytes;
 
-    /** The thread that counted last, often the current one; woven code reads it. */
+    /** The thread that counted last, often the current one. */
     public static PostageThread last = NOBODY;
 
     static PostageHooks hooks;

@@ -93,8 +93,7 @@ public record FastMode(List<String> intrinsics) {
                         "the first compiler alone gets 48 MB, which woven code may fill: then compiling ends for good"),
                 new Flag(
                         "-XX:C1MaxInlineSize=77",
-                        "counting adds some 42 bytes to a method: those of 35 bytes, the default, are inlined as"
-                                + " before"),
+                        "counting makes a method longer: those of 35 bytes, the default, are still inlined"),
                 new Flag("-XX:C1InlineStackLimit=16", "and some 8 stack slots, where the default allows 5"),
                 new Flag("-XX:C1MaxInlineLevel=2", "deeper, the compiler takes longer than what runs gains by it"),
                 new Flag("-XX:+UnlockDiagnosticVMOptions", "the next flag is a diagnostic one"),

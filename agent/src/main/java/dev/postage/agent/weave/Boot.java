@@ -1,9 +1,7 @@
 package dev.postage.agent.weave;
 
-import net.bytebuddy.jar.asm.Label;
 import net.bytebuddy.jar.asm.MethodVisitor;
 import net.bytebuddy.jar.asm.Opcodes;
-import net.bytebuddy.jar.asm.Type;
 
 /**
  * The calls that woven code makes, one method each, with the operand stack written after every emitted instruction. The
@@ -15,12 +13,8 @@ final class Boot {
     /** Keeps out what runs because there is an agent. */
     static final String FOR_AGENT = "dev/postage/agent/boot/PostageForAgent";
 
-    private static final String THREADS = "dev/postage/agent/boot/PostageThreads";
     private static final String DELIVERIES = "dev/postage/agent/boot/PostageDeliveries";
     private static final String INSIDE = "dev/postage/agent/boot/PostageInside";
-    private static final String THREAD = "dev/postage/agent/boot/PostageThread";
-
-    private static final String THREAD_TYPE = descriptor(THREAD);
 
     /** Stands in woven code for the number of its class, which is put in its place when the class is registered. */
     static final Integer CLASS_NUMBER = 0x50A7A6E5;
@@ -33,19 +27,11 @@ final class Boot {
     /** The same where no number has to be made unsigned. HotSpot's first compiler gives each frame room for all of them. */
     static final int SIGNED_STACK = 6;
 
-    /** What {@code enter} takes and gives. */
-    static final String ENTER = "(" + THREAD_TYPE + "Ljava/lang/Thread;III)[J";
-
     private Boot() {}
 
     /** Writes the frame a method begins with, one value on the stack. */
     interface BeginFrames {
         void emit(MethodVisitor mv, String onStack);
-    }
-
-    /** Not a constant expression: the build relocates whole names only. */
-    private static String descriptor(String internalName) {
-        return Type.getObjectType(internalName).getDescriptor();
     }
 
     static void push(MethodVisitor mv, int value) {
@@ -61,36 +47,14 @@ final class Boot {
     }
 
     /**
-     * Stack: unchanged; the thread's page of the class is in the local afterwards. All of it stands in the woven method,
-     * because a call is what costs most in the interpreter; only a change of threads and a new page make one.
+     * Stack: unchanged; the thread's page of the class is in the local afterwards.
+     *
+     * @param inlined whether compilers are to put the look-up into the method
      */
-    static void openPage(MethodVisitor mv, int pageLocal, BeginFrames frames) {
-        Label otherwise = new Label();
-        Label there = new Label();
-        lastThread(mv); // state, its thread
-        mv.visitMethodInsn(
-                Opcodes.INVOKESTATIC, THREADS, "currentThread", "()Ljava/lang/Thread;", false); // ..., current
-        mv.visitJumpInsn(Opcodes.IF_ACMPNE, otherwise); // state
-        mv.visitFieldInsn(Opcodes.GETFIELD, THREAD, "counts", "[[J"); // pages
-        mv.visitLdcInsn(CLASS_NUMBER); // pages, class
-        mv.visitInsn(Opcodes.AALOAD); // page
-        mv.visitInsn(Opcodes.DUP); // page, page
-        mv.visitJumpInsn(Opcodes.IFNONNULL, there); // page
-        mv.visitLabel(otherwise);
-        frames.emit(mv, "java/lang/Object"); // state or null
-        mv.visitInsn(Opcodes.POP); // (empty)
+    static void openPage(MethodVisitor mv, int pageLocal, boolean inlined) {
         mv.visitLdcInsn(CLASS_NUMBER); // class
-        call(mv, "page", "(I)[J"); // page
-        mv.visitLabel(there);
-        frames.emit(mv, "[J");
+        call(mv, inlined ? "pageInlined" : "page", "(I)[J"); // page
         mv.visitVarInsn(Opcodes.ASTORE, pageLocal); // (empty)
-    }
-
-    /** Stack: ... -> ..., the thread that counted last, the same for the VM. */
-    static void lastThread(MethodVisitor mv) {
-        mv.visitFieldInsn(Opcodes.GETSTATIC, THREADS, "last", THREAD_TYPE); // state
-        mv.visitInsn(Opcodes.DUP); // state, state
-        mv.visitFieldInsn(Opcodes.GETFIELD, THREAD, "thread", "Ljava/lang/Thread;"); // state, its thread
     }
 
     /** Stack: unchanged; adds the local to the slot, as an unsigned number where it may have run over. */

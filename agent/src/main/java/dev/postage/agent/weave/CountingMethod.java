@@ -53,7 +53,7 @@ final class CountingMethod extends MethodVisitor {
         if (plan.byPath()) {
             paths.enter();
         } else {
-            Boot.openPage(mv, plan.pageLocal(), frames);
+            Boot.openPage(mv, plan.pageLocal(), plan.outsideIntrinsics());
         }
         if (plan.local()) {
             count.zero();

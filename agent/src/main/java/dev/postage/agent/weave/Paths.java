@@ -22,11 +22,10 @@ final class Paths {
 
     /** Stack: unchanged; the counters of the method on the way it was called are in the local afterwards. */
     void enter() {
-        Boot.lastThread(mv); // state, its thread
-        mv.visitLdcInsn(Boot.CLASS_NUMBER); // state, thread, class
-        Boot.push(mv, plan.sites().methodStart()); // state, thread, class, method
-        Boot.push(mv, plan.facts().slots); // state, thread, class, method, slots
-        Boot.call(mv, "enter", Boot.ENTER); // counters
+        mv.visitLdcInsn(Boot.CLASS_NUMBER); // class
+        Boot.push(mv, plan.sites().methodStart()); // class, method
+        Boot.push(mv, plan.facts().slots); // class, method, slots
+        Boot.call(mv, "enter", "(III)[J"); // counters
         mv.visitVarInsn(Opcodes.ASTORE, plan.pageLocal()); // (empty)
     }
 
