@@ -26,7 +26,7 @@ import java.util.Objects;
  * <p>A target that fails with an {@link java.io.IOException} makes the call fail with {@link java.io.UncheckedIOException}. After
  * any exception a target must be chosen anew. For one thread at a time.
  */
-public final class Composer extends NumberWriter {
+public final class Composer extends FlatWriter {
     private Composer(FrameHeaderLayout layout, boolean framed, int maxDepth) {
         super(layout, framed, maxDepth);
         toGrowingArray();
@@ -68,6 +68,14 @@ public final class Composer extends NumberWriter {
     /** Composes to a stream, frame by frame; a frame is one call of its write. Never flushes or closes it. */
     public void to(OutputStream target) {
         toSink(FrameSink.of(target));
+    }
+
+    /**
+     * Composes to a stream in chunks of whole frames, which is quicker where frames are small: they are written when they take
+     * 4 KiB, and at the end of each message. Holds 8 KiB in COMPACT and 12 in FIXED. Never flushes or closes the stream.
+     */
+    public void inChunksTo(OutputStream target) {
+        inChunksToSink(FrameSink.of(target));
     }
 
     /** Composes to a channel, frame by frame; writes until the channel has taken each frame. */

@@ -41,7 +41,7 @@ abstract sealed class FrameHeaderWriter extends FrameOutput permits FrameWriter 
     }
 
     /** Puts the header of two bytes, which in FIXED all open frames have. */
-    private void putLongest(int start, int flags, int size) {
+    final void putLongest(int start, int flags, int size) {
         bytes[start] = (byte) (flags | (size >>> 8));
         bytes[start + 1] = (byte) size;
     }

@@ -7,11 +7,12 @@ import java.util.Objects;
 
 /**
  * Where a composer's bytes lie and where they go. With a sink the array holds one open frame at a time (C7), otherwise it is the
- * target itself, or one that grows.
+ * target itself, one that grows, or a chunk in which whole frames wait for a sink.
  */
 abstract sealed class FrameOutput permits FrameHeaderWriter {
     private static final ByteBuffer NO_BUFFER = ByteBuffer.allocate(0);
     private static final int LARGEST_ARRAY = Integer.MAX_VALUE - 8;
+    private static final int CHUNK = 4096;
     static final int LONGEST_OPEN_HEADER = 2;
 
     final FrameHeaderLayout layout;
@@ -38,6 +39,8 @@ abstract sealed class FrameOutput permits FrameHeaderWriter {
     private boolean growing;
     private FrameSink sink = toBuffer;
     boolean sinking;
+    /** Whether the array is a chunk. Every frame begins within its first 4 KiB, and has room to its longest. */
+    private boolean chunking;
     /** Whether the last open frame had the longest header. */
     boolean longHeader;
 
@@ -101,6 +104,16 @@ abstract sealed class FrameOutput permits FrameHeaderWriter {
         begin(own, 0, own.length, true);
     }
 
+    final void inChunksToSink(FrameSink target) {
+        int needed = CHUNK + LONGEST_OPEN_HEADER + openLimit;
+        if (own.length < needed) {
+            own = new byte[needed];
+        }
+        to(own, 0, needed);
+        sink = target;
+        chunking = true;
+    }
+
     private void begin(byte[] target, int from, int to, boolean toSink) {
         // for a garbage collector a reference that is written costs more than one that is compared
         if (bytes != target) {
@@ -108,6 +121,7 @@ abstract sealed class FrameOutput permits FrameHeaderWriter {
         }
         end = to;
         sinking = toSink;
+        chunking = false;
         buffered = false;
         sent = -from;
         messageStart = 0;
@@ -121,7 +135,7 @@ abstract sealed class FrameOutput permits FrameHeaderWriter {
      * @throws IllegalStateException if the target is not an array
      */
     public final int position() {
-        if (sinking) {
+        if (sinking || chunking) {
             throw new IllegalStateException("the target has no positions: count what finish returns");
         }
         return (int) (messageStart - sent);
@@ -144,6 +158,8 @@ abstract sealed class FrameOutput permits FrameHeaderWriter {
     final long endMessage() {
         if (buffered) {
             buffer.position(frameStart - buffer.arrayOffset());
+        } else if (chunking) {
+            sendChunk(frameStart);
         }
         long length = sent + frameStart - messageStart;
         messageStart = sent + frameStart;
@@ -189,14 +205,36 @@ abstract sealed class FrameOutput permits FrameHeaderWriter {
             pos = payload;
             limit = payload + openLimit;
         } else {
+            openBehind(complete);
+        }
+    }
+
+    /** Whether frames of so many bytes can be put one behind the other, from where the open one begins. */
+    final boolean hasRoomFor(int length) {
+        return !sinking && end - frameStart >= length;
+    }
+
+    /** Begins the next frame behind those in the array. */
+    final void openBehind(int complete) {
+        if (chunking && complete >= CHUNK) {
+            sendChunk(complete);
+        } else {
             open(complete);
+        }
+    }
+
+    private void sendChunk(int complete) {
+        if (complete > 0) {
+            sink.write(bytes, 0, complete);
+            sent += complete;
+            open(0);
         }
     }
 
     /** Puts what follows the first bytes of a field frame, and begins the next frame. */
     final void send(LargeValue value, int begun, int complete) {
         int next = complete;
-        if (sinking) {
+        if (sinking || chunking) {
             sink.write(bytes, 0, begun);
             value.putContent(sink, bytes);
             sent += complete;
@@ -210,7 +248,8 @@ abstract sealed class FrameOutput permits FrameHeaderWriter {
     /** Puts whole frames, and begins the next one. */
     final void sendRaw(byte[] frames) {
         int at = frameStart;
-        if (sinking) {
+        if (sinking || chunking) {
+            sendChunk(at);
             sink.write(frames, 0, frames.length);
             sent += frames.length;
             return;
@@ -222,7 +261,7 @@ abstract sealed class FrameOutput permits FrameHeaderWriter {
 
     /** Makes an array of all frames have that many bytes. */
     final void reachTo(long needed) {
-        if (needed > end && !sinking) {
+        if (needed > end && !sinking && !chunking) {
             if (!growing || needed > LARGEST_ARRAY) {
                 throw new BufferOverflowException();
             }

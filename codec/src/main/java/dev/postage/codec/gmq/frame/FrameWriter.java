@@ -43,6 +43,11 @@ abstract sealed class FrameWriter extends FrameHeaderWriter permits NumberWriter
         depth++;
     }
 
+    /** Whether {@link #enter} would refuse. */
+    final boolean isDeepest() {
+        return depth == maxDepth;
+    }
+
     /** Counts one level less, after {@link #enter}. */
     public final void leave() {
         depth--;
@@ -144,7 +149,7 @@ abstract sealed class FrameWriter extends FrameHeaderWriter permits NumberWriter
     }
 
     /** Ends the current frame without LAST when it has bytes or a pending FIRST (C3). */
-    private void endFrame() {
+    final void endFrame() {
         // no frame has room for nothing but while a large value waits
         if (limit == 0 && large.isPending()) {
             putLarge(0);

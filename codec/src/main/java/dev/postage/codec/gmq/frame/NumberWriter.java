@@ -3,7 +3,7 @@ package dev.postage.codec.gmq.frame;
 import java.util.List;
 
 /** The numbers of a composer. */
-abstract sealed class NumberWriter extends FrameWriter permits Composer {
+abstract sealed class NumberWriter extends FrameWriter permits FlatWriter {
     NumberWriter(FrameHeaderLayout layout, boolean framed, int maxDepth) {
         super(layout, framed, maxDepth);
     }

@@ -18,53 +18,64 @@ final class Vlq {
      * @return the index behind it
      */
     static int put(byte[] to, int at, long value) {
-        if (value >>> 28 != 0) {
-            return putLong(to, at, value);
+        if (value >>> 14 == 0) {
+            return putSmall(to, at, value);
         }
-        int rest = (int) value;
-        int i = at;
-        if (rest >= 1 << 21) {
-            to[i++] = (byte) (rest >>> 21 | 0x80);
-        }
-        if (rest >= 1 << 14) {
-            to[i++] = (byte) (rest >>> 14 | 0x80);
-        }
-        if (rest >= 1 << 7) {
-            to[i++] = (byte) (rest >>> 7 | 0x80);
-        }
-        to[i] = (byte) (rest & 0x7f);
-        return i + 1;
+        return value >>> 28 == 0 ? putMedium(to, at, (int) value) : putLarge(to, at, value);
     }
 
-    private static int putLong(byte[] to, int at, long value) {
+    /** The same of one below 2^14. */
+    static int putSmall(byte[] to, int at, long value) {
+        if (value < 1 << 7) {
+            to[at] = (byte) value;
+            return at + 1;
+        }
+        to[at] = (byte) (value >>> 7 | 0x80);
+        to[at + 1] = (byte) (value & 0x7f);
+        return at + 2;
+    }
+
+    /** The same of one from 2^14 and below 2^28. */
+    static int putMedium(byte[] to, int at, int value) {
         int i = at;
-        if (value >>> 56 != 0) {
-            i = putMost(to, i, value);
+        if (value >= 1 << 21) {
+            to[i++] = (byte) (value >>> 21 | 0x80);
         }
-        if (value >>> 49 != 0) {
-            to[i++] = (byte) (value >>> 49 | 0x80);
-        }
-        if (value >>> 42 != 0) {
-            to[i++] = (byte) (value >>> 42 | 0x80);
-        }
+        // the last one first: bounds are checked at both ends, and not between them
+        to[i + 2] = (byte) (value & 0x7f);
+        to[i] = (byte) (value >>> 14 | 0x80);
+        to[i + 1] = (byte) (value >>> 7 | 0x80);
+        return i + 3;
+    }
+
+    /** The same of one from 2^28. */
+    static int putLarge(byte[] to, int at, long value) {
+        int i = at;
         if (value >>> 35 != 0) {
+            i = value >>> 42 == 0 ? i : putMost(to, i, value);
             to[i++] = (byte) (value >>> 35 | 0x80);
         }
+        to[i + 4] = (byte) (value & 0x7f);
         to[i] = (byte) (value >>> 28 | 0x80);
         to[i + 1] = (byte) (value >>> 21 | 0x80);
         to[i + 2] = (byte) (value >>> 14 | 0x80);
         to[i + 3] = (byte) (value >>> 7 | 0x80);
-        to[i + 4] = (byte) (value & 0x7f);
         return i + 5;
     }
 
-    /** The one or two groups before the last eight. */
+    /** The one to four groups before the last six. */
     private static int putMost(byte[] to, int at, long value) {
         int i = at;
         if (value < 0) {
             to[i++] = (byte) 0x81;
         }
-        to[i] = (byte) (value >>> 56 | 0x80);
+        if (value >>> 56 != 0) {
+            to[i++] = (byte) (value >>> 56 | 0x80);
+        }
+        if (value >>> 49 != 0) {
+            to[i++] = (byte) (value >>> 49 | 0x80);
+        }
+        to[i] = (byte) (value >>> 42 | 0x80);
         return i + 1;
     }
 

@@ -46,20 +46,9 @@ final class ValueCode {
 
     /** A statement that writes a value to {@code out}. */
     String write(IdlType type, String value) {
-        if (type instanceof IntegerType range) {
-            return range.equals(IntegerType.ANY)
-                    ? "out.signed(" + value + ");"
-                    : "out.signed(Limits.signed(" + value + ", " + bounds(range.low(), range.high()) + "));";
-        }
-        if (type instanceof UnsignedType range) {
-            return range.equals(UnsignedType.ANY)
-                    ? "out.unsigned(" + value + ");"
-                    : "out.unsigned(Limits.unsigned(" + value + ", " + bounds(range.low(), range.high()) + "));";
-        }
-        if (type instanceof RealType range) {
-            return range.equals(RealType.ANY)
-                    ? "out.real(" + value + ");"
-                    : "out.real(Limits.real(" + value + ", " + bounds(range) + "));";
+        if (isNumber(type)) {
+            String kind = type instanceof IntegerType ? "signed" : type instanceof RealType ? "real" : "unsigned";
+            return "out." + kind + "(" + number(type, value) + ");";
         }
         if (type instanceof TextType text) {
             return text.maxLength() == Integer.MAX_VALUE
@@ -72,9 +61,6 @@ final class ValueCode {
         if (type instanceof ByteArrayType array) {
             return "out.byteArray(Limits.byteArray(" + value + ", " + array.size() + "), 0, " + array.size() + ");";
         }
-        if (type instanceof EnumType) {
-            return "out.unsigned(" + value + ".number());";
-        }
         if (type instanceof VectorType vector) {
             return writeVector(vector, value);
         }
@@ -82,6 +68,25 @@ final class ValueCode {
             return writeDictionary(dictionary, value);
         }
         return types.boxed(type) + "Writer.write(" + value + ", out);";
+    }
+
+    /** Whether it is written as one number, as an enum is. */
+    static boolean isNumber(IdlType type) {
+        return TypeCode.isPrimitive(type) || type instanceof EnumType;
+    }
+
+    /** An expression for that number, which refuses one beyond its limits. */
+    static String number(IdlType type, String value) {
+        if (type instanceof IntegerType range && !range.equals(IntegerType.ANY)) {
+            return "Limits.signed(" + value + ", " + bounds(range.low(), range.high()) + ")";
+        }
+        if (type instanceof UnsignedType range && !range.equals(UnsignedType.ANY)) {
+            return "Limits.unsigned(" + value + ", " + bounds(range.low(), range.high()) + ")";
+        }
+        if (type instanceof RealType range && !range.equals(RealType.ANY)) {
+            return "Limits.real(" + value + ", " + bounds(range) + ")";
+        }
+        return type instanceof EnumType ? value + ".number()" : value;
     }
 
     private static String bounds(long low, long high) {

@@ -17,9 +17,13 @@ final class WriterSource {
         out.lines("private " + name + "Writer() {}", "");
         out.line("/** Writes one to where the composer writes. */");
         out.line("public static void write(" + name + " value, Composer out) {");
+        String unknown = types.keepsUnknown() ? "value." + TypeCode.unknownName(struct.body()) + "()" : "";
+        if (FlatSource.suits(struct)) {
+            FlatSource.add(struct.body(), unknown, "stepByStep(value, out);", out);
+            out.lines("}", "", "private static void stepByStep(" + name + " value, Composer out) {");
+        }
         out.line(struct.extensible() ? "out.beginStruct();" : "out.enter();");
         body(struct.body(), "value", code, out);
-        String unknown = types.keepsUnknown() ? "value." + TypeCode.unknownName(struct.body()) + "()" : "";
         out.line(struct.extensible() ? "out.endStruct(" + unknown + ");" : "out.leave();");
         out.line("}").include(code.helpers()).line("}");
     }

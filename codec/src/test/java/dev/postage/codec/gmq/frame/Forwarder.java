@@ -8,18 +8,24 @@ final class Forwarder {
     private final Parser parser;
     private final Composer composer;
 
-    private Forwarder(FrameHeaderLayout layout) {
-        parser = new Parser(layout, ParserLimits.DEFAULT);
-        composer = new Composer(layout);
+    private Forwarder(Composer composer) {
+        this.parser = new Parser(composer.layout(), ParserLimits.DEFAULT);
+        this.composer = composer;
     }
 
     static byte[] forward(FrameHeaderLayout layout, byte[] bytes, List<Node> schema) throws CodecException {
-        Forwarder forwarder = new Forwarder(layout);
+        Composer composer = new Composer(layout);
+        forward(composer, bytes, schema);
+        return composer.toByteArray();
+    }
+
+    /** Gives the length of what it has written. */
+    static long forward(Composer composer, byte[] bytes, List<Node> schema) throws CodecException {
+        Forwarder forwarder = new Forwarder(composer);
         forwarder.parser.over(bytes);
         forwarder.members(schema);
         forwarder.parser.endInput();
-        forwarder.composer.finish();
-        return forwarder.composer.toByteArray();
+        return composer.finish();
     }
 
     private void members(List<Node> schema) throws CodecException {

@@ -36,6 +36,26 @@ class FramePropertiesTest {
                 .isEqualTo(expected);
     }
 
+    @Property(tries = 1000)
+    void chunksHoldEachMessageWhenItIsFinishedWithWhatIsUnknownInIt(
+            @ForAll FrameHeaderLayout layout,
+            @ForAll long seed,
+            @ForAll @IntRange(min = 1, max = 60) int members,
+            @ForAll @IntRange(min = 1, max = 3) int reader)
+            throws CodecException {
+        List<Node> all = withOneBehind(RandomNodes.message(seed, members));
+        byte[] expected = NaiveComposer.canonical(layout, all);
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        Composer composer = new Composer(layout);
+        composer.inChunksTo(out);
+        assertThat(NodeComposer.compose(composer, all)).isEqualTo(expected.length);
+        assertThat(out.toByteArray()).isEqualTo(expected);
+        out.reset();
+        assertThat(Forwarder.forward(composer, expected, Node.version(all, reader)))
+                .isEqualTo(expected.length);
+        assertThat(out.toByteArray()).isEqualTo(expected);
+    }
+
     @Property(tries = 3000)
     void everyVersionReadsEveryOther(
             @ForAll FrameHeaderLayout layout,
