@@ -18,9 +18,11 @@ public final class CallPaths {
 
     /** @param window whether deliveries were seen, so that their paths can be told from others */
     CallPaths(RawCounts counts, ThreadFilter filter, boolean window) {
-        this.methods = counts.methods().stream()
-                .map(name -> MethodKey.normalised(name.className(), name.name(), name.descriptor()))
-                .toList();
+        this.methods = counts.paths().isEmpty()
+                ? List.of()
+                : counts.methods().stream()
+                        .map(name -> MethodKey.normalised(name.className(), name.name(), name.descriptor()))
+                        .toList();
         this.threads = counts.paths().stream()
                 .filter(paths -> filter.includes(paths.thread()))
                 .toList();

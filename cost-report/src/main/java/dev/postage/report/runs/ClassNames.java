@@ -12,15 +12,18 @@ import java.util.regex.Pattern;
  */
 public final class ClassNames {
     private static final List<Rule> RULES = List.of(
-            rule("[/+.]0x[0-9a-fA-F]+", ""),
-            rule("\\$\\$Lambda(\\$[0-9]+)?(/[0-9]+)?", "\\$\\$Lambda"),
-            rule("(LambdaForm\\$[A-Za-z]+)[0-9]+", "$1"),
-            rule("\\$Proxy[0-9]+", "\\$Proxy"),
-            rule("\\bjdk([./])proxy[0-9]+\\b", "jdk$1proxy"),
-            rule("(Generated(?:Method|Constructor|SerializationConstructor)Accessor)[0-9]+", "$1"),
-            rule("(\\$\\$(?:SpringCGLIB(?:\\$\\$FastClass)?|(?:EnhancerBy|FastClassBy)\\w+?))\\$\\$[0-9a-fA-F]+", "$1"),
-            rule("(\\$(?:ByteBuddy|MockitoMock|HibernateProxy|auxiliary))\\$[0-9A-Za-z]+", "$1"),
-            rule("(_\\$\\$_jvst)[0-9a-f]+(?:_[0-9a-f]+)?", "$1"));
+            rule("0x", "[/+.]0x[0-9a-fA-F]+", ""),
+            rule("$$Lambda", "\\$\\$Lambda(\\$[0-9]+)?(/[0-9]+)?", "\\$\\$Lambda"),
+            rule("LambdaForm$", "(LambdaForm\\$[A-Za-z]+)[0-9]+", "$1"),
+            rule("$Proxy", "\\$Proxy[0-9]+", "\\$Proxy"),
+            rule("proxy", "\\bjdk([./])proxy[0-9]+\\b", "jdk$1proxy"),
+            rule("Accessor", "(Generated(?:Method|Constructor|SerializationConstructor)Accessor)[0-9]+", "$1"),
+            rule(
+                    "$$",
+                    "(\\$\\$(?:SpringCGLIB(?:\\$\\$FastClass)?|(?:EnhancerBy|FastClassBy)\\w+?))\\$\\$[0-9a-fA-F]+",
+                    "$1"),
+            rule("$", "(\\$(?:ByteBuddy|MockitoMock|HibernateProxy|auxiliary))\\$[0-9A-Za-z]+", "$1"),
+            rule("_jvst", "(_\\$\\$_jvst)[0-9a-f]+(?:_[0-9a-f]+)?", "$1"));
 
     private ClassNames() {}
 
@@ -31,14 +34,17 @@ public final class ClassNames {
         }
         String result = name;
         for (Rule rule : RULES) {
-            result = rule.number().matcher(result).replaceAll(rule.replacement());
+            if (result.contains(rule.sign())) {
+                result = rule.number().matcher(result).replaceAll(rule.replacement());
+            }
         }
         return result;
     }
 
-    private static Rule rule(String number, String replacement) {
-        return new Rule(Pattern.compile(number), replacement);
+    private static Rule rule(String sign, String number, String replacement) {
+        return new Rule(sign, Pattern.compile(number), replacement);
     }
 
-    private record Rule(Pattern number, String replacement) {}
+    /** @param sign is part of every match, and found far sooner than one */
+    private record Rule(String sign, Pattern number, String replacement) {}
 }

@@ -1,7 +1,5 @@
 package dev.postage.report.runs;
 
-import java.util.Comparator;
-
 /**
  * A method as it is told apart in two runs: generated class names carry no number that changes from run to run.
  *
@@ -10,10 +8,6 @@ import java.util.Comparator;
  * @param descriptor JVM method descriptor
  */
 public record MethodKey(String className, String name, String descriptor) implements Comparable<MethodKey> {
-    private static final Comparator<MethodKey> ORDER = Comparator.comparing(MethodKey::className)
-            .thenComparing(MethodKey::name)
-            .thenComparing(MethodKey::descriptor);
-
     /** As the agent writes it, in the place of a class. */
     private static final String ALLOCATED = "new ";
 
@@ -38,6 +32,13 @@ public record MethodKey(String className, String name, String descriptor) implem
 
     @Override
     public int compareTo(MethodKey other) {
-        return ORDER.compare(this, other);
+        int order = compare(className, other.className);
+        order = order != 0 ? order : compare(name, other.name);
+        return order != 0 ? order : compare(descriptor, other.descriptor);
+    }
+
+    /** Neighbours in a sorted map mostly share one long name, which only {@code equals} sees without reading it. */
+    private static int compare(String one, String other) {
+        return one.equals(other) ? 0 : one.compareTo(other);
     }
 }

@@ -7,7 +7,10 @@ import dev.postage.agent.counts.Snapshot;
 import dev.postage.agent.counts.ThreadCounts;
 import dev.postage.agent.counts.TypeCounts;
 import dev.postage.report.runs.RunException.Reason;
+import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -20,6 +23,12 @@ final class SnapshotSums {
     private final List<MethodKey> methods;
     private final List<String> types;
     private final ThreadFilter filter;
+
+    /** Each is asked for several times; comparing two snapshots would take as long as adding one up. */
+    private final IdentityHashMap<Snapshot, Tally> tallies = new IdentityHashMap<>();
+
+    /** The methods of the latest tally: the next has nearly the same, which need not be sorted again. */
+    private final TreeMap<MethodKey, Counts> sorted = new TreeMap<>();
 
     SnapshotSums(RawCounts counts, ThreadFilter filter) {
         this.methods = counts.methods().stream().map(SnapshotSums::key).toList();
@@ -41,8 +50,15 @@ final class SnapshotSums {
 
     /** The chosen threads from the start to a snapshot. */
     Tally tally(Snapshot snapshot) throws RunException {
+        if (!tallies.containsKey(snapshot)) {
+            tallies.put(snapshot, addedUp(snapshot));
+        }
+        return tallies.get(snapshot);
+    }
+
+    private Tally addedUp(Snapshot snapshot) throws RunException {
         Counts total = Counts.ZERO;
-        TreeMap<MethodKey, Counts> perMethod = new TreeMap<>();
+        Map<MethodKey, Counts> perMethod = new HashMap<>();
         TreeMap<String, Allocation> perType = new TreeMap<>();
         for (ThreadCounts thread : snapshot.threads()) {
             if (filter.includes(thread.name())) {
@@ -50,7 +66,15 @@ final class SnapshotSums {
                 addTypes(thread, perType);
             }
         }
-        return new Tally(total, perMethod, perType);
+        return new Tally(total, inOrder(perMethod), perType);
+    }
+
+    /** Valid until the next call; takes the entries out of the map that is given. */
+    private SortedMap<MethodKey, Counts> inOrder(Map<MethodKey, Counts> perMethod) {
+        sorted.keySet().retainAll(perMethod.keySet());
+        sorted.replaceAll((method, before) -> perMethod.remove(method));
+        sorted.putAll(perMethod);
+        return sorted;
     }
 
     /** Every thread by name, threads of one name added up. */
@@ -92,7 +116,7 @@ final class SnapshotSums {
         return names;
     }
 
-    private Counts addMethods(ThreadCounts thread, SortedMap<MethodKey, Counts> perMethod) throws RunException {
+    private Counts addMethods(ThreadCounts thread, Map<MethodKey, Counts> perMethod) throws RunException {
         Counts sum = Counts.ZERO;
         for (MethodCounts method : thread.methods()) {
             Counts counts = inRange(new Counts(method.instructions(), method.blocks(), method.bytes()));

@@ -1,6 +1,9 @@
 package dev.postage.report.runs;
 
 import java.util.Collections;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BinaryOperator;
@@ -33,9 +36,11 @@ public record Tally(Counts total, SortedMap<MethodKey, Counts> methods, SortedMa
 
     private static <K extends Comparable<K>, V> SortedMap<K, V> difference(
             SortedMap<K, V> later, SortedMap<K, V> earlier, V zero, BinaryOperator<V> minus) {
-        TreeMap<K, V> differences = new TreeMap<>();
-        later.forEach((key, value) -> differences.put(key, minus.apply(value, earlier.getOrDefault(key, zero))));
-        earlier.forEach((key, value) -> differences.putIfAbsent(key, minus.apply(zero, value)));
+        // a sorted map is copied without a comparison
+        TreeMap<K, V> differences = new TreeMap<>(later);
+        Map<K, V> left = new HashMap<>(earlier);
+        differences.replaceAll((key, value) -> minus.apply(value, Objects.requireNonNullElse(left.remove(key), zero)));
+        left.forEach((key, value) -> differences.put(key, minus.apply(zero, value)));
         differences.values().removeIf(zero::equals);
         return differences;
     }
