@@ -66,7 +66,8 @@ final class BenchCode implements Callable<Integer> {
     @Option(
             names = "--jobs",
             paramLabel = "J",
-            description = "How many scenarios are measured at once. Default: that of the configuration, else 1.")
+            description = "How many scenarios are measured at once. Default: that of the configuration, else one"
+                    + " for each processor; 1 with 'schema: 1'.")
     private Optional<Integer> jobs = Optional.empty();
 
     @Mixin
@@ -113,13 +114,14 @@ final class BenchCode implements Callable<Integer> {
         Judge judge = reporting.judge(
                 baselines, chosen.stream().map(ConfiguredScenario::name).toList());
         BaselineConditions conditions = BaselineConditions.of(spec, baselines);
-        return new Request(
+        Request request = new Request(
                 chosen.stream().map(scenario -> planned(scenario, conditions)).toList(),
                 reporting.series(choice.deliveries(messages.orElse(configuration.messages()))),
                 choice.jobs(jobs.orElse(configuration.jobs())),
                 configuration.owners(),
                 judge,
                 reporting.ratchet());
+        return jobs.isEmpty() ? Jobs.byDefault(request, configuration) : request;
     }
 
     private PlannedScenario planned(ConfiguredScenario configured, BaselineConditions conditions) {

@@ -41,6 +41,13 @@ class Progress implements Listener, AutoCloseable {
     }
 
     @Override
+    public void scenarioRepeats(String scenario) {
+        if (!console.showsProgress()) {
+            console.err().println("once more, alone: " + scenario + " had no exact result beside other scenarios");
+        }
+    }
+
+    @Override
     public void failed(String scenario, List<String> lastLines) {
         Failures.lastLines(console.err(), lastLines);
     }

@@ -60,9 +60,9 @@ record UpgradeMeter(CommandLine line, JvmOptions jvm, RunSeries series, Console 
                         List.of()))
                 .toList();
         List<Long> deliveries = new Choice(line).deliveries(configuration.messages());
-        return measured(
-                engine,
-                request(planned, new RunSeries(deliveries, false, 1), configuration.jobs(), configuration.owners()));
+        Request request =
+                request(planned, new RunSeries(deliveries, false, 1), configuration.jobs(), configuration.owners());
+        return measured(engine, Jobs.byDefault(request, configuration));
     }
 
     @Override

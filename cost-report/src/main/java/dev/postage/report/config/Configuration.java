@@ -27,6 +27,7 @@ import java.util.Optional;
  * @param feeder the program that fills queues, if there is one
  * @param throughput programs that measure throughput, if there are any
  * @param scenarios at least one, names unique
+ * @param sideBySide whether it is left to the machine how many scenarios are tried at once; {@code jobs} is 1 then
  */
 public record Configuration(
         Path file,
@@ -37,7 +38,8 @@ public record Configuration(
         Map<String, Program> brokers,
         Optional<Program> feeder,
         Optional<ThroughputPrograms> throughput,
-        List<ConfiguredScenario> scenarios) {
+        List<ConfiguredScenario> scenarios,
+        boolean sideBySide) {
     /** So many scenarios can be measured at once: each takes a JVM with a heap of 1 GB. */
     public static final int MOST_JOBS = 64;
 
@@ -49,6 +51,20 @@ public record Configuration(
     public Configuration {
         brokers = Collections.unmodifiableMap(new LinkedHashMap<>(brokers));
         scenarios = List.copyOf(scenarios);
+    }
+
+    /** One that says how many scenarios are measured at once. */
+    public Configuration(
+            Path file,
+            long messages,
+            Duration timeLimit,
+            int jobs,
+            Owners owners,
+            Map<String, Program> brokers,
+            Optional<Program> feeder,
+            Optional<ThroughputPrograms> throughput,
+            List<ConfiguredScenario> scenarios) {
+        this(file, messages, timeLimit, jobs, owners, brokers, feeder, throughput, scenarios, false);
     }
 
     /**

@@ -55,7 +55,8 @@ final class ConfigurationReader {
                 brokers(top, programs),
                 top.optional("feeder", node -> programs.service(Section.section(node))),
                 top.optional("throughput", node -> throughput(Section.section(node), programs)),
-                top.required("scenarios", node -> scenarios(node, new ScenarioReader(programs, schema))));
+                top.required("scenarios", node -> scenarios(node, new ScenarioReader(programs, schema))),
+                schema == Schema.OPEN && !top.entries().containsKey("jobs"));
     }
 
     private Path folder() {

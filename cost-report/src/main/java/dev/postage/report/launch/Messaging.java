@@ -39,7 +39,8 @@ public final class Messaging {
     public static Messaging start(
             String name, Program broker, Program feeder, ChildJvm jvm, Path folder, Cleanup cleanup)
             throws LaunchException, InterruptedException {
-        Service service = plain(jvm, folder).service("the broker '" + name + "'", broker, START_LIMIT, cleanup);
+        Service service =
+                plain(jvm, folder).service("the broker '" + name + "'", broker.shortLived(), START_LIMIT, cleanup);
         if (service.greeting().isEmpty()) {
             service.close();
             throw new LaunchException("the broker '" + name
@@ -65,7 +66,7 @@ public final class Messaging {
             String uri, Optional<Service> broker, Program feeder, ChildJvm jvm, Path folder, Cleanup cleanup)
             throws LaunchException, InterruptedException {
         Program filled = feeder.filled(Map.of(ScenarioPlan.BROKER, uri));
-        Service service = plain(jvm, folder).service("the feeder", filled, START_LIMIT, cleanup);
+        Service service = plain(jvm, folder).service("the feeder", filled.shortLived(), START_LIMIT, cleanup);
         return new Messaging(uri, broker, service, cleanup);
     }
 

@@ -84,7 +84,7 @@ record PinnedBase(Path folder, Clock clock) {
     private static void run(ChildJvm jvm, Program program, String failure, Cleanup cleanup)
             throws LaunchException, InterruptedException {
         PrintStream nowhere = new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8);
-        try (Child child = Child.start(jvm.plain(program, program.directory()), nowhere, cleanup)) {
+        try (Child child = Child.start(jvm.plain(program.shortLived(), program.directory()), nowhere, cleanup)) {
             Child.Ending ending = child.await(LIMIT);
             if (ending instanceof Child.Ending.OutOfTime) {
                 throw new LaunchException(

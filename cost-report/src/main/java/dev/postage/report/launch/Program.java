@@ -3,6 +3,7 @@ package dev.postage.report.launch;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * A Java program as it is typed after {@code java}: options, class or jar, arguments. Words may hold placeholders such
@@ -34,6 +35,15 @@ public record Program(List<String> words, Path directory, Inputs inputs) {
                 words.stream().map(word -> filled(word, values)).toList(),
                 directory,
                 inputs.filled(text -> filled(text, values)));
+    }
+
+    /** The same without the second compiler, which takes longer than a few seconds of work gain by it. Its own options win. */
+    Program shortLived() {
+        return new Program(
+                Stream.concat(Stream.of("-XX:TieredStopAtLevel=1"), words.stream())
+                        .toList(),
+                directory,
+                inputs);
     }
 
     private static String filled(String word, Map<String, String> values) {

@@ -40,7 +40,8 @@ final class RunConditions {
      * @param base what the JVM started with, in a folder of another name each time
      * @throws IOException when the class path or the standard input cannot be read, and when bodies were counted that a compiler may have replaced
      */
-    static Run added(Run run, ChildJvm jvm, ScenarioPlan plan, Program filled, PinnedBase base) throws IOException {
+    static Run added(Run run, ChildJvm jvm, ScenarioPlan plan, Program filled, PinnedBase base, ClassPathDigest digest)
+            throws IOException {
         List<String> intrinsics = jvm.mode().intrinsics(jvm.java());
         TreeMap<String, String> entries =
                 new TreeMap<>(ExecutionMode.entries(run.fingerprint().entries(), intrinsics));
@@ -48,7 +49,7 @@ final class RunConditions {
             throw new IOException("the VM says it ran with a compiler or with intrinsics that its command line does not"
                     + " show, expected what the command line says: put flags of the JIT there and into no file");
         }
-        entries.put(Fingerprint.PROGRAM + "classPath", ClassPathDigest.of(filled));
+        entries.put(Fingerprint.PROGRAM + "classPath", digest.remembered(filled));
         entries.put(Fingerprint.PACKAGES, OwnPackages.of(plan));
         entries.putAll(InputConditions.of(plan.program()));
         // fewer threads or classes give lower numbers, which are no improvement

@@ -70,6 +70,21 @@ public final class ScenarioRunner {
         return new ScenarioRunner(jvm, messaging, limit, copy, own, cleanup, base);
     }
 
+    /** The same with a broker. */
+    public ScenarioRunner with(Optional<Messaging> broker) {
+        return new ScenarioRunner(jvm, broker, limit, copy, folder, cleanup, base);
+    }
+
+    /** Does beforehand what the first run of a scenario would have to wait for. Any thread; it needs no broker. */
+    public void prepare(ScenarioPlan plan) throws InterruptedException {
+        try {
+            base.get(plan.clock());
+            base.digest().remembered(plan.program());
+        } catch (LaunchException | IOException e) {
+            // the run tries it again, and tells with its name what is wrong
+        }
+    }
+
     /**
      * What runs the same scenarios, with the same broker, uncounted.
      *
@@ -151,7 +166,7 @@ public final class ScenarioRunner {
         List<String> lastLines = child.lastLines();
         try {
             Run run = RunFile.read(counts, deliveries, plan.threads(), plan.hasDeliveryPoint());
-            return RunConditions.added(run, jvm, plan, program, base.get(plan.clock()))
+            return RunConditions.added(run, jvm, plan, program, base.get(plan.clock()), base.digest())
                     .withFingerprint(Surroundings.of(program, jvm.environment()));
         } catch (NoSuchFileException e) {
             throw new LaunchException(

@@ -10,12 +10,18 @@ final class SharedBase {
     private final Path folder;
     private final Cleanup cleanup;
     private final Map<Clock, PinnedBase> made = new EnumMap<>(Clock.class);
+    private final ClassPathDigest digest = new ClassPathDigest();
 
     /** @param folder where it is made */
     SharedBase(ChildJvm jvm, Path folder, Cleanup cleanup) {
         this.jvm = jvm;
         this.folder = folder;
         this.cleanup = cleanup;
+    }
+
+    /** Knows the class paths of earlier runs. */
+    ClassPathDigest digest() {
+        return digest;
     }
 
     /**

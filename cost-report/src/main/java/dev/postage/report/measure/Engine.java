@@ -5,8 +5,8 @@ import dev.postage.report.launch.Cleanup;
 import dev.postage.report.launch.LaunchException;
 import dev.postage.report.launch.PlainRunner;
 import dev.postage.report.launch.ScenarioPlan;
+import dev.postage.report.launch.ScenarioRunner;
 import dev.postage.report.verdict.Report;
-import dev.postage.report.verdict.ScenarioResult;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -39,24 +39,12 @@ public final class Engine implements AutoCloseable {
         listener.begins(request.runs());
         Finished finished = new Finished(request);
         try (Cleanup.Held<Cleanup> call = cleanup.hold(Cleanup::new, Cleanup::close)) {
-            List<ScenarioMeasurement> measurements = new ArrayList<>();
-            while (measurements.size() < request.lanes()) {
-                measurements.add(new ScenarioMeasurement(
-                        runners.counting(request.needsBroker(), call.value()), request, listener));
+            List<ScenarioRunner> lanes = new ArrayList<>();
+            while (lanes.size() < request.lanes()) {
+                lanes.add(runners.counting(request.plans(), call.value()));
             }
-            List<Lanes.Job<ScenarioMeasurement, ScenarioResult>> work = new ArrayList<>();
-            for (PlannedScenario scenario : request.scenarios()) {
-                int number = work.size() + 1;
-                work.add(measurement -> {
-                    listener.scenarioBegins(
-                            scenario.scenario().name(),
-                            number,
-                            request.scenarios().size());
-                    ScenarioResult result = measurement.of(scenario);
-                    return closed ? result : finished.add(result);
-                });
-            }
-            Report report = new Report(new Lanes<>(measurements).all(work), request.ratchet());
+            Schedule schedule = new Schedule(request, listener, result -> closed ? result : finished.add(result));
+            Report report = new Report(schedule.results(lanes), request.ratchet());
             requireOpen();
             return report;
         } catch (InterruptedException e) {
@@ -82,7 +70,7 @@ public final class Engine implements AutoCloseable {
             throws LaunchException, InterruptedException {
         listener.begins(shape.wholeRun() ? 1 : 2);
         try (Cleanup.Held<Cleanup> call = cleanup.hold(Cleanup::new, Cleanup::close)) {
-            HeardRuns runs = new HeardRuns(runners.byPath(plan.needsBroker(), call.value()), plan, listener);
+            HeardRuns runs = new HeardRuns(runners.byPath(plan, call.value()), plan, listener);
             return new TreeMeasurement(runs, shape).of(messages);
         }
     }
@@ -97,8 +85,7 @@ public final class Engine implements AutoCloseable {
             throws LaunchException, InterruptedException {
         listener.begins(2);
         try (Cleanup.Held<Cleanup> call = cleanup.hold(Cleanup::new, Cleanup::close)) {
-            return ExactCost.of(
-                    new HeardRuns(runners.counting(plan.needsBroker(), call.value()), plan, listener), messages);
+            return ExactCost.of(new HeardRuns(runners.counting(List.of(plan), call.value()), plan, listener), messages);
         }
     }
 
@@ -110,7 +97,7 @@ public final class Engine implements AutoCloseable {
      * @throws LaunchException when its broker does not get ready
      */
     public PlainRunner uncounted(ScenarioPlan plan, Duration longer) throws LaunchException, InterruptedException {
-        return runners.counting(plan.needsBroker(), cleanup).uncounted(longer);
+        return runners.uncounted(plan, longer);
     }
 
     @Override

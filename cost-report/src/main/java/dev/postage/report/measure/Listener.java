@@ -23,6 +23,9 @@ public interface Listener {
      */
     default void scenarioBegins(String scenario, int number, int all) {}
 
+    /** A scenario that failed or was not exact beside others is measured again, alone. */
+    default void scenarioRepeats(String scenario) {}
+
     /** A run of so many deliveries begins. */
     default void runBegins(String scenario, long deliveries) {}
 

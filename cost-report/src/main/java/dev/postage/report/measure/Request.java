@@ -1,6 +1,7 @@
 package dev.postage.report.measure;
 
 import dev.postage.report.cost.Owners;
+import dev.postage.report.launch.ScenarioPlan;
 import dev.postage.report.verdict.Judge;
 import java.util.List;
 
@@ -13,9 +14,17 @@ import java.util.List;
  * @param owners who pays for which class
  * @param judge knows the baseline, and limits besides those of each scenario
  * @param ratchet whether improvements have an exit code of their own
+ * @param independent whether scenarios are known to share no port or file; else one that fails or is not exact beside
+ *     others is measured again alone
  */
 public record Request(
-        List<PlannedScenario> scenarios, RunSeries series, int jobs, Owners owners, Judge judge, boolean ratchet) {
+        List<PlannedScenario> scenarios,
+        RunSeries series,
+        int jobs,
+        Owners owners,
+        Judge judge,
+        boolean ratchet,
+        boolean independent) {
 
     public Request {
         scenarios = List.copyOf(scenarios);
@@ -25,13 +34,28 @@ public record Request(
         }
     }
 
+    /** Of scenarios that are known to be independent. */
+    public Request(
+            List<PlannedScenario> scenarios, RunSeries series, int jobs, Owners owners, Judge judge, boolean ratchet) {
+        this(scenarios, series, jobs, owners, judge, ratchet, true);
+    }
+
+    /**
+     * The same tried side by side, without knowing that scenarios are independent.
+     *
+     * @param most how many at once, at least 1
+     */
+    public Request sideBySide(int most) {
+        return new Request(scenarios, series, most, owners, judge, ratchet, false);
+    }
+
     /** How many scenarios really are measured at once. */
     int lanes() {
         return Math.min(jobs, scenarios.size());
     }
 
-    boolean needsBroker() {
-        return scenarios.stream().anyMatch(each -> each.plan().needsBroker());
+    List<ScenarioPlan> plans() {
+        return scenarios.stream().map(PlannedScenario::plan).toList();
     }
 
     /** How many runs there are in all. */

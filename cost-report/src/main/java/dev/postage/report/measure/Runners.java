@@ -4,9 +4,14 @@ import dev.postage.report.launch.ChildJvm;
 import dev.postage.report.launch.Cleanup;
 import dev.postage.report.launch.LaunchException;
 import dev.postage.report.launch.Messaging;
+import dev.postage.report.launch.PlainRunner;
 import dev.postage.report.launch.RunFolder;
+import dev.postage.report.launch.ScenarioPlan;
 import dev.postage.report.launch.ScenarioRunner;
+import java.nio.file.Path;
+import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -14,11 +19,8 @@ import java.util.Optional;
 final class Runners {
     private final Setting setting;
     private final Cleanup cleanup;
-    private final Map<Kind, ScenarioRunner> first = new HashMap<>();
+    private final Map<ChildJvm, ScenarioRunner> first = new HashMap<>();
     private Optional<Messaging> messaging = Optional.empty();
-
-    /** What tells runners apart that share no woven classes. */
-    private record Kind(boolean byPath, boolean broker) {}
 
     /** @param cleanup ends all that is started here */
     Runners(Setting setting, Cleanup cleanup) {
@@ -29,38 +31,69 @@ final class Runners {
     /**
      * A runner for one thread, that counts by method.
      *
-     * @param broker whether its scenarios need one
+     * @param plans what it may have to run, the first one first
      * @param call removes its files
      * @throws LaunchException when the broker does not get ready
      */
-    ScenarioRunner counting(boolean broker, Cleanup call) throws LaunchException, InterruptedException {
-        return first(new Kind(false, broker)).beside(RunFolder.make(call));
+    ScenarioRunner counting(List<ScenarioPlan> plans, Cleanup call) throws LaunchException, InterruptedException {
+        return ready(first(setting.jvm()), plans).beside(RunFolder.make(call));
     }
 
     /** The same that counts by call path too. */
-    ScenarioRunner byPath(boolean broker, Cleanup call) throws LaunchException, InterruptedException {
-        return first(new Kind(true, broker)).beside(RunFolder.make(call));
+    ScenarioRunner byPath(ScenarioPlan plan, Cleanup call) throws LaunchException, InterruptedException {
+        return ready(first(setting.jvm().byPath()), List.of(plan)).beside(RunFolder.make(call));
     }
 
-    private synchronized ScenarioRunner first(Kind kind) throws LaunchException, InterruptedException {
-        if (!first.containsKey(kind)) {
-            first.put(kind, made(kind));
+    /**
+     * One that counts nothing, whose files stay to the end.
+     *
+     * @param longer how much more time than a counted run it may take
+     */
+    PlainRunner uncounted(ScenarioPlan plan, Duration longer) throws LaunchException, InterruptedException {
+        return first(setting.jvm())
+                .with(plan.needsBroker() ? messaging() : Optional.empty())
+                .beside(RunFolder.make(cleanup))
+                .uncounted(longer);
+    }
+
+    private synchronized ScenarioRunner first(ChildJvm jvm) throws LaunchException {
+        if (!first.containsKey(jvm)) {
+            Path folder = RunFolder.make(cleanup);
+            first.put(
+                    jvm,
+                    new ScenarioRunner(jvm, Optional.empty(), setting.timeLimit(), setting.output(), folder, cleanup));
         }
-        return first.get(kind);
+        return first.get(jvm);
     }
 
-    private ScenarioRunner made(Kind kind) throws LaunchException, InterruptedException {
-        ChildJvm jvm = kind.byPath() ? setting.jvm().byPath() : setting.jvm();
-        return new ScenarioRunner(
-                jvm,
-                kind.broker() ? messaging() : Optional.empty(),
-                setting.timeLimit(),
-                setting.output(),
-                RunFolder.make(cleanup),
-                cleanup);
+    /** A broker takes seconds to start, and so does weaving the JDK: neither waits for the other. */
+    private ScenarioRunner ready(ScenarioRunner runner, List<ScenarioPlan> plans)
+            throws LaunchException, InterruptedException {
+        if (plans.stream().noneMatch(ScenarioPlan::needsBroker)) {
+            return runner;
+        }
+        Thread early = new Thread(() -> prepare(runner, plans.get(0)), "preparation");
+        early.start();
+        try {
+            ScenarioRunner ready = runner.with(messaging());
+            early.join();
+            return ready;
+        } finally {
+            // it writes into a folder that is removed when the broker has failed
+            early.interrupt();
+            early.join();
+        }
     }
 
-    private Optional<Messaging> messaging() throws LaunchException, InterruptedException {
+    private static void prepare(ScenarioRunner runner, ScenarioPlan plan) {
+        try {
+            runner.prepare(plan);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private synchronized Optional<Messaging> messaging() throws LaunchException, InterruptedException {
         if (messaging.isEmpty() && setting.broker().isPresent()) {
             messaging = Optional.of(setting.broker().get().start(setting.jvm(), RunFolder.make(cleanup), cleanup));
         }

@@ -1,6 +1,7 @@
 package dev.postage.report.measure;
 
 import dev.postage.report.cost.Cost;
+import dev.postage.report.cost.Vote;
 import dev.postage.report.launch.ClassFiles;
 import dev.postage.report.launch.LaunchException;
 import dev.postage.report.launch.ScenarioRunner;
@@ -12,6 +13,7 @@ import dev.postage.report.verdict.Judged;
 import dev.postage.report.verdict.ScenarioResult;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * From runs to a judged cost, for one scenario after the other.
@@ -26,11 +28,7 @@ record ScenarioMeasurement(ScenarioRunner runner, Request request, Listener list
     ScenarioResult of(PlannedScenario planned) throws InterruptedException {
         String name = planned.scenario().name();
         try {
-            List<RunSet> measurements = new ArrayList<>();
-            for (int i = 0; i < request.series().measurements(); i++) {
-                measurements.add(request.series().set(runs(planned)));
-            }
-            RunSet.requireAlike(measurements);
+            List<RunSet> measurements = measurements(planned);
             return request.series().settles(planned.scenario().expectation())
                     ? new Settlement(heard(planned), request.series(), planned, sets -> judged(planned, sets))
                             .of(measurements.get(0))
@@ -41,6 +39,31 @@ record ScenarioMeasurement(ScenarioRunner runner, Request request, Listener list
         } catch (RunException e) {
             return new Failed(name, e.getMessage());
         }
+    }
+
+    /** Measures one scenario without further runs and without a word of its failure: empty unless all its JVMs agree. */
+    Optional<Judged> ifExact(PlannedScenario planned) throws InterruptedException {
+        try {
+            List<RunSet> measurements = measurements(planned);
+            boolean open =
+                    request.series().settles(planned.scenario().expectation()) && !Vote.agreed(measurements.get(0));
+            return open
+                    ? Optional.empty()
+                    : Optional.of(judged(planned, measurements))
+                            .filter(judged -> judged.cost().exact());
+        } catch (LaunchException | RunException e) {
+            return Optional.empty();
+        }
+    }
+
+    private List<RunSet> measurements(PlannedScenario planned)
+            throws LaunchException, RunException, InterruptedException {
+        List<RunSet> measurements = new ArrayList<>();
+        for (int i = 0; i < request.series().measurements(); i++) {
+            measurements.add(request.series().set(runs(planned)));
+        }
+        RunSet.requireAlike(measurements);
+        return measurements;
     }
 
     private List<RunSet> proof(PlannedScenario planned, List<RunSet> measurements)

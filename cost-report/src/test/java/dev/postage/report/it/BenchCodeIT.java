@@ -105,6 +105,11 @@ final class BenchCodeIT {
         assertThat(folder.resolve("part.md")).content().contains("good", missing);
     }
 
+    private boolean isFilled() throws Exception {
+        Path orders = folder.resolve("feeder");
+        return Files.exists(orders) && Files.readString(orders).contains("fill ");
+    }
+
     private static String[] with(String[] options, String... more) {
         return Stream.of(options, more).flatMap(Stream::of).toArray(String[]::new);
     }
@@ -126,7 +131,7 @@ final class BenchCodeIT {
                 // broker, feeder and, once the queue is filled, the scenario; not by its command line, whose long list
                 // of
                 // intrinsics the VM cuts off before the main class
-                .until(() -> run.jvms().size() == 3);
+                .until(() -> isFilled() && run.jvms().size() == 3);
         List<ProcessHandle> descendants = run.jvms();
         assertThat(descendants).hasSize(3);
         run.process().destroy();

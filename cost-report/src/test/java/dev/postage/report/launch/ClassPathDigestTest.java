@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -21,6 +22,21 @@ final class ClassPathDigestTest {
         Path file = folder.resolve(name);
         Files.createDirectories(file.getParent());
         Files.writeString(file, content);
+    }
+
+    @Test
+    void aRememberedDigestMovesWithAChangeThatKeepsSizeAndDate() throws Exception {
+        Program program = new Program(List.of("-cp", "one", "app.Main"), folder);
+        ClassPathDigest digests = new ClassPathDigest();
+        write("one/a", "bc");
+        FileTime date = Files.getLastModifiedTime(folder.resolve("one/a"));
+        // SHA-256 of name and content, "abc"
+        String digest = "ba7816bf8f01cfea414140de5dae2223b00361a396177a9cb410ff61f20015ad";
+        assertThat(List.of(digests.remembered(program), digests.remembered(program)))
+                .containsOnly(digest);
+        write("one/a", "cb");
+        Files.setLastModifiedTime(folder.resolve("one/a"), date);
+        assertThat(digests.remembered(program)).isEqualTo(digest("one")).isNotEqualTo(digest);
     }
 
     @Test

@@ -1,0 +1,69 @@
+package dev.postage.report.it;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import com.sun.management.OperatingSystemMXBean;
+import dev.postage.report.launch.programs.Jealous;
+import dev.postage.report.launch.programs.Messages;
+import java.lang.management.ManagementFactory;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Scenarios of a configuration that does not say how many run at once. */
+final class SideBySideIT {
+    private static final String CONFIGURATION = """
+            schema: 2
+            messages: 12
+            classPath: %1$s
+            scenarios:
+              - {name: one, main: %2$s, arguments: [%4$s, "{n}"], delivery: %3$s#handle, clock: real}
+              - {name: two, main: %2$s, arguments: [%4$s, "{n}"], delivery: %3$s#handle, clock: real}
+              - {name: varying, main: %2$s, arguments: [%4$s, "{n}"], delivery: %3$s#handle, clock: real, expect: varies}
+            """;
+
+    @TempDir
+    private Path folder;
+
+    @BeforeEach
+    void needsRoomForTwo() {
+        OperatingSystemMXBean system = ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class);
+        assumeTrue(
+                system.getAvailableProcessors() > 1 && system.getTotalMemorySize() >= 6L << 30, "no room for two JVMs");
+    }
+
+    @Test
+    void ofTwoThatAreInEachOthersWayOneIsMeasuredAgainAlone() throws Exception {
+        CommandLineRun run = bench(Jealous.class, "plain").ends(0);
+        assertThat(folder.resolve("met")).exists();
+        assertThat(run.out()).containsPattern("one +([0-9.,]+) +1.0 +32.0 .* exact .*\ntwo +\\1 +1.0 +32.0 .* exact ");
+        assertThat(run.err())
+                .doesNotContain("the file is taken")
+                .containsOnlyOnce("once more, alone: ")
+                .endsWith(" had no exact result beside other scenarios\nscenario 3 of 3: varying\n");
+    }
+
+    @Tag("ci")
+    @Test
+    void whatFailsAloneTooIsToldOnce() throws Exception {
+        CommandLineRun run = bench(Messages.class, "broken").ends(1);
+        assertThat(run.err().lines())
+                .filteredOn(line -> line.contains("no message number 1"))
+                .hasSize(3);
+        assertThat(run.err().lines())
+                .filteredOn(line -> line.startsWith("once more, alone"))
+                .hasSize(2);
+    }
+
+    private CommandLineRun bench(Class<?> main, String way) throws Exception {
+        Path classes = Path.of("target", "test-classes").toAbsolutePath();
+        Files.writeString(
+                folder.resolve("postage.yaml"),
+                CONFIGURATION.formatted(classes, main.getName(), Messages.class.getName(), way));
+        return CommandLineRun.start(folder, "bench-code");
+    }
+}

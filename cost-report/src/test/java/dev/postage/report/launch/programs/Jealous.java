@@ -1,0 +1,28 @@
+package dev.postage.report.launch.programs;
+
+import java.io.File;
+import java.io.IOException;
+
+/**
+ * Needs a file for itself, as others need a port, and fails where another has it. It keeps the file until
+ * that has happened once, so that two which run side by side do meet.
+ */
+public final class Jealous {
+    private Jealous() {}
+
+    public static void main(String[] arguments) throws IOException, InterruptedException {
+        File taken = new File("taken");
+        File met = new File("met");
+        if (!taken.createNewFile()) {
+            met.createNewFile();
+            throw new IOException("the file is taken");
+        }
+        while (!met.exists()) {
+            Thread.sleep(20);
+        }
+        for (int i = Integer.parseInt(arguments[arguments.length - 1]); i > 0; i--) {
+            Messages.handle(i);
+        }
+        taken.delete();
+    }
+}
