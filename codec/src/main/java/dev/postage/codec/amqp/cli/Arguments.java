@@ -62,8 +62,8 @@ final class Arguments {
         return value(name).orElseThrow(() -> new UsageException(name + " is missing: write it with its value"));
     }
 
-    /** The file to read, empty for the standard input. */
+    /** The file to read, empty for the standard input, which {@code -} names too. */
     String file() {
-        return file;
+        return file.equals("-") ? "" : file;
     }
 }

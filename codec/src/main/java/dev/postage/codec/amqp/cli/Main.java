@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.NoSuchFileException;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -85,6 +86,8 @@ public final class Main {
             return Invocation.of(words).run(in, out) ? OK : BAD_MESSAGE;
         } catch (UsageException e) {
             err.println("postage amqp: " + e.getMessage());
+        } catch (NoSuchFileException e) {
+            err.println("postage amqp: no file " + e.getFile() + " found: name one, or none to read the input");
         } catch (IOException e) {
             err.println("postage amqp: " + e + ": name a file that can be read");
         } catch (OutOfMemoryError e) {

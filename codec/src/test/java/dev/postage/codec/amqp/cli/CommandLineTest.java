@@ -141,13 +141,21 @@ class CommandLineTest {
                 "checksum --add md5 | --add is md5: write crc32 or adler32",
                 "convert --to mqtt | --to is mqtt: write 0-9-1, mqtt5 or 1.0",
                 "convert | the message is 1.0 already: write --from or --to 0-9-1 or mqtt5",
-                "inspect /no/such/file | java.nio.file.NoSuchFileException: /no/such/file: name a file that can be read"
+                "inspect /no/such/file | no file /no/such/file found: name one, or none to read the input"
             })
     void exitsWithTwoAndSaysWhatToWrite(String words, String message) throws Exception {
         CommandLine.Outcome outcome = commandLine().run(new byte[0], words.split(" "));
         assertThat(outcome.err()).isEqualTo("postage amqp: " + message + System.lineSeparator());
         assertThat(outcome.out()).isEmpty();
         assertThat(outcome.code()).isEqualTo(2);
+    }
+
+    @Test
+    void aDashNamesTheStandardInput() throws Exception {
+        assertThat(commandLine()
+                        .run(Vectors.hex("00537740"), "inspect", "--json", "-")
+                        .out())
+                .startsWith("{\"ok\":true,\"body\":\"value\",\"bare\":[0,4],");
     }
 
     @Test
