@@ -11,7 +11,7 @@ final class Contents implements Opcodes {
     /** What woven code has in the place of the number of its class. */
     private static final int CLASS_NUMBER = 0x50A7A6E5;
 
-    private static final int ALMOST_ALL = 65_500;
+    private static final int ALMOST_ALL = 65_515;
     private static final String CLASS_ITSELF = "";
 
     private Contents() {}
