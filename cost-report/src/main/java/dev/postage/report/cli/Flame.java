@@ -11,6 +11,7 @@ import dev.postage.report.launch.Cleanup;
 import dev.postage.report.launch.LaunchException;
 import dev.postage.report.launch.ScenarioPlan;
 import dev.postage.report.measure.Engine;
+import dev.postage.report.render.flame.GrownCall;
 import dev.postage.report.verdict.ExitCode;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -137,6 +138,7 @@ final class Flame implements Callable<Integer> {
         Optional<Owners> owners = byOwner ? Optional.of(Owners.standard()) : Optional.empty();
         Named earlier = new Named(compared.get(0).toString(), before);
         file.write(after, treeOptions.metric(), Optional.of(earlier), owners, List.of());
+        tellGrowth(before, after, Owners.standard());
     }
 
     private void measure(FlameOutput file)
@@ -163,9 +165,16 @@ final class Flame implements Callable<Integer> {
         List<String> notes = progress.notes();
         notes.forEach(note -> console.err().println("postage: " + note));
         file.write(tree, treeOptions.metric(), earlier, owners, notes);
+        earlier.ifPresent(before -> tellGrowth(before.tree(), tree, subject.owners()));
         if (savedBaseline.isPresent()) {
             save(tree, subject.baselines().treeFile(savedBaseline.get(), name));
         }
+    }
+
+    private void tellGrowth(RecordedTree before, RecordedTree after, Owners owners) {
+        new GrownCall(treeOptions.metric(), owners)
+                .between(before.tree(), after.tree(), after.messages())
+                .ifPresent(console.err()::println);
     }
 
     private void save(RecordedTree tree, Path file) throws IOException {
@@ -188,7 +197,8 @@ final class Flame implements Callable<Integer> {
         RecordedTree tree = baselines
                 .tree(name, chosen)
                 .orElseThrow(() -> new IOException("no call paths of '" + chosen + "' found for the baseline '" + name
-                        + "' in " + baselines.treeFile(name, chosen) + ": save them with --save-baseline " + name));
+                        + "' in " + baselines.treeFile(name, chosen) + ": save them with --save-baseline " + name
+                        + " on the earlier code"));
         return new Named("baseline " + name, tree);
     }
 
