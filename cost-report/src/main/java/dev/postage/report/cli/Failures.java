@@ -57,6 +57,11 @@ final class Failures implements IParameterExceptionHandler, IExecutionExceptionH
     }
 
     private void showUsage(ParameterException failure, CommandLine command) {
+        boolean positional =
+                failure.getArgSpec() != null && failure.getArgSpec().isPositional();
+        if (positional && options(command).contains("--scenario")) {
+            err.println("A scenario is chosen with --scenario NAME.");
+        }
         if (failure instanceof UnmatchedArgumentException) {
             err.println("Valid options are " + String.join(", ", options(command)) + ".");
             for (String synopsis : command.getCommandSpec().usageMessage().customSynopsis()) {

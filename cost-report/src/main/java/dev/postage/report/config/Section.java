@@ -84,7 +84,9 @@ record Section(Position position, String path, Map<String, Entry> entries) imple
     /** Reads a single value that is neither empty nor holds what no file name and no option can hold. */
     static String text(Node node) throws ConfigurationException {
         if (!(node instanceof Node.Text text) || text.text().isEmpty()) {
-            throw unexpected(node, "one value");
+            throw unexpected(
+                    node,
+                    node instanceof Section ? "one value: put one with braces in quotes, as \"{n}\"" : "one value");
         }
         if (text.text().chars().anyMatch(Character::isISOControl)) {
             throw unexpected(node, "one without line ends and other control characters");

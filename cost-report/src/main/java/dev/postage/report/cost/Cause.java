@@ -52,7 +52,7 @@ public enum Cause {
     CONTENTION(
             "contention",
             "Threads race for a value or wait for each other, and whoever comes second does more: handle messages on one"
-                    + " thread, or choose with --threads whose work counts."),
+                    + " thread, and leave their hand-over out with --inside your handler or with --threads."),
     /** Threads that are started, and what a thread does first. */
     THREAD_START(
             "thread start",

@@ -31,7 +31,9 @@ record ScenarioEnd(Optional<Messaging> messaging, Duration limit) {
         throw new LaunchException(
                 subject(plan, deliveries)
                         + fate(ending, lastLines)
-                        + ClockHint.of(plan, lastLines).orElseGet(() -> InputHint.of(child.command(), lastLines)),
+                        + ClockHint.of(plan, lastLines)
+                                .or(() -> MainHint.of(plan.program(), lastLines))
+                                .orElseGet(() -> InputHint.of(child.command(), lastLines)),
                 lastLines);
     }
 

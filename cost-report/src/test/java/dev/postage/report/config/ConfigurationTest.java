@@ -235,6 +235,7 @@ final class ConfigurationTest {
                 new Mistake("jobs: 3", "jobs: 0"),
                 new Mistake("jobs: 3", "jobs: 65"),
                 new Mistake("jobs: 3", "jobs: all"),
+                new Mistake("jobs: 3", "jobs: {n}"),
                 new Mistake("app.jar, \"lib/*\"", "nope.jar"),
                 new Mistake("lib/*", "nope/*"),
                 new Mistake("lib/*", "a\\0b"),

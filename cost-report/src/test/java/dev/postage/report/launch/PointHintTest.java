@@ -42,6 +42,21 @@ final class PointHintTest {
                 .isZero();
     }
 
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "classes | Import | ; write its full name, with the package: 'com.acme.Import'",
+                "classes | java | ; leave 'java' out, and type only what follows it",
+                "out | com.acme.Import | ; 'out' of the class path does not exist: build it, or correct its name"
+            })
+    void aMainClassThatIsNotFoundGetsAHintToo(String classPath, String main, String hint) {
+        Program program = new Program(List.of("-cp", classPath, main), folder);
+        assertThat(MainHint.of(program, List.of("Error: Could not find or load main class " + main)))
+                .hasValue(hint);
+        assertThat(MainHint.of(program, List.of("no orders today"))).isEmpty();
+    }
+
     @Test
     void saysWhatWasFoundWhatWasExpectedAndWhatToWrite() {
         assertThat(hint("Import#order", "-cp", "missing:classes", "com.acme.Import"))
