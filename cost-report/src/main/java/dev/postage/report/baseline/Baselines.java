@@ -69,11 +69,16 @@ public final class Baselines {
      * @throws IllegalArgumentException if {@link #isName} says no to the first
      */
     public Optional<RecordedTree> tree(String name, String scenario) throws IOException {
+        return storedTree(name, scenario).map(StoredTree::recorded);
+    }
+
+    /** The same, with whether their file is known to be whole. */
+    public Optional<StoredTree> storedTree(String name, String scenario) throws IOException {
         // without the hash several scenarios once shared a file
         for (Path file : List.of(treeFile(name, scenario), treeFileOf(name, plain(scenario)))) {
             if (Files.exists(file)) {
-                RecordedTree tree = CallTreeFile.read(file);
-                if (tree.scenario().equals(scenario)) {
+                StoredTree tree = CallTreeFile.stored(file);
+                if (tree.recorded().scenario().equals(scenario)) {
                     return Optional.of(tree);
                 }
             }

@@ -28,7 +28,7 @@ public final class CallTreeFile {
 
     static final String VERSION = "call-tree-version 2";
 
-    /** Has no last line, so that nothing tells whether a part of the file is lost. */
+    /** Needs no last line: see {@link StoredTree}. */
     static final String WITHOUT_END = "call-tree-version 1";
 
     private CallTreeFile() {}
@@ -58,6 +58,16 @@ public final class CallTreeFile {
      * @throws IOException if it cannot be read
      */
     public static RecordedTree read(Path file) throws IOException {
+        return stored(file).recorded();
+    }
+
+    /**
+     * The same, with whether the file is known to be whole.
+     *
+     * @throws BaselineFormatException if it is damaged or none
+     * @throws IOException if it cannot be read
+     */
+    public static StoredTree stored(Path file) throws IOException {
         // decoded without a complaint: what is no text is no number or word either
         return new CallTreeReader(file.toString(), TextFile.read(file).split("\n", -1)).read();
     }

@@ -5,11 +5,15 @@ import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.MethodKey;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 
 /** Reads the text of {@link CallTreeFile}; whatever is wrong is told with its line. */
 final class CallTreeReader {
     private static final int WORDS = 7;
     private static final String END = "end ";
+
+    /** Or the word for none. */
+    private static final Pattern DESCRIPTOR = Pattern.compile("\\\\e|\\(.*\\)\\[*([VZBCSIJFD]|L[^;]+;)");
 
     /** Sums of two such numbers need no check. */
     private static final long HIGHEST = 999_999_999_999_999_999L;
@@ -24,13 +28,14 @@ final class CallTreeReader {
     private Counts total = Counts.ZERO;
     private int at;
     private int paths;
+    private int lastPath;
 
     CallTreeReader(String file, String[] lines) {
         this.file = file;
         this.lines = lines;
     }
 
-    RecordedTree read() throws BaselineFormatException {
+    StoredTree read() throws BaselineFormatException {
         try {
             return parsed();
         } catch (IllegalArgumentException e) {
@@ -38,7 +43,7 @@ final class CallTreeReader {
         }
     }
 
-    private RecordedTree parsed() {
+    private StoredTree parsed() {
         String version = next();
         boolean ends = version.equals(CallTreeFile.VERSION);
         if (!ends && !version.equals(CallTreeFile.WITHOUT_END)) {
@@ -49,19 +54,27 @@ final class CallTreeReader {
         long messages = number(value("messages"), 1);
         String unit = value("unit");
         String jdk = value("jdk");
+        boolean ended = paths(ends);
+        return new StoredTree(file, lastPath, new RecordedTree(scenario, messages, unit, jdk, builder.build()), ended);
+    }
+
+    /** Reads all paths; whether their number follows. */
+    private boolean paths(boolean needsEnd) {
+        lastPath = at;
         String line = next();
         while (!line.isEmpty() && !line.startsWith(END)) {
             path(line.split(" ", -1));
             paths++;
+            lastPath = at;
             line = next();
         }
-        if (ends && !line.equals(END + paths)) {
+        if ((needsEnd || !line.isEmpty()) && !line.equals(END + paths)) {
             throw new IllegalArgumentException((line.isEmpty() ? "the end of the file" : "'" + Excerpt.of(line) + "'")
                     + " found behind " + paths + " paths, expected '" + END
                     + "' and their number: a part of the file is"
                     + " lost, write it anew");
         }
-        return new RecordedTree(scenario, messages, unit, jdk, builder.build());
+        return !line.isEmpty();
     }
 
     /** The next line that is not empty; nothing at the end. */
@@ -87,6 +100,10 @@ final class CallTreeReader {
         if (words.length != WORDS) {
             throw new IllegalArgumentException(words.length + " words found, expected " + WORDS
                     + ": depth, instructions, blocks, bytes, class, name, descriptor");
+        }
+        if (at == lines.length && !DESCRIPTOR.matcher(words[6]).matches()) {
+            throw new IllegalArgumentException("the end of the file found behind '" + Excerpt.of(words[6])
+                    + "', expected a whole descriptor: a part of the file is lost, write it anew");
         }
         long depth = number(words[0], 0);
         if (depth > open.size()) {

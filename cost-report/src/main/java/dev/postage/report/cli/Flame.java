@@ -3,6 +3,7 @@ package dev.postage.report.cli;
 import dev.postage.report.baseline.Baselines;
 import dev.postage.report.baseline.CallTreeFile;
 import dev.postage.report.baseline.RecordedTree;
+import dev.postage.report.baseline.StoredTree;
 import dev.postage.report.cli.FlameOutput.Named;
 import dev.postage.report.config.ConfigurationException;
 import dev.postage.report.cost.Owners;
@@ -20,6 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -132,9 +134,13 @@ final class Flame implements Callable<Integer> {
         if (!words.isEmpty()) {
             throw wrong("'" + words.get(0) + "' and --diff found, expected one of them: --diff measures nothing");
         }
-        RecordedTree before = CallTreeFile.read(console.directory().resolve(compared.get(0)));
-        RecordedTree after = CallTreeFile.read(console.directory().resolve(compared.get(1)));
-        requireComparable(before, after);
+        StoredTree first = CallTreeFile.stored(console.directory().resolve(compared.get(0)));
+        StoredTree second = CallTreeFile.stored(console.directory().resolve(compared.get(1)));
+        RecordedTree before = first.recorded();
+        RecordedTree after = second.recorded();
+        requireComparable(first, after);
+        second.requireNoPartOf(before);
+        tellDoubts(Stream.of(first, second));
         Optional<Owners> owners = byOwner ? Optional.of(Owners.standard()) : Optional.empty();
         Named earlier = new Named(compared.get(0).toString(), before);
         file.write(after, treeOptions.metric(), Optional.of(earlier), owners, List.of());
@@ -147,7 +153,7 @@ final class Flame implements Callable<Integer> {
         String name = subject.plan().name();
         long number = treeOptions.messages(
                 new Choice(spec.commandLine()), subject.wanted().orElse(subject.usual()));
-        Optional<Named> earlier = baseline.isPresent()
+        Optional<StoredTree> stored = baseline.isPresent()
                 ? Optional.of(earlier(subject.baselines(), baseline.get(), name))
                 : Optional.empty();
         if (savedBaseline.isPresent()) {
@@ -158,9 +164,12 @@ final class Flame implements Callable<Integer> {
         Progress progress = jvmOptions.progress(console);
         ScenarioPlan plan = jvmOptions.clock().map(subject.plan()::timed).orElse(subject.plan());
         RecordedTree tree = tree(engine, plan, number, progress);
-        if (earlier.isPresent()) {
-            requireComparable(earlier.get().tree(), tree);
+        if (stored.isPresent()) {
+            requireComparable(stored.get(), tree);
         }
+        tellDoubts(stored.stream());
+        Optional<Named> earlier =
+                stored.map(saved -> new Named("baseline " + baseline.orElseThrow(), saved.recorded()));
         Optional<Owners> owners = byOwner ? Optional.of(subject.owners()) : Optional.empty();
         List<String> notes = progress.notes();
         notes.forEach(note -> console.err().println("postage: " + note));
@@ -169,6 +178,12 @@ final class Flame implements Callable<Integer> {
         if (savedBaseline.isPresent()) {
             save(tree, subject.baselines().treeFile(savedBaseline.get(), name));
         }
+    }
+
+    private void tellDoubts(Stream<StoredTree> files) {
+        files.flatMap(stored -> stored.doubt().stream())
+                .distinct()
+                .forEach(doubt -> console.err().println("postage: " + doubt));
     }
 
     private void tellGrowth(RecordedTree before, RecordedTree after, Owners owners) {
@@ -192,14 +207,13 @@ final class Flame implements Callable<Integer> {
         }
     }
 
-    private Named earlier(Baselines baselines, String name, String chosen) throws IOException {
+    private StoredTree earlier(Baselines baselines, String name, String chosen) throws IOException {
         requireName(name);
-        RecordedTree tree = baselines
-                .tree(name, chosen)
+        return baselines
+                .storedTree(name, chosen)
                 .orElseThrow(() -> new IOException("no call paths of '" + chosen + "' found for the baseline '" + name
                         + "' in " + baselines.treeFile(name, chosen) + ": save them with --save-baseline " + name
                         + " on the earlier code"));
-        return new Named("baseline " + name, tree);
     }
 
     private void requireName(String name) {
@@ -209,12 +223,14 @@ final class Flame implements Callable<Integer> {
         }
     }
 
-    private static void requireComparable(RecordedTree before, RecordedTree after) throws IOException {
+    private static void requireComparable(StoredTree stored, RecordedTree after) throws IOException {
+        RecordedTree before = stored.recorded();
         if (before.messages() != after.messages() || !before.unit().equals(after.unit())) {
             throw new IOException("call paths of " + before.messages() + " messages in " + before.unit() + " and of "
                     + after.messages() + " in " + after.unit()
                     + " found, expected the same: measure both with the same N and the same JIT flags");
         }
+        stored.requireNoPartOf(after);
     }
 
     private ParameterException wrong(String sentence) {

@@ -63,4 +63,24 @@ final class CallTreeFileTest {
                     .isThrownBy(() -> read(cut, StandardCharsets.UTF_8));
         }
     }
+
+    @Test
+    void refusesAFileOfVersion1ThatIsCutInsideAPath() throws IOException {
+        String whole = Files.readString(FIRST).stripTrailing();
+        assertThat(read(whole, StandardCharsets.UTF_8)).isEqualTo(tree);
+        for (int end = whole.lastIndexOf('\n') + 2; end < whole.length(); end++) {
+            String cut = whole.substring(0, end);
+            assertThatExceptionOfType(BaselineFormatException.class)
+                    .as(cut)
+                    .isThrownBy(() -> read(cut, StandardCharsets.UTF_8));
+        }
+    }
+
+    @Test
+    void holdsAFileOfVersion1ToAnEndThatWasAdded() throws IOException {
+        String whole = Files.readString(FIRST);
+        assertThat(read(whole + "end 2", StandardCharsets.UTF_8)).isEqualTo(tree);
+        assertThatExceptionOfType(BaselineFormatException.class)
+                .isThrownBy(() -> read(whole + "end 3", StandardCharsets.UTF_8));
+    }
 }

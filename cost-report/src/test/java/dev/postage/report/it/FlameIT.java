@@ -186,4 +186,20 @@ final class FlameIT {
                 .hasSize(1)
                 .allSatisfy(line -> assertThat(line).endsWith(" 10 10"));
     }
+
+    @Test
+    void tellsAnOldFileThatIsCutFromAProgramThatCallsLess() throws Exception {
+        String whole = Files.readString(Path.of("src/test/resources/baselines/call-tree-1.tree"));
+        String cut = whole.substring(0, whole.indexOf("1 4020"));
+        Files.writeString(folder.resolve("whole.tree"), whole);
+        Files.writeString(folder.resolve("cut.tree"), cut);
+        Files.writeString(folder.resolve("less.tree"), cut.replace("0 70 ", "0 50 "));
+        Files.writeString(folder.resolve("vouched.tree"), cut + "end 1\n");
+
+        String refusal = "cut.tree:6: the end of the file found behind 1 of the 2 paths";
+        assertThat(flame("--diff", "whole.tree", "cut.tree").ends(1).err()).contains(refusal, "add the line 'end 1'");
+        assertThat(flame("--diff", "cut.tree", "whole.tree").ends(1).err()).contains(refusal);
+        assertThat(flame("--diff", "whole.tree", "less.tree").ends(0).err()).contains("less.tree is of version 1");
+        assertThat(flame("--diff", "whole.tree", "vouched.tree").ends(0).err()).doesNotContain("vouched.tree");
+    }
 }
