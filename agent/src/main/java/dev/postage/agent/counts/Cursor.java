@@ -1,5 +1,6 @@
 package dev.postage.agent.counts;
 
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
 /** Reads one stretch of a counts file, never beyond its end; each error carries the position in the file. */
@@ -71,6 +72,11 @@ final class Cursor {
     }
 
     String text(String what) throws CountsFormatException {
+        if (isShortAscii()) {
+            int length = octets[position];
+            position += 1 + length;
+            return new String(octets, position - length, length, StandardCharsets.ISO_8859_1);
+        }
         int length = count("octets of " + what, 1);
         Cursor text = slice(length);
         char[] units = new char[length];
@@ -79,6 +85,18 @@ final class Cursor {
             units[used++] = text.unit(what);
         }
         return new String(units, 0, used);
+    }
+
+    /** Whether a whole text of fewer than 128 ASCII characters follows, as nearly all names are. */
+    private boolean isShortAscii() {
+        if (remaining() == 0 || octets[position] < 0 || octets[position] >= remaining()) {
+            return false;
+        }
+        int bits = 0;
+        for (int i = position + octets[position]; i > position; i--) {
+            bits |= octets[i];
+        }
+        return bits >= 0;
     }
 
     /** The next {@code length} octets as a cursor of their own; this one moves behind them. */

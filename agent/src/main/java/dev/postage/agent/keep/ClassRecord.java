@@ -14,7 +14,7 @@ import java.util.Optional;
  * Remembers what was woven and writes it down at the end. What an earlier JVM has woven is taken from there and written down
  * again, so that the file holds what this program has loaded and nothing else.
  */
-final class ClassRecord implements WovenClasses {
+final class ClassRecord implements WovenClasses, ByKey {
     private final Path file;
     private final String owner;
     private final Optional<KeptClasses> earlier;
@@ -40,10 +40,14 @@ final class ClassRecord implements WovenClasses {
 
     @Override
     public Optional<Woven> find(byte[] classFile) {
+        return earlier.isEmpty() ? Optional.empty() : find(ClassKey.of(classFile));
+    }
+
+    @Override
+    public Optional<Woven> find(long key) {
         if (earlier.isEmpty()) {
             return Optional.empty();
         }
-        long key = ClassKey.of(classFile);
         Optional<Woven> found = earlier.get().find(key);
         if (found.isPresent()) {
             add(new Item(key, found.get()));

@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.zip.CRC32;
 
 /** The classes of a file, each read when it is asked for. Immutable. */
-final class KeptClasses implements WovenClasses {
+final class KeptClasses implements WovenClasses, ByKey {
     private static final int PIECE = 1 << 13;
     private static final long LARGEST = 1L << 30;
 
@@ -111,8 +111,8 @@ final class KeptClasses implements WovenClasses {
         return find(ClassKey.of(classFile));
     }
 
-    /** The class with this key. */
-    Optional<Woven> find(long key) {
+    @Override
+    public Optional<Woven> find(long key) {
         int offset = offsets[place(key)];
         try {
             return offset == 0 ? Optional.empty() : Optional.of(woven(offset));

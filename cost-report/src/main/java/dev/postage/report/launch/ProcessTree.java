@@ -30,9 +30,9 @@ final class ProcessTree {
 
     /** Looks for processes started since the last look. */
     synchronized void look() {
-        root.descendants().forEach(descendants::add);
+        Descendants.of(root).forEach(descendants::add);
         for (ProcessHandle seen : List.copyOf(descendants)) {
-            seen.descendants().forEach(descendants::add);
+            Descendants.of(seen).forEach(descendants::add);
         }
         descendants.removeIf(seen -> !seen.isAlive());
         guard.watch(all());

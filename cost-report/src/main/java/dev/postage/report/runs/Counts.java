@@ -39,4 +39,19 @@ public record Counts(long instructions, long blocks, long bytes) {
     boolean anyNegative() {
         return instructions < 0 || blocks < 0 || bytes < 0;
     }
+
+    // A record's own go through method handles, which the first compiler does not see through: a run compares a
+    // million.
+    @Override
+    public boolean equals(Object other) {
+        return other instanceof Counts that
+                && instructions == that.instructions
+                && blocks == that.blocks
+                && bytes == that.bytes;
+    }
+
+    @Override
+    public int hashCode() {
+        return 31 * (31 * Long.hashCode(instructions) + Long.hashCode(blocks)) + Long.hashCode(bytes);
+    }
 }

@@ -7,10 +7,8 @@ import dev.postage.agent.counts.Snapshot;
 import dev.postage.agent.counts.ThreadCounts;
 import dev.postage.agent.counts.TypeCounts;
 import dev.postage.report.runs.RunException.Reason;
-import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -20,26 +18,36 @@ final class SnapshotSums {
     // 18 digits: centuries of work, and sums and differences of two such numbers need no overflow check.
     private static final long HIGHEST = 999_999_999_999_999_999L;
 
-    private final List<MethodKey> methods;
-    private final List<String> types;
+    private final IndexedNames<MethodKey, Counts> methods;
+    private final IndexedNames<String, Allocation> types;
     private final ThreadFilter filter;
 
     /** Each is asked for several times; comparing two snapshots would take as long as adding one up. */
-    private final IdentityHashMap<Snapshot, Tally> tallies = new IdentityHashMap<>();
+    private final IdentityHashMap<Snapshot, Sums> added = new IdentityHashMap<>();
 
-    /** The methods of the latest tally: the next has nearly the same, which need not be sorted again. */
-    private final TreeMap<MethodKey, Counts> sorted = new TreeMap<>();
+    /** The chosen threads of a snapshot, by the indexes of methods and types. */
+    private record Sums(Counts total, List<Counts> methods, List<Allocation> types) {}
 
     SnapshotSums(RawCounts counts, ThreadFilter filter) {
-        this.methods = counts.methods().stream().map(SnapshotSums::key).toList();
-        this.types = counts.types().stream().map(ClassNames::normalised).toList();
+        this.methods = new IndexedNames<>(
+                counts.methods().size(), i -> key(counts.methods().get(i)), Counts.ZERO, Counts::plus);
+        this.types = new IndexedNames<>(
+                counts.types().size(),
+                i -> ClassNames.normalised(counts.types().get(i)),
+                Allocation.ZERO,
+                Allocation::plus);
         this.filter = filter;
     }
 
     /** The chosen threads between two snapshots. */
     Tally window(Snapshot begin, Snapshot end) throws RunException {
         requireKeptNames(begin, end);
-        Tally window = tally(end).minus(tally(begin));
+        Sums later = sums(end);
+        Sums earlier = sums(begin);
+        Tally window = new Tally(
+                later.total().minus(earlier.total()),
+                methods.of(i -> later.methods().get(i).minus(earlier.methods().get(i))),
+                types.of(i -> later.types().get(i).minus(earlier.types().get(i))));
         boolean shrunk = window.total().anyNegative()
                 || window.methods().values().stream().anyMatch(Counts::anyNegative);
         if (shrunk) {
@@ -50,31 +58,29 @@ final class SnapshotSums {
 
     /** The chosen threads from the start to a snapshot. */
     Tally tally(Snapshot snapshot) throws RunException {
-        if (!tallies.containsKey(snapshot)) {
-            tallies.put(snapshot, addedUp(snapshot));
-        }
-        return tallies.get(snapshot);
+        Sums sums = sums(snapshot);
+        return new Tally(sums.total(), methods.of(sums.methods()::get), types.of(sums.types()::get));
     }
 
-    private Tally addedUp(Snapshot snapshot) throws RunException {
+    private Sums sums(Snapshot snapshot) throws RunException {
+        if (!added.containsKey(snapshot)) {
+            added.put(snapshot, addedUp(snapshot));
+        }
+        return added.get(snapshot);
+    }
+
+    private Sums addedUp(Snapshot snapshot) throws RunException {
         Counts total = Counts.ZERO;
-        Map<MethodKey, Counts> perMethod = new HashMap<>();
-        TreeMap<String, Allocation> perType = new TreeMap<>();
+        Counts ofTypes = Counts.ZERO;
+        List<Counts> perMethod = methods.nothing();
+        List<Allocation> perType = types.nothing();
         for (ThreadCounts thread : snapshot.threads()) {
             if (filter.includes(thread.name())) {
                 total = inRange(total.plus(addMethods(thread, perMethod)));
-                addTypes(thread, perType);
+                ofTypes = inRange(ofTypes.plus(addTypes(thread, perType)));
             }
         }
-        return new Tally(total, inOrder(perMethod), perType);
-    }
-
-    /** Valid until the next call; takes the entries out of the map that is given. */
-    private SortedMap<MethodKey, Counts> inOrder(Map<MethodKey, Counts> perMethod) {
-        sorted.keySet().retainAll(perMethod.keySet());
-        sorted.replaceAll((method, before) -> perMethod.remove(method));
-        sorted.putAll(perMethod);
-        return sorted;
+        return new Sums(total, perMethod, perType);
     }
 
     /** Every thread by name, threads of one name added up. */
@@ -116,12 +122,13 @@ final class SnapshotSums {
         return names;
     }
 
-    private Counts addMethods(ThreadCounts thread, Map<MethodKey, Counts> perMethod) throws RunException {
+    private static Counts addMethods(ThreadCounts thread, List<Counts> perMethod) throws RunException {
         Counts sum = Counts.ZERO;
         for (MethodCounts method : thread.methods()) {
             Counts counts = inRange(new Counts(method.instructions(), method.blocks(), method.bytes()));
             sum = inRange(sum.plus(counts));
-            perMethod.merge(named(methods, method.method(), "method"), counts, Counts::plus);
+            perMethod.set(
+                    method.method(), at(perMethod, method.method(), "method").plus(counts));
         }
         if (!sum.equals(counts(thread))) {
             throw inconsistent("totals of thread '" + thread.name() + "' are not the sum over its methods");
@@ -129,15 +136,14 @@ final class SnapshotSums {
         return sum;
     }
 
-    private void addTypes(ThreadCounts thread, SortedMap<String, Allocation> perType) throws RunException {
+    private static Counts addTypes(ThreadCounts thread, List<Allocation> perType) throws RunException {
+        Counts sum = Counts.ZERO;
         for (TypeCounts type : thread.types()) {
-            inRange(new Counts(0, type.blocks(), type.bytes()));
-            String name = named(types, type.type(), "type");
-            Allocation sum =
-                    perType.getOrDefault(name, Allocation.ZERO).plus(new Allocation(type.blocks(), type.bytes()));
-            inRange(new Counts(0, sum.blocks(), sum.bytes()));
-            perType.put(name, sum);
+            sum = inRange(sum.plus(inRange(new Counts(0, type.blocks(), type.bytes()))));
+            perType.set(
+                    type.type(), at(perType, type.type(), "type").plus(new Allocation(type.blocks(), type.bytes())));
         }
+        return sum;
     }
 
     private ThreadTotals totals(ThreadCounts thread) throws RunException {
@@ -159,11 +165,11 @@ final class SnapshotSums {
         return new Counts(thread.instructions(), thread.blocks(), thread.bytes());
     }
 
-    private static <T> T named(List<T> names, int index, String what) throws RunException {
-        if (index < 0 || index >= names.size()) {
-            throw inconsistent("there is no " + what + " " + index + ", the last one named is " + (names.size() - 1));
+    private static <T> T at(List<T> values, int index, String what) throws RunException {
+        if (index < 0 || index >= values.size()) {
+            throw inconsistent("there is no " + what + " " + index + ", the last one named is " + (values.size() - 1));
         }
-        return names.get(index);
+        return values.get(index);
     }
 
     static Counts inRange(Counts counts) throws RunException {

@@ -1,0 +1,70 @@
+package dev.postage.report.runs;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Iterator;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.BinaryOperator;
+import java.util.function.IntFunction;
+
+/**
+ * Gives names to values that are known by their indexes in a counts file. A name is made and sorted once, and only if it is
+ * needed: most of a file's belong to other threads or to the start. For one thread.
+ *
+ * @param <K> a name; several indexes may have the same
+ * @param <V> a value
+ */
+final class IndexedNames<K extends Comparable<K>, V> {
+    private final IntFunction<K> naming;
+    private final V zero;
+    private final BinaryOperator<V> plus;
+    private final boolean[] named;
+    private final TreeMap<K, List<Integer>> indexes = new TreeMap<>();
+
+    /** The same names, of which a copy takes no comparison. */
+    private final TreeMap<K, V> zeros = new TreeMap<>();
+
+    /** @param size how many indexes there are */
+    IndexedNames(int size, IntFunction<K> naming, V zero, BinaryOperator<V> plus) {
+        this.naming = naming;
+        this.zero = zero;
+        this.plus = plus;
+        this.named = new boolean[size];
+    }
+
+    /** A zero for each index, to add to. */
+    List<V> nothing() {
+        return new ArrayList<>(Collections.nCopies(named.length, zero));
+    }
+
+    /** Values by name, those of one name added up, and without zeros. */
+    SortedMap<K, V> of(IntFunction<V> byIndex) {
+        for (int i = 0; i < named.length; i++) {
+            if (!named[i] && !zero.equals(byIndex.apply(i))) {
+                name(i);
+            }
+        }
+        TreeMap<K, V> values = new TreeMap<>(zeros);
+        Iterator<List<Integer>> ofNames = indexes.values().iterator();
+        values.replaceAll((name, none) -> sum(ofNames.next(), byIndex));
+        values.values().removeIf(zero::equals);
+        return values;
+    }
+
+    private void name(int index) {
+        K name = naming.apply(index);
+        named[index] = true;
+        indexes.computeIfAbsent(name, first -> new ArrayList<>(1)).add(index);
+        zeros.put(name, zero);
+    }
+
+    private V sum(List<Integer> ofName, IntFunction<V> byIndex) {
+        V sum = byIndex.apply(ofName.get(0));
+        for (int i = 1; i < ofName.size(); i++) {
+            sum = plus.apply(sum, byIndex.apply(ofName.get(i)));
+        }
+        return sum;
+    }
+}
