@@ -29,6 +29,7 @@ import java.util.regex.Pattern;
  * @param timed whether time follows the work; only in a JVM whose {@code java.base} is Postage's
  * @param apart whether the costs of delivery points are told apart, and tests are delivery points
  * @param tests tests besides the methods with a known annotation
+ * @param treeOfDeliveries whether only those call paths are written that ran from the first delivery to the last
  */
 record AgentOptions(
         Path out,
@@ -45,7 +46,8 @@ record AgentOptions(
         boolean follows,
         boolean timed,
         boolean apart,
-        List<DeliveryPoint> tests) {
+        List<DeliveryPoint> tests,
+        boolean treeOfDeliveries) {
 
     private static final String VALID =
             "valid keys are out (required), delivery, test, apart, inside, follow, expect, threads, exclude, pin, unit, tree, woven, jdk and clock";
@@ -157,6 +159,7 @@ record AgentOptions(
         private final List<Pattern> excluded = new ArrayList<>();
         private boolean pinned;
         private boolean tree;
+        private boolean treeOfDeliveries;
         private Optional<Unit> unit = Optional.empty();
         private Optional<Path> woven = Optional.empty();
         private Optional<Path> jdk = Optional.empty();
@@ -177,12 +180,21 @@ record AgentOptions(
                 case "threads" -> threads.add(glob(value));
                 case "exclude" -> excluded.add(glob(value));
                 case "pin" -> pinned = choice(key, value, "on", "off");
-                case "tree" -> tree = choice(key, value, "on", "off");
+                case "tree" -> tree(value);
                 case "unit" -> unit = Optional.of(unit(value));
                 case "woven" -> woven = Optional.of(path(key, value));
                 case "clock" -> timed = choice(key, value, "work", "real");
                 case "jdk" -> jdk = Optional.of(path(key, value));
                 default -> throw new IllegalArgumentException("option '" + key + "' is unknown: " + VALID);
+            }
+        }
+
+        private void tree(String value) {
+            treeOfDeliveries = value.equals("deliveries");
+            tree = treeOfDeliveries || value.equals("on");
+            if (!tree && !value.equals("off")) {
+                throw new IllegalArgumentException(
+                        "option tree=" + value + " found, on, off or deliveries expected: choose one");
             }
         }
 
@@ -265,7 +277,8 @@ record AgentOptions(
                     timed,
                     // a JVM that is measured by itself is told what to count
                     apart.isPresent() ? apart.get() : !pinned,
-                    List.copyOf(tests));
+                    List.copyOf(tests),
+                    treeOfDeliveries);
         }
     }
 }

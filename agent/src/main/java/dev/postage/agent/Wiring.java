@@ -52,7 +52,7 @@ final class Wiring {
         AllocatedBytes allocated = new AllocatedBytes();
         SiteRegistry registry = new SiteRegistry();
         CoverageLog coverage = new CoverageLog();
-        Marks marks = new Marks(allocated);
+        Marks marks = new Marks(allocated, options.treeOfDeliveries());
         PointCosts points = new PointCosts(instrumentation, registry, coverage);
         Unit unit = VmUnit.of(options);
         ClassWeaver weaver = new ClassWeaver(

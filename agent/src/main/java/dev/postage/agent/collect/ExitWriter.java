@@ -139,7 +139,11 @@ public final class ExitWriter implements Runnable {
         List<Snapshot> snapshots = new ArrayList<>();
         for (Image image : images) {
             snapshots.add(naming.snapshot(image, threads));
-            paths.add(image);
+        }
+        if (marks.pathsOfDeliveries) {
+            paths.addDeliveries(images, snapshots);
+        } else {
+            paths.addAll(images);
         }
         List<PathCounts> byPath = paths.counts();
         return new RawCounts(

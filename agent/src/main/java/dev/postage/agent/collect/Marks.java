@@ -15,7 +15,16 @@ public final class Marks {
     private final EndedThreads ended = new EndedThreads();
     private MarkPlan plan = new MarkPlan(0);
 
+    /** Whether call paths are wanted only as far as they run from the first delivery to the last. */
+    final boolean pathsOfDeliveries;
+
     public Marks(AllocatedBytes allocated) {
+        this(allocated, false);
+    }
+
+    /** @param pathsOfDeliveries whether call paths are wanted only as far as they run from the first delivery to the last */
+    public Marks(AllocatedBytes allocated, boolean pathsOfDeliveries) {
+        this.pathsOfDeliveries = pathsOfDeliveries;
         this.allocated = allocated;
     }
 

@@ -15,18 +15,26 @@ final class PathImage {
     /** The counters of one path after those of another. */
     long[] counts = {};
 
+    /** Which of the first paths need not be written, by their numbers; see {@link IdlePaths}. */
+    boolean[] idle = {};
+
     /** Copies the counters as they are now. Their thread may run, and add paths at any moment. */
     void copy(PostageTree tree) {
         number = tree.number;
         nodes = tree.nodes;
+        if (counts.length < number) {
+            counts = new long[2 * number];
+        }
         int length = 0;
         for (int i = 0; i < number; i++) {
             long[] slots = nodes[i].counts;
             if (length + slots.length > counts.length) {
                 counts = Arrays.copyOf(counts, Math.max(2 * counts.length, length + slots.length));
             }
-            System.arraycopy(slots, 1, counts, length, slots.length - 1);
-            length += slots.length - 1;
+            // most have one counter, for which the call of arraycopy takes longer
+            for (int k = 1; k < slots.length; k++) {
+                counts[length++] = slots[k];
+            }
         }
     }
 

@@ -4,6 +4,8 @@ import dev.postage.agent.boot.PostageNode;
 import dev.postage.agent.boot.PostageTree;
 import dev.postage.agent.counts.Mark;
 import dev.postage.agent.counts.PathCounts;
+import dev.postage.agent.counts.Snapshot;
+import dev.postage.agent.counts.ThreadCounts;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -13,6 +15,9 @@ import java.util.regex.Pattern;
 /** Turns counters by call path into counts, one tree for all threads of a name and all marks. */
 final class PathNaming {
     private static final int MARKS = 3;
+    private static final int FIRST = 0;
+    private static final int LAST = 1;
+    private static final int EXIT = 2;
 
     private final Naming naming;
     private final List<Pattern> patterns;
@@ -25,22 +30,91 @@ final class PathNaming {
         this.patterns = patterns;
     }
 
-    /** Adds the counters of an image, unless they were not kept by path. */
-    void add(Image image) {
+    /** Adds the counters of the images that were kept by path. */
+    void addAll(List<Image> images) {
+        for (Image image : images) {
+            add(image);
+        }
+    }
+
+    /**
+     * The same, but what ran before the first delivery and after the last is one sum for each thread: a start has a hundred times the
+     * paths of a message. Without a delivery that has ended, all are added.
+     *
+     * @param images in their order, up to that of the exit
+     * @param snapshots the same by method
+     */
+    void addDeliveries(List<Image> images, List<Snapshot> snapshots) {
+        int exit = images.size() - 1;
+        if (images.get(0).mark.kind() != Mark.Kind.FIRST_BEGIN
+                || images.get(exit - 1).mark.kind() != Mark.Kind.LAST_END) {
+            addAll(images);
+            return;
+        }
+        IdlePaths.find(images.get(0), images.get(exit - 1));
+        add(images.get(0));
+        add(images.get(exit - 1));
+        for (ThreadCounts thread : snapshots.get(0).threads()) {
+            addToRest(thread, FIRST);
+            // not taken from the last mark, so that a reader still sees whether the paths add up to the deliveries
+            addToRest(thread, LAST);
+        }
+        for (ThreadCounts thread : snapshots.get(exit).threads()) {
+            addToRest(thread, EXIT);
+        }
+        for (PostageTree tree : trees.values()) {
+            subtractFromRest(tree);
+        }
+    }
+
+    private void addToRest(ThreadCounts thread, int mark) {
+        long[] rest = rest(tree(thread.name()));
+        rest[1 + mark] += thread.instructions();
+        rest[1 + MARKS + mark] += thread.blocks();
+        rest[1 + 2 * MARKS + mark] += thread.bytes();
+    }
+
+    /** The paths stay as the last delivery left them, and the rest has what they do not. */
+    private static void subtractFromRest(PostageTree tree) {
+        long[] rest = rest(tree);
+        for (int i = 1; i < tree.number; i++) {
+            long[] counts = tree.nodes[i].counts;
+            for (int k = 1; k < counts.length && counts != rest; k += MARKS) {
+                counts[k + EXIT] = counts[k + LAST];
+                rest[k + FIRST] -= counts[k + FIRST];
+                rest[k + LAST] -= counts[k + FIRST];
+                rest[k + EXIT] -= counts[k + EXIT];
+            }
+        }
+        // a thread that ran at a mark may have an object under its type that its method does not have yet
+        for (int k = 1; k < rest.length; k++) {
+            rest[k] = Math.max(0, rest[k]);
+        }
+    }
+
+    private static long[] rest(PostageTree tree) {
+        return tree.path(tree.nodes[0], PathCounts.LIMIT_REACHED, 0, PathCounts.NUMBERS).counts;
+    }
+
+    private void add(Image image) {
         for (ThreadImage thread : image.threads()) {
             if (thread.paths.number > 0 && Naming.matches(thread.name, patterns)) {
-                PostageTree tree = trees.get(thread.name);
-                if (tree == null) {
-                    tree = PostageTree.sum();
-                    trees.put(thread.name, tree);
-                }
-                add(thread.paths, tree, place(image.mark.kind()));
+                add(thread.paths, tree(thread.name), place(image.mark.kind()));
             }
         }
     }
 
+    private PostageTree tree(String thread) {
+        PostageTree tree = trees.get(thread);
+        if (tree == null) {
+            tree = PostageTree.sum();
+            trees.put(thread, tree);
+        }
+        return tree;
+    }
+
     private static int place(Mark.Kind mark) {
-        return mark == Mark.Kind.FIRST_BEGIN ? 0 : mark == Mark.Kind.LAST_END ? 1 : 2;
+        return mark == Mark.Kind.FIRST_BEGIN ? FIRST : mark == Mark.Kind.LAST_END ? LAST : EXIT;
     }
 
     private void add(PathImage image, PostageTree tree, int mark) {
@@ -49,6 +123,10 @@ final class PathNaming {
         int place = 0;
         for (int i = 1; i < places.length; i++) {
             PostageNode path = image.nodes[i];
+            if (i < image.idle.length && image.idle[i]) {
+                place += path.counts.length - 1;
+                continue;
+            }
             PostageNode caller = places[PostageTree.numberOf(path.caller)];
             if (path.classNumber == PostageTree.LIMIT_REACHED) {
                 places[i] = tree.path(caller, PathCounts.LIMIT_REACHED, 0, PathCounts.NUMBERS);

@@ -162,6 +162,33 @@ class PathsIT {
         assertThat(sums(counts, Mark.Kind.EXIT)).isEqualTo(totals(counts));
     }
 
+    @Test
+    void ofDeliveriesAloneLeaveTheStartAsOneSum() throws IOException {
+        List<String> options = List.of("pin=on", "tree=deliveries", "delivery=" + THREADS + "#message");
+        RawCounts counts = new ChildRun(
+                        jdk,
+                        Mode.FIRST_COMPILER.flags(jdk.feature()),
+                        options,
+                        THREADS,
+                        List.of("paths before messages", "5"))
+                .counts(folder);
+
+        assertThat(stacks(counts, "answer")).containsExactly("main;serve;message;answer 40");
+        assertThat(stacks(counts, "left")).isEmpty();
+        assertThat(stacks(counts, "println")).isEmpty();
+        assertThat(sums(counts, Mark.Kind.EXIT)).isEqualTo(totals(counts));
+    }
+
+    @Test
+    void areAllKeptWhereNoDeliveryIsSeen() throws IOException {
+        List<String> options = List.of("pin=on", "tree=deliveries");
+        RawCounts counts = new ChildRun(
+                        jdk, Mode.FIRST_COMPILER.flags(jdk.feature()), options, THREADS, List.of("paths", "0"))
+                .counts(folder);
+
+        assertThat(stacks(counts, "left")).containsExactly("main;left 3");
+    }
+
     /** The paths that end with a method, below the limit by method alone, with the instructions of the method. */
     private static List<String> stacks(RawCounts counts, String method) {
         List<String> stacks = new ArrayList<>();

@@ -10,9 +10,15 @@ import java.util.stream.Collectors;
  *
  * @param jar the agent
  * @param byPath whether it counts by call path too
+ * @param wholeRun whether paths are wanted of what runs before the first delivery and after the last too
  */
-public record AgentOptions(Path jar, boolean byPath) {
+public record AgentOptions(Path jar, boolean byPath, boolean wholeRun) {
     private static final String BY_PATH = "tree=on";
+
+    /** An agent that keeps all call paths, or none. */
+    public AgentOptions(Path jar, boolean byPath) {
+        this(jar, byPath, true);
+    }
 
     /** An agent that counts by method alone, which is quicker. */
     public AgentOptions(Path jar) {
@@ -46,7 +52,7 @@ public record AgentOptions(Path jar, boolean byPath) {
             addClock(options, plan.clock());
         }
         if (byPath) {
-            options.add(BY_PATH);
+            options.add(wholeRun || !plan.hasDeliveryPoint() ? BY_PATH : "tree=deliveries");
         }
         options.add("woven=" + files.woven());
         if (!new JavaWords(plan.program().words()).steerCompilers()) {

@@ -28,6 +28,11 @@ public record ChildJvm(JavaHome java, Mode mode, AgentOptions agent, HugePages p
         return new ChildJvm(java, mode, new AgentOptions(agent.jar(), true), pages, environment);
     }
 
+    /** The same with the call paths of deliveries alone, where a program has a delivery point. */
+    public ChildJvm byPathOfDeliveries() {
+        return new ChildJvm(java, mode, new AgentOptions(agent.jar(), true, false), pages, environment);
+    }
+
     /**
      * The command line that counts one run.
      *

@@ -70,7 +70,7 @@ public final class Engine implements AutoCloseable {
             throws LaunchException, InterruptedException {
         listener.begins(shape.wholeRun() ? 1 : 2);
         try (Cleanup.Held<Cleanup> call = cleanup.hold(Cleanup::new, Cleanup::close)) {
-            HeardRuns runs = new HeardRuns(runners.byPath(plan, call.value()), plan, listener);
+            HeardRuns runs = new HeardRuns(runners.byPath(plan, shape, call.value()), plan, listener);
             return new TreeMeasurement(runs, shape).of(messages);
         }
     }

@@ -40,8 +40,10 @@ final class Runners {
     }
 
     /** The same that counts by call path too. */
-    ScenarioRunner byPath(ScenarioPlan plan, Cleanup call) throws LaunchException, InterruptedException {
-        return ready(first(setting.jvm().byPath()), List.of(plan)).beside(RunFolder.make(call));
+    ScenarioRunner byPath(ScenarioPlan plan, TreeShape shape, Cleanup call)
+            throws LaunchException, InterruptedException {
+        ChildJvm jvm = shape.wholeRun() ? setting.jvm().byPath() : setting.jvm().byPathOfDeliveries();
+        return ready(first(jvm), List.of(plan)).beside(RunFolder.make(call));
     }
 
     /**

@@ -1,0 +1,46 @@
+package dev.postage.agent.collect;
+
+import dev.postage.agent.boot.PostageNode;
+import dev.postage.agent.boot.PostageTree;
+import java.util.HashMap;
+import java.util.Map;
+
+/** Finds the call paths on which nothing was counted between two marks, neither by their last method nor by what it calls. */
+final class IdlePaths {
+    private IdlePaths() {}
+
+    /** Notes them in both images. A thread that has ended in between has its counts on other paths then, and none is idle. */
+    static void find(Image earlier, Image later) {
+        Map<PostageNode, PathImage> byRoot = new HashMap<>();
+        for (ThreadImage thread : earlier.threads()) {
+            if (thread.paths.number > 0) {
+                byRoot.put(thread.paths.nodes[0], thread.paths);
+            }
+        }
+        for (ThreadImage thread : later.threads()) {
+            PathImage before = thread.paths.number > 0 ? byRoot.get(thread.paths.nodes[0]) : null;
+            if (before != null) {
+                before.idle = idle(before, thread.paths);
+                thread.paths.idle = before.idle;
+            }
+        }
+    }
+
+    /** Paths are only added, each behind its caller: those that both have stand in the same places. */
+    private static boolean[] idle(PathImage before, PathImage after) {
+        boolean[] idle = new boolean[after.number];
+        int place = 0;
+        for (int i = 1; i < before.number; i++) {
+            idle[i] = true;
+            for (int end = place + before.nodes[i].counts.length - 1; place < end; place++) {
+                idle[i] &= before.counts[place] == after.counts[place];
+            }
+        }
+        for (int i = idle.length - 1; i > 0; i--) {
+            if (!idle[i]) {
+                idle[PostageTree.numberOf(after.nodes[i].caller)] = false;
+            }
+        }
+        return idle;
+    }
+}
