@@ -89,6 +89,18 @@ public final class Composer extends FlatWriter {
      * @throws IllegalArgumentException if half of a surrogate pair is missing, or if the bare profile's text has a NUL
      */
     public void text(String text) {
+        int chars = text.length();
+        int at = pos;
+        // most texts: a byte for the length, and one for each character
+        if (framed && chars <= Byte.MAX_VALUE && chars < limit - at && Utf8.putAscii(bytes, at + 1, text)) {
+            bytes[at] = (byte) chars;
+            pos = at + 1 + chars;
+        } else {
+            anyText(text);
+        }
+    }
+
+    private void anyText(String text) {
         long length = Utf8.length(text);
         if (!framed) {
             if (text.indexOf('\0') >= 0) {

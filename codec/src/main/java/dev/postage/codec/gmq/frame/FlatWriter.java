@@ -26,8 +26,23 @@ abstract sealed class FlatWriter extends NumberWriter permits Composer {
         if (!takesFlat || isDeepest()) {
             return -1;
         }
-        endFrame();
+        if (mayHaveFrame()) {
+            endFrame();
+        }
         return hasRoomFor(longest) ? frameStart : -1;
+    }
+
+    /**
+     * For generated code, behind {@link #beginFlat}: how many such structs may be written before {@link #endFlat}, each where the last
+     * has ended.
+     *
+     * @param longest as it was given there
+     * @param wanted at least 1
+     * @return from 1 to {@code wanted}
+     */
+    public final int flatRun(int longest, int wanted) {
+        int room = roomForRun(longest);
+        return (long) longest * wanted <= room ? wanted : room / longest;
     }
 
     /** For generated code: the unsigned number that an INTEGER is written as. */
@@ -37,7 +52,7 @@ abstract sealed class FlatWriter extends NumberWriter permits Composer {
 
     /** For generated code: an unsigned number below 2^14. */
     public final int flatSmall(int at, long value) {
-        return Vlq.putSmall(bytes, at, value);
+        return Vlq.putSmall(bytes, at, (int) value);
     }
 
     /** For generated code: one from 2^14 and below 2^28. */

@@ -214,6 +214,11 @@ abstract sealed class FrameOutput permits FrameHeaderWriter {
         return !sinking && end - frameStart >= length;
     }
 
+    /** How many bytes there are for a run of such frames; in a chunk the last has to begin before it is full. */
+    final int roomForRun(int length) {
+        return (chunking ? CHUNK - 1 + length : end) - frameStart;
+    }
+
     /** Begins the next frame behind those in the array. */
     final void openBehind(int complete) {
         if (chunking && complete >= CHUNK) {

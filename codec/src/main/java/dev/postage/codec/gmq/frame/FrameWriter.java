@@ -144,8 +144,15 @@ abstract sealed class FrameWriter extends FrameHeaderWriter permits NumberWriter
         if (openStructs != 0) {
             throw new IllegalStateException(openStructs + " structs are open at the end of a message: end them");
         }
-        endFrame();
+        if (mayHaveFrame()) {
+            endFrame();
+        }
         return endMessage();
+    }
+
+    /** False where {@link #endFrame} would do nothing. Who seldom has a frame to end asks first, and is compiled without all that. */
+    final boolean mayHaveFrame() {
+        return ((payload - pos) | -pendingFirst | (limit - 1)) < 0;
     }
 
     /** Ends the current frame without LAST when it has bytes or a pending FIRST (C3). */

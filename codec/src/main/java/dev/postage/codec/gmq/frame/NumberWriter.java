@@ -52,9 +52,16 @@ abstract sealed class NumberWriter extends FrameWriter permits FlatWriter {
 
     /** A VECTOR of UINTEGER: its count, and each element as {@link #unsigned} writes it. */
     public final void unsignedVector(List<Long> values) {
-        count(values.size());
+        int size = values.size();
+        count(size);
         int at = pos;
-        for (int i = 0; i < values.size(); i++) {
+        int sure = Math.max(0, surelyFitting(size, Vlq.MAX_LENGTH) - Vlq.SPOILT);
+        byte[] to = bytes;
+        for (int i = 0; i < sure; i++) {
+            long value = values.get(i);
+            at = value >>> 28 == 0 ? Vlq.putAmongOthers(to, at, (int) value) : Vlq.putLarge(to, at, value);
+        }
+        for (int i = sure; i < size; i++) {
             at = putNext(at, values.get(i));
         }
         pos = at;
@@ -62,12 +69,24 @@ abstract sealed class NumberWriter extends FrameWriter permits FlatWriter {
 
     /** A VECTOR of INTEGER: its count, and each element as {@link #signed} writes it. */
     public final void signedVector(List<Long> values) {
-        count(values.size());
+        int size = values.size();
+        count(size);
         int at = pos;
-        for (int i = 0; i < values.size(); i++) {
+        int sure = Math.max(0, surelyFitting(size, Vlq.MAX_LENGTH) - Vlq.SPOILT);
+        byte[] to = bytes;
+        for (int i = 0; i < sure; i++) {
+            long value = Vlq.zigzag(values.get(i));
+            at = value >>> 28 == 0 ? Vlq.putAmongOthers(to, at, (int) value) : Vlq.putLarge(to, at, value);
+        }
+        for (int i = sure; i < size; i++) {
             at = putNext(at, Vlq.zigzag(values.get(i)));
         }
         pos = at;
+    }
+
+    /** How many of so many values fit the open frame however long each is: a loop without a call keeps all in registers. */
+    private int surelyFitting(int values, int longest) {
+        return Math.min(values, Math.max(0, limit - pos) / longest);
     }
 
     /** Puts a value that begins at an index and not at the position, which is left behind: to move it each time costs more. */
@@ -81,9 +100,16 @@ abstract sealed class NumberWriter extends FrameWriter permits FlatWriter {
 
     /** A VECTOR of REAL: its count, and each element as {@link #real} writes it. */
     public final void realVector(List<Double> values) {
-        count(values.size());
+        int size = values.size();
+        count(size);
         int at = pos;
-        for (int i = 0; i < values.size(); i++) {
+        int sure = surelyFitting(size, Double.BYTES);
+        byte[] to = bytes;
+        for (int i = 0; i < sure; i++) {
+            LittleEndian.put(to, at, Double.doubleToRawLongBits(values.get(i)));
+            at += Double.BYTES;
+        }
+        for (int i = sure; i < size; i++) {
             if (limit - at < Double.BYTES) {
                 pos = at;
                 at = roomFor(Double.BYTES);

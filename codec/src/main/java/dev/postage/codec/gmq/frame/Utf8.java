@@ -52,6 +52,22 @@ final class Utf8 {
     }
 
     /**
+     * Writes a byte for each character; there must be room.
+     *
+     * @return whether all are ASCII; if not, the text has to be written anew, which takes more bytes than these
+     */
+    static boolean putAscii(byte[] to, int at, String text) {
+        int chars = text.length();
+        int bits = 0;
+        for (int i = 0; i < chars; i++) {
+            char c = text.charAt(i);
+            bits |= c;
+            to[at + i] = (byte) c;
+        }
+        return bits < 0x80;
+    }
+
+    /**
      * Writes the character at an index, and the next one when the two are a pair; there must be room for four bytes.
      *
      * @return the index behind it in {@code to}

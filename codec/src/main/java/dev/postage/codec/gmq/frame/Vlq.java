@@ -5,11 +5,15 @@ final class Vlq {
     /** The most bytes a value below 2^64 takes. */
     static final int MAX_LENGTH = 10;
 
+    /** See {@link #putAmongOthers}. */
+    static final int SPOILT = 3;
+
     private Vlq() {}
 
     /** How many bytes the unsigned value takes, 1 to 10. */
     static int length(long value) {
-        return (70 - Long.numberOfLeadingZeros(value | 1)) / 7;
+        // times 37 / 256 is by 7 for numbers this small
+        return ((70 - Long.numberOfLeadingZeros(value | 1)) * 37) >>> 8;
     }
 
     /**
@@ -19,13 +23,22 @@ final class Vlq {
      */
     static int put(byte[] to, int at, long value) {
         if (value >>> 14 == 0) {
-            return putSmall(to, at, value);
+            return putSmall(to, at, (int) value);
         }
         return value >>> 28 == 0 ? putMedium(to, at, (int) value) : putLarge(to, at, value);
     }
 
+    /** The same of one below 2^28, without a branch. It spoils up to {@link #SPOILT} bytes behind, which others have to follow. */
+    static int putAmongOthers(byte[] to, int at, int value) {
+        int unused = ((Integer.numberOfLeadingZeros(value | 1) - 4) * 37) >>> 8;
+        int halves = (value & 0x3fff) | ((value & 0xfffc000) << 2);
+        int groups = (halves + (halves & 0x3f803f80)) | 0x80808000;
+        LittleEndian.putInt(to, at, Integer.reverseBytes(groups << (unused * Byte.SIZE)));
+        return at + Integer.BYTES - unused;
+    }
+
     /** The same of one below 2^14. */
-    static int putSmall(byte[] to, int at, long value) {
+    static int putSmall(byte[] to, int at, int value) {
         if (value < 1 << 7) {
             to[at] = (byte) value;
             return at + 1;

@@ -36,18 +36,42 @@ final class FlatSource {
      * @param otherwise a statement that writes the struct where the short way is closed
      */
     static void add(Body body, String unknown, String otherwise, SourceWriter out) {
-        List<List<Member>> blocks = body.blocks();
-        int longest = length(body.members(), LONGEST_INTEGER) + LONGEST_HEADER * blocks.size();
-        String begin = "out.beginFlat(" + longest + ")";
+        String begin = "out.beginFlat(" + longest(body) + ")";
         out.line("int frame = " + (unknown.isEmpty() ? begin : unknown + ".isEmpty() ? " + begin + " : -1") + ";");
-        out.lines("if (frame < 0) {", otherwise, "return;", "}", "int at;");
+        out.lines("if (frame < 0) {", otherwise, "return;", "}");
+        frames(body, out);
+        out.line("out.endFlat(frame);");
+    }
+
+    /**
+     * The same for the list {@code values}, with one look for room for as many as fit. They must keep no unknown frames.
+     *
+     * @param type of an element, in Java
+     */
+    static void addVector(Body body, String type, SourceWriter out) {
+        out.lines("int size = values.size();", "out.count(size);", "int i = 0;", "while (i < size) {");
+        out.line("int frame = out.beginFlat(" + longest(body) + ");");
+        out.lines("if (frame < 0) {", "stepByStep(values.get(i++), out);", "continue;", "}");
+        out.line("for (int end = i + out.flatRun(" + longest(body) + ", size - i); i < end; i++) {");
+        out.line(type + " value = values.get(i);");
+        frames(body, out);
+        out.lines("}", "out.endFlat(frame);", "}");
+    }
+
+    private static int longest(Body body) {
+        return length(body.members(), LONGEST_INTEGER)
+                + LONGEST_HEADER * body.blocks().size();
+    }
+
+    private static void frames(Body body, SourceWriter out) {
+        List<List<Member>> blocks = body.blocks();
+        out.line("int at;");
         if (!body.members().stream().allMatch(member -> member.type() instanceof RealType)) {
             out.line("long number;");
         }
         for (int i = 0; i < blocks.size(); i++) {
             frame(blocks.get(i), i == 0, i == blocks.size() - 1, out);
         }
-        out.line("out.endFlat(frame);");
     }
 
     private static void frame(List<Member> members, boolean first, boolean last, SourceWriter out) {

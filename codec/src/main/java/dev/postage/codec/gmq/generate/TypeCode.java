@@ -196,6 +196,13 @@ final class TypeCode {
                         .allMatch(member -> isEmptyWhenBare(member.type()));
     }
 
+    /** Whether it is a struct whose writer takes a whole vector. */
+    boolean writesVectors(IdlType type) {
+        return !keepsUnknown()
+                && type instanceof StructUse use
+                && FlatSource.suits(schema.structs().get(use.name()));
+    }
+
     private int leastBytes(Body body) {
         long sum = body.blocks().get(0).stream()
                 .mapToLong(member -> leastBytes(member.type()))

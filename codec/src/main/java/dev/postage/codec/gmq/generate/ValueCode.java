@@ -107,6 +107,9 @@ final class ValueCode {
         if (type.element().equals(RealType.ANY)) {
             return "out.realVector(" + value + ");";
         }
+        if (types.writesVectors(type.element())) {
+            return types.boxed(type.element()) + "Writer.writeVector(" + value + ", out);";
+        }
         return writer(type, types.java(type.element()), value, write(type.element(), "one"));
     }
 

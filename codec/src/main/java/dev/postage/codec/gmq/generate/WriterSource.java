@@ -20,6 +20,11 @@ final class WriterSource {
         String unknown = types.keepsUnknown() ? "value." + TypeCode.unknownName(struct.body()) + "()" : "";
         if (FlatSource.suits(struct)) {
             FlatSource.add(struct.body(), unknown, "stepByStep(value, out);", out);
+            if (!types.keepsUnknown()) {
+                out.lines("}", "", "/** Writes a VECTOR of them: its count, and each one. */");
+                out.line("public static void writeVector(List<" + name + "> values, Composer out) {");
+                FlatSource.addVector(struct.body(), name, out);
+            }
             out.lines("}", "", "private static void stepByStep(" + name + " value, Composer out) {");
         }
         out.line(struct.extensible() ? "out.beginStruct();" : "out.enter();");

@@ -39,7 +39,7 @@ class FlatStructsTest {
         Schema schema = Schema.parse("flat.idl", IDL);
         code = Generated.of(Map.of(PACKAGE, schema), folder).get(PACKAGE);
         assertThat(JavaGenerator.generate(schema, PACKAGE).get("RowWriter.java"))
-                .contains("out.beginFlat(118)");
+                .contains("out.beginFlat(118)", "out.flatRun(118, ");
     }
 
     @Test
