@@ -1,9 +1,11 @@
 package dev.postage.agent;
 
 import dev.postage.agent.collect.Claim;
+import dev.postage.agent.collect.OtherAgents;
 import java.io.IOException;
 import java.lang.instrument.Instrumentation;
 import java.util.Optional;
+import jdk.internal.misc.VM;
 
 /** Wires the agent. Reached by name from {@link AgentLoader}. */
 public final class AgentStart {
@@ -36,8 +38,13 @@ public final class AgentStart {
             return null;
         }
         try {
-            instrumentation.addTransformer(new OwnClasses(), true);
+            OwnClasses own = new OwnClasses();
+            instrumentation.addTransformer(own, true);
             BootClasses.define(instrumentation);
+            // to a JVM that is not Postage's a native agent may attach unseen
+            if (options.pinned() && !OtherAgents.anyIn(VM.getRuntimeArguments())) {
+                own.startsAlone();
+            }
             Wiring.start(options, instrumentation);
             return null;
         } catch (IOException | ReflectiveOperationException | RuntimeException | LinkageError e) {

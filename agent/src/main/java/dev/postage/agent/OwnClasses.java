@@ -1,5 +1,6 @@
 package dev.postage.agent;
 
+import dev.postage.agent.boot.PostageCounters;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
@@ -27,6 +28,14 @@ final class OwnClasses implements ClassFileTransformer {
     private final ClassLoader ownLoader = OwnClasses.class.getClassLoader();
 
     private final Set<String> undone = Collections.synchronizedSet(new HashSet<>());
+
+    /** Whether no other agent was there at the start. */
+    private volatile boolean alone;
+
+    /** Spares reading each class a second time, until another agent joins. The counters have to be there. */
+    void startsAlone() {
+        alone = true;
+    }
 
     /**
      * Loads and links every class of the agent. One that would be loaded while another class is woven is shown to an agent after this
@@ -87,6 +96,9 @@ final class OwnClasses implements ClassFileTransformer {
             undone.add(name);
         } else if (!undone.contains(name)) {
             // loaded before this transformer was there: what another agent has added can't be taken away any more
+            return null;
+        }
+        if (alone && PostageCounters.attachedAgents().length == 0) {
             return null;
         }
         try (InputStream original = loader.getResourceAsStream(name.concat(CLASS))) {

@@ -98,6 +98,9 @@ final class Transformer implements ClassFileTransformer {
 
     /** Accounts for a loaded class without being shown its bytes, which takes the VM long; false when it has to be shown. */
     boolean accountsFor(Class<?> loaded) {
+        if (coverage.knows(loaded.getName())) {
+            return true;
+        }
         String className = loaded.getName().replace('.', '/');
         if (ClassFilter.isOwn(className)) {
             // no lambda here: it would be a hidden class that nobody has seen

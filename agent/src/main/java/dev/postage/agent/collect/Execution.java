@@ -63,12 +63,40 @@ record Execution(String vmInfo) {
         }
     }
 
-    private static String sorted(String names) {
+    static String sorted(String names) {
+        if (isSorted(names.concat(",").toCharArray())) {
+            return names;
+        }
         TreeSet<String> sorted = new TreeSet<>();
         // an option given twice has both values, on a line each
         for (StringTokenizer each = new StringTokenizer(names, ", \t\n\r\f"); each.hasMoreTokens(); ) {
             sorted.add(each.nextToken());
         }
         return String.join(",", sorted);
+    }
+
+    /** Of names with a comma behind each. Postage's own are in order, and woven classes take long to sort hundreds. */
+    private static boolean isSorted(char[] names) {
+        int before = -1;
+        int start = 0;
+        for (int i = 0; i < names.length; i++) {
+            if (names[i] < ','
+                    || (names[i] == ',' && (i == start || (before >= 0 && !precedes(names, before, start))))) {
+                return false;
+            }
+            if (names[i] == ',') {
+                before = start;
+                start = i + 1;
+            }
+        }
+        return true;
+    }
+
+    private static boolean precedes(char[] names, int one, int other) {
+        int i = 0;
+        while (names[one + i] == names[other + i] && names[one + i] != ',') {
+            i++;
+        }
+        return names[one + i] < names[other + i];
     }
 }

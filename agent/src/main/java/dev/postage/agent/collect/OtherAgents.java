@@ -55,6 +55,15 @@ public final class OtherAgents {
         return agents > 1;
     }
 
+    /** The same of agents in any language. */
+    public static boolean anyIn(String[] commandLine) {
+        int agents = 0;
+        for (String argument : commandLine) {
+            agents += isAgent(argument) ? 1 : 0;
+        }
+        return agents > 1;
+    }
+
     static boolean isAgent(String argument) {
         return argument.startsWith(JAVA) || argument.startsWith(LIBRARY) || argument.startsWith(FILE);
     }
