@@ -50,7 +50,10 @@ public final class Marks {
             PostageDeliveries.expected = plan.next(0);
             return;
         }
-        take(last, new Mark(Mark.Kind.LAST_END, delivery));
+        // a copy of all paths takes long, and those of fewer deliveries than planned are of no use
+        if (!pathsOfDeliveries || delivery >= plan.deliveries()) {
+            take(last, new Mark(Mark.Kind.LAST_END, delivery));
+        }
         if (plan.keeps(delivery)) {
             keep(new Mark(Mark.Kind.DELIVERY_END, delivery));
         }
