@@ -82,6 +82,11 @@ final class Flame implements Callable<Integer> {
     @Mixin
     private TreeOptions treeOptions = new TreeOptions();
 
+    @Option(
+            names = "--side-by-side",
+            description = "Make both runs at once. Not for programs with a fixed port, file or database.")
+    private boolean sideBySide;
+
     @Option(names = "--owner", description = "Colour methods by who pays for them.")
     private boolean byOwner;
 
@@ -203,7 +208,9 @@ final class Flame implements Callable<Integer> {
     private RecordedTree tree(Engine engine, ScenarioPlan plan, long number, Progress progress)
             throws LaunchException, InterruptedException {
         try (progress) {
-            return engine.tree(plan, number, treeOptions.shape(), progress);
+            return sideBySide
+                    ? engine.treeSideBySide(plan, number, treeOptions.shape(), progress)
+                    : engine.tree(plan, number, treeOptions.shape(), progress);
         }
     }
 

@@ -76,6 +76,24 @@ public final class Engine implements AutoCloseable {
     }
 
     /**
+     * The same with both runs at once, for a program of which two are not in each other's way. Nothing checks that.
+     *
+     * @throws LaunchException when a run fails
+     */
+    public RecordedTree treeSideBySide(ScenarioPlan plan, long messages, TreeShape shape, Listener listener)
+            throws LaunchException, InterruptedException {
+        if (shape.wholeRun()) {
+            return tree(plan, messages, shape, listener);
+        }
+        listener.begins(2);
+        try (Cleanup.Held<Cleanup> call = cleanup.hold(Cleanup::new, Cleanup::close)) {
+            HeardRuns one = new HeardRuns(runners.byPath(plan, shape, call.value()), plan, listener);
+            HeardRuns other = new HeardRuns(runners.byPath(plan, shape, call.value()), plan, listener);
+            return new TreeMeasurement(one, shape).beside(other, messages);
+        }
+    }
+
+    /**
      * Counts what messages cost, to hold samples of them against.
      *
      * @param messages at least 2

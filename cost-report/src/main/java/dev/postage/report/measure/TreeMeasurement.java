@@ -6,6 +6,7 @@ import dev.postage.report.launch.ScenarioRunner.Start;
 import dev.postage.report.runs.CallPaths;
 import dev.postage.report.runs.CallTree;
 import dev.postage.report.runs.Run;
+import java.util.List;
 
 /**
  * From runs to what messages cost by call path.
@@ -29,7 +30,42 @@ record TreeMeasurement(HeardRuns runs, TreeShape shape) {
             return recorded(messages, run, run.paths().whole(shape.byThread()));
         }
         CallTree smaller = runs.run(messages, Start.ANEW).paths().measured(shape.byThread());
-        Run larger = runs.run(2 * messages, Start.ANEW);
+        return difference(messages, smaller, runs.run(2 * messages, Start.ANEW));
+    }
+
+    /**
+     * The same difference, of two runs at the same time.
+     *
+     * @param others of the same scenario, with files of their own
+     * @throws LaunchException when a run fails, after the other has ended
+     */
+    RecordedTree beside(HeardRuns others, long messages) throws LaunchException, InterruptedException {
+        List<Outcome> both = new Lanes<>(List.of(runs, others))
+                .all(List.of(lane -> outcome(lane, messages), lane -> outcome(lane, 2 * messages)));
+        return difference(
+                messages,
+                both.get(0).run().paths().measured(shape.byThread()),
+                both.get(1).run());
+    }
+
+    /** A run, or its failure, on the way from one thread to another. */
+    @FunctionalInterface
+    private interface Outcome {
+        Run run() throws LaunchException;
+    }
+
+    private static Outcome outcome(HeardRuns lane, long messages) throws InterruptedException {
+        try {
+            Run run = lane.run(messages, Start.ANEW);
+            return () -> run;
+        } catch (LaunchException e) {
+            return () -> {
+                throw e;
+            };
+        }
+    }
+
+    private RecordedTree difference(long messages, CallTree smaller, Run larger) {
         return recorded(
                 messages, larger, larger.paths().measured(shape.byThread()).minus(smaller));
     }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.postage.report.launch.TestedJava;
+import dev.postage.report.launch.programs.Jealous;
 import dev.postage.report.launch.programs.Messages;
 import dev.postage.report.launch.programs.Paths;
 import java.io.IOException;
@@ -201,5 +202,23 @@ final class FlameIT {
         assertThat(flame("--diff", "cut.tree", "whole.tree").ends(1).err()).contains(refusal);
         assertThat(flame("--diff", "whole.tree", "less.tree").ends(0).err()).contains("less.tree is of version 1");
         assertThat(flame("--diff", "whole.tree", "vouched.tree").ends(0).err()).doesNotContain("vouched.tree");
+    }
+
+    @Tag("ci")
+    @Test
+    void countsTheSameWithBothRunsAtOnce() throws Exception {
+        flame("heavier", "-o", "in-turn.tree").ends(0);
+        flame("heavier", "--side-by-side", "-o", "at-once.tree").ends(0);
+        assertThat(folder.resolve("at-once.tree")).hasSameTextualContentAs(folder.resolve("in-turn.tree"));
+    }
+
+    @Tag("ci")
+    @Test
+    void failsWhereRunsAtOnceAreInEachOthersWay() throws Exception {
+        String classes = Path.of("target", "test-classes").toAbsolutePath().toString();
+        CommandLineRun run =
+                flame("--side-by-side", "--clock", "real", "--", "-cp", classes, Jealous.class.getName(), "{n}");
+        assertThat(run.ends(1).err()).contains("the file is taken");
+        assertThat(folder.resolve("flame.html")).doesNotExist();
     }
 }
