@@ -38,8 +38,8 @@ final class PathNaming {
     }
 
     /**
-     * The same, but what ran before the first delivery and after the last is one sum for each thread: a start has a hundred times the
-     * paths of a message. Without a delivery that has ended, all are added.
+     * The same, but what ran before the first delivery and after the last is one sum for each thread: a start has far more
+     * paths than a message. Without a delivery that has ended, all are added.
      *
      * @param images in their order, up to that of the exit
      * @param snapshots the same by method
