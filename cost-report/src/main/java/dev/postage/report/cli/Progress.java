@@ -34,6 +34,11 @@ class Progress implements Listener, AutoCloseable {
     }
 
     @Override
+    public void warning(String sentence) {
+        console.err().println("postage: " + sentence);
+    }
+
+    @Override
     public void scenarioBegins(String scenario, int number, int all) {
         if (all > 1 && !console.showsProgress()) {
             console.err().println("scenario " + number + " of " + all + ": " + scenario);

@@ -10,7 +10,7 @@ import java.util.stream.Stream;
  * Says what is wrong with the name of a method that never ran. It asks the class path, since counts know nothing of what ran
  * outside the methods of {@code inside}.
  */
-final class PointHint {
+public final class PointHint {
     private static final int MOST_NAMED = 5;
 
     /** Damaged class files may extend each other. */
@@ -20,6 +20,21 @@ final class PointHint {
 
     PointHint(Program program) {
         this.classes = new ClassFiles(program);
+    }
+
+    /**
+     * A sentence for each wrong name among several of {@code inside}. No run fails for one, since the others count, and none
+     * may: a method can have one name in this release and another in the next.
+     */
+    public static List<String> amongSeveral(ScenarioPlan plan) {
+        if (plan.inside().size() < 2) {
+            return List.of();
+        }
+        PointHint hint = new PointHint(plan.program());
+        return plan.inside().stream()
+                .flatMap(point -> hint.of("inside", List.of(point)).stream())
+                .map(mistake -> "'" + plan.name() + "' may count too little: " + mistake)
+                .toList();
     }
 
     /**

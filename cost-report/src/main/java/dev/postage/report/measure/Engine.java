@@ -4,6 +4,7 @@ import dev.postage.report.baseline.RecordedTree;
 import dev.postage.report.launch.Cleanup;
 import dev.postage.report.launch.LaunchException;
 import dev.postage.report.launch.PlainRunner;
+import dev.postage.report.launch.PointHint;
 import dev.postage.report.launch.ScenarioPlan;
 import dev.postage.report.launch.ScenarioRunner;
 import dev.postage.report.verdict.Report;
@@ -36,7 +37,7 @@ public final class Engine implements AutoCloseable {
      * @throws InterruptedException when interrupted; what was running has been ended then
      */
     public Report report(Request request, Listener listener) throws LaunchException, InterruptedException {
-        listener.begins(request.runs());
+        begin(request.plans(), request.runs(), listener);
         Finished finished = new Finished(request);
         try (Cleanup.Held<Cleanup> call = cleanup.hold(Cleanup::new, Cleanup::close)) {
             List<ScenarioRunner> lanes = new ArrayList<>();
@@ -68,7 +69,7 @@ public final class Engine implements AutoCloseable {
      */
     public RecordedTree tree(ScenarioPlan plan, long messages, TreeShape shape, Listener listener)
             throws LaunchException, InterruptedException {
-        listener.begins(shape.wholeRun() ? 1 : 2);
+        begin(List.of(plan), shape.wholeRun() ? 1 : 2, listener);
         try (Cleanup.Held<Cleanup> call = cleanup.hold(Cleanup::new, Cleanup::close)) {
             HeardRuns runs = new HeardRuns(runners.byPath(plan, shape, call.value()), plan, listener);
             return new TreeMeasurement(runs, shape).of(messages);
@@ -85,7 +86,7 @@ public final class Engine implements AutoCloseable {
         if (shape.wholeRun()) {
             return tree(plan, messages, shape, listener);
         }
-        listener.begins(2);
+        begin(List.of(plan), 2, listener);
         try (Cleanup.Held<Cleanup> call = cleanup.hold(Cleanup::new, Cleanup::close)) {
             HeardRuns one = new HeardRuns(runners.byPath(plan, shape, call.value()), plan, listener);
             HeardRuns other = new HeardRuns(runners.byPath(plan, shape, call.value()), plan, listener);
@@ -101,7 +102,7 @@ public final class Engine implements AutoCloseable {
      */
     public ExactCost exactCost(ScenarioPlan plan, long messages, Listener listener)
             throws LaunchException, InterruptedException {
-        listener.begins(2);
+        begin(List.of(plan), 2, listener);
         try (Cleanup.Held<Cleanup> call = cleanup.hold(Cleanup::new, Cleanup::close)) {
             return ExactCost.of(new HeardRuns(runners.counting(List.of(plan), call.value()), plan, listener), messages);
         }
@@ -116,6 +117,11 @@ public final class Engine implements AutoCloseable {
      */
     public PlainRunner uncounted(ScenarioPlan plan, Duration longer) throws LaunchException, InterruptedException {
         return runners.uncounted(plan, longer);
+    }
+
+    private static void begin(List<ScenarioPlan> plans, int runs, Listener listener) {
+        plans.forEach(plan -> PointHint.amongSeveral(plan).forEach(listener::warning));
+        listener.begins(runs);
     }
 
     @Override

@@ -8,6 +8,9 @@ import java.util.List;
  */
 public interface Listener {
 
+    /** What was asked for looks like a mistake, and is measured all the same. Told before the measurement begins. */
+    default void warning(String sentence) {}
+
     /**
      * A measurement begins.
      *

@@ -70,6 +70,15 @@ final class ProgramIT {
     }
 
     @Test
+    void aMisspeltMethodBesideARightOneIsNamed() throws Exception {
+        List<String> options = List.of(
+                "count", "--at", "10,20", "--inside", MESSAGES + "#handle", "--inside", MESSAGES + "#handleMor");
+        assertThat(run(options, MESSAGES, "heavier", "{n}").ends(0).err())
+                .containsOnlyOnce("may count too little")
+                .contains("inside '" + MESSAGES + "#handleMor' found", "write '" + MESSAGES + "#handleMore'\n");
+    }
+
+    @Test
     void whatTheSystemHasEndedIsSaidToHaveRunOutOfMemory() throws Exception {
         assertThat(run(List.of("count"), MESSAGES, "killed", "{n}").ends(1).out())
                 .contains("was ended by the system (exit code 137), which does so when memory runs out");
