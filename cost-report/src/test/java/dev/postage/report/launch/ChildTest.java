@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.concurrent.locks.LockSupport;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -37,8 +38,11 @@ final class ChildTest {
 
     @Test
     void endsAHangingProgramAndItsDescendantsInTime() throws Exception {
-        Duration limit = Duration.ofMillis(1_500);
+        Duration limit = Duration.ofMillis(300);
         try (Child child = Child.start(TestPrograms.command(Restless.class, "hang"), copy, cleanup)) {
+            Awaitility.await()
+                    .atMost(LONG)
+                    .until(() -> copied.toString(StandardCharsets.UTF_8).matches("(?s).*started \\d+\\R"));
             assertThat(child.await(limit)).isEqualTo(new Child.Ending.OutOfTime(limit));
             assertThat(started(child)).hasSize(1).noneMatch(ChildTest::isAlive);
         }

@@ -19,8 +19,8 @@ public final class Restless {
             }
             case "leave" -> {
                 start();
-                // long enough for one look at what it started
-                Thread.sleep(600);
+                // long enough for a look at what it started, on a busy machine too
+                Thread.sleep(3_000);
             }
             default -> System.exit(Integer.parseInt(arguments[0]));
         }
