@@ -1,5 +1,6 @@
 package dev.postage.agent;
 
+import dev.postage.agent.boot.PostageCall;
 import dev.postage.agent.boot.PostageHooks;
 import dev.postage.agent.boot.PostageThread;
 import dev.postage.agent.boot.PostageWaits;
@@ -72,9 +73,9 @@ final class AgentHooks extends PostageHooks {
     }
 
     @Override
-    protected void enters(PostageThread state, int classNumber, int method, Object self) {
+    protected void enters(PostageThread state, int classNumber, int method, Object self, PostageCall call) {
         try {
-            points.enters(state, classNumber, method, self);
+            points.enters(state, classNumber, method, self, call);
         } catch (RuntimeException | Error e) {
             coverage.failed(DELIVERY, "its cost could not be told apart: " + e);
         }
@@ -84,6 +85,15 @@ final class AgentHooks extends PostageHooks {
     protected void leaves(PostageThread state, boolean thrown) {
         try {
             points.leaves(state, thrown);
+        } catch (RuntimeException | Error e) {
+            coverage.failed(DELIVERY, "its cost could not be told apart: " + e);
+        }
+    }
+
+    @Override
+    protected void completes(PostageCall call, boolean thrown) {
+        try {
+            points.completes(call, thrown);
         } catch (RuntimeException | Error e) {
             coverage.failed(DELIVERY, "its cost could not be told apart: " + e);
         }

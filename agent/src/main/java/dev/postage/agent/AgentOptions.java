@@ -101,9 +101,6 @@ record AgentOptions(
         for (DeliveryPoint method : inside) {
             text.append(", inside ").append(method.text());
         }
-        if (follows) {
-            text.append(", following");
-        }
         if (apart) {
             text.append(", tests");
         }
@@ -121,11 +118,8 @@ record AgentOptions(
                 .concat(counted.word());
     }
 
-    /** Whether classes of the JDK are woven in a way of their own: one may hold a delivery point, and all may hand over tasks. */
+    /** Whether classes of the JDK are woven in a way of their own: one may hold a delivery point. */
     boolean weavesJdk() {
-        if (follows) {
-            return true;
-        }
         for (DeliveryPoint delivery : deliveries) {
             if (delivery.mayBeInJdk()) {
                 return true;

@@ -4,6 +4,7 @@ import dev.postage.agent.boot.PostageClock;
 import dev.postage.agent.boot.PostageCounters;
 import dev.postage.agent.boot.PostageDeliveries;
 import dev.postage.agent.boot.PostageInside;
+import dev.postage.agent.boot.PostageTasks;
 import dev.postage.agent.boot.PostageThreads;
 import dev.postage.agent.boot.PostageTree;
 import dev.postage.agent.collect.AllocatedBytes;
@@ -46,6 +47,7 @@ final class Wiring {
             throws ReflectiveOperationException, IOException {
         PostageTree.on = options.tree();
         PostageTree.ofPoints = options.apart();
+        PostageTasks.follows = options.follows();
         PostageInside.on = !options.inside().isEmpty();
         PostageClock.on = options.timed();
         VmLayout.measure(instrumentation);
@@ -57,10 +59,7 @@ final class Wiring {
         Unit unit = VmUnit.of(options);
         ClassWeaver weaver = new ClassWeaver(
                 new DeliveryPoints(
-                        options.deliveries(),
-                        options.inside(),
-                        options.follows(),
-                        new TestMethods(options.apart(), options.tests())),
+                        options.deliveries(), options.inside(), new TestMethods(options.apart(), options.tests())),
                 unit,
                 options.tree(),
                 options.timed());

@@ -39,6 +39,12 @@ public final class PostageDeliveries {
         if (!started || state.owner != null) {
             return;
         }
+        startsOn(state);
+        enters(state, classNumber, method, null, null);
+    }
+
+    /** A delivery starts on the current thread, unless it is in one already. */
+    static void startsOn(PostageThread state) {
         if (state.deliveryDepth++ == 0) {
             state.delivers = true;
             if (!begun) {
@@ -48,7 +54,6 @@ public final class PostageDeliveries {
                 PostageClock.delivery(state);
             }
         }
-        enters(state, classNumber, method, null);
     }
 
     /**
@@ -76,7 +81,7 @@ public final class PostageDeliveries {
     public static void testBegins(Object self, int classNumber, int method) {
         PostageThread state = PostageInside.here();
         if (started && state.owner == null) {
-            enters(state, classNumber, method, self);
+            enters(state, classNumber, method, self, null);
         }
     }
 
@@ -88,18 +93,33 @@ public final class PostageDeliveries {
         }
     }
 
-    private static void enters(PostageThread state, int classNumber, int method, Object self) {
+    /** A call of a suspend function has its result, on any thread. */
+    static void completes(PostageCall call, boolean thrown) {
         if (apart) {
             PostageThread muted = PostageThreads.mute();
             try {
-                PostageThreads.hooks.enters(state, classNumber, method, self);
+                PostageThreads.hooks.completes(call, thrown);
+            } finally {
+                PostageThreads.unmute(muted);
+            }
+        }
+        if (call.delivery) {
+            end();
+        }
+    }
+
+    static void enters(PostageThread state, int classNumber, int method, Object self, PostageCall call) {
+        if (apart) {
+            PostageThread muted = PostageThreads.mute();
+            try {
+                PostageThreads.hooks.enters(state, classNumber, method, self, call);
             } finally {
                 PostageThreads.unmute(muted);
             }
         }
     }
 
-    private static void leaves(PostageThread state, boolean thrown) {
+    static void leaves(PostageThread state, boolean thrown) {
         if (state.execution != null) {
             PostageThread muted = PostageThreads.mute();
             try {

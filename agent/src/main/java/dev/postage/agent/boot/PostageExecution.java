@@ -14,6 +14,9 @@ public final class PostageExecution {
     /** What had been counted before, where that is not told apart by setting counters aside; else null. */
     public long[] counted;
 
+    /** The call of a suspend function that this is one slice of; null for an ordinary method. */
+    public PostageCall call;
+
     /** The path that the thread was on, and how many methods beyond paths it was inside of. */
     PostageNode path;
 

@@ -25,8 +25,9 @@ public abstract class PostageHooks {
      *
      * @param method its first slot in the page of its class
      * @param self whose method it is; null where the class that declares it tells
+     * @param call for a suspend function, the call that begins or resumes; otherwise null
      */
-    protected abstract void enters(PostageThread state, int classNumber, int method, Object self);
+    protected abstract void enters(PostageThread state, int classNumber, int method, Object self, PostageCall call);
 
     /**
      * It leaves the innermost one.
@@ -34,6 +35,13 @@ public abstract class PostageHooks {
      * @param thrown whether by an exception
      */
     protected abstract void leaves(PostageThread state, boolean thrown);
+
+    /**
+     * A call of a suspend function has its result.
+     *
+     * @param thrown whether that is an exception
+     */
+    protected abstract void completes(PostageCall call, boolean thrown);
 
     /** Whether {@code clone()} called on an instance of the class, looked up from that class upwards, is {@code Object.clone}. */
     protected abstract boolean clonesByObject(Class<?> from);

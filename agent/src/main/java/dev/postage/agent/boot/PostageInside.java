@@ -13,16 +13,27 @@ public final class PostageInside {
     /** One of the methods begins. Recursion is below the first call. */
     public static void begins() {
         PostageThread state = PostageThreads.current().proper();
-        if (state.insideDepth++ == 0) {
-            PostageThreads.endSilence();
-        }
+        setDepth(state, state.insideDepth + 1);
     }
 
     /** It ends, by return or by exception. */
     public static void ends() {
         PostageThread state = PostageThreads.current().proper();
         // 0 for a thread that was inside already when counting began
-        if (state.insideDepth > 0 && --state.insideDepth == 0) {
+        if (state.insideDepth > 0) {
+            setDepth(state, state.insideDepth - 1);
+        }
+    }
+
+    /** Starts or stops counting on the current thread, whose counters these are, if the depth leaves or reaches 0. */
+    static void setDepth(PostageThread state, int depth) {
+        int before = state.insideDepth;
+        state.insideDepth = depth;
+        if (before == 0 && depth > 0) {
+            // an exception in code that is not instrumented may have left a handover open
+            PostageTasks.reset(state);
+            PostageThreads.endSilence();
+        } else if (before > 0 && depth == 0) {
             PostageThreads.silence();
         }
     }

@@ -1,10 +1,19 @@
 package dev.postage.agent.boot;
 
 /**
- * Follows work that is handed to other threads: what a method below which alone is counted gives to an executor counts where it
- * runs. Tasks are known by identity until they run.
+ * Tracks the tasks that the methods named by {@code inside} hand to other threads. With {@code follow} a task is counted where it
+ * runs, and is known by its identity until then. Without it, only the number of tasks is kept, so that the report can name them.
  */
 public final class PostageTasks {
+    /** Whether tasks are counted where they run; to be set before counting begins. */
+    public static boolean follows;
+
+    /** Tasks that were handed over and not followed. */
+    public static volatile long unfollowedTasks;
+
+    /** Coroutines that were dispatched to other threads and not followed. */
+    public static volatile long unfollowedDispatches;
+
     private static final int SMALLEST = 1 << 10;
 
     private static final PostageLock LOCK = new PostageLock();
@@ -13,12 +22,131 @@ public final class PostageTasks {
 
     private PostageTasks() {}
 
-    /** The current thread is about to hand a task over. What an executor does for that, such as starting a thread, is no task. */
+    /**
+     * The current thread is about to hand a task over. Whatever the executor does to accept it, such as starting a thread, is not
+     * another task.
+     *
+     * @param task null for a pool's internal call
+     */
     public static void hands(Object task) {
-        PostageThread state = PostageThreads.current().proper();
-        if (state.insideDepth == 0 || state.handing++ > 0 || task == null) {
+        PostageThread state = inside();
+        if (state == null) {
             return;
         }
+        if (state.handing++ == 0) {
+            state.dispatching = false;
+            leavesThread(state, task);
+        } else if (state.dispatched != null) {
+            leavesThread(state, state.dispatched);
+        }
+    }
+
+    /** The same for a coroutine. Its dispatcher may be this thread's event loop, so only a nested handover shows that it leaves. */
+    public static void dispatches(Object coroutine) {
+        PostageThread state = inside();
+        if (state != null && state.handing++ == 0) {
+            state.dispatching = true;
+            state.dispatched = coroutine;
+        }
+    }
+
+    /** The call that hands over has returned. */
+    public static void handed() {
+        PostageThread state = inside();
+        if (state != null && state.handing > 0 && --state.handing == 0) {
+            if (state.handedTask != null && !follows) {
+                countUnfollowed(state.dispatching);
+            }
+            reset(state);
+        }
+    }
+
+    /** That call has thrown, as when an executor rejects the task. */
+    public static void rejected() {
+        PostageThread state = inside();
+        if (state != null && state.handing > 0 && --state.handing == 0) {
+            reset(state);
+        }
+    }
+
+    /** A method begins that may be the body of a task. */
+    public static void begins(Object task) {
+        if (!PostageInside.on) {
+            return;
+        }
+        PostageThread state = PostageThreads.current().proper();
+        if (task == state.handedTask) {
+            // the executor runs it on the caller's thread, where it is counted and may hand over tasks of its own
+            reset(state);
+        }
+        if (!follows) {
+            return;
+        }
+        // a virtual thread's run() is never called, so its first task stands for it
+        boolean handedOver = number > 0 && (take(task) || (!state.ranTask && take(Thread.currentThread())));
+        state.ranTask = true;
+        if (state.taskDepth > 0) {
+            state.taskDepth++;
+        } else if (handedOver && state.insideDepth == 0) {
+            state.taskDepth = 1;
+            PostageInside.begins();
+        }
+    }
+
+    /** It ends, by return or by exception. */
+    public static void ends() {
+        if (!follows) {
+            return;
+        }
+        PostageThread state = PostageThreads.current().proper();
+        if (state.taskDepth > 0 && --state.taskDepth == 0) {
+            PostageInside.ends();
+        }
+    }
+
+    /** Forgets the handover that the thread is in, if any. */
+    static void reset(PostageThread state) {
+        state.handing = 0;
+        state.handedTask = null;
+        state.dispatched = null;
+    }
+
+    /** The current thread's counters if it is in code that {@code inside} counts; otherwise null. */
+    private static PostageThread inside() {
+        if (!PostageInside.on) {
+            return null;
+        }
+        PostageThread state = PostageThreads.current().proper();
+        return state.insideDepth == 0 ? null : state;
+    }
+
+    private static void leavesThread(PostageThread state, Object task) {
+        state.dispatched = null;
+        state.handedTask = task;
+        if (follows && task != null) {
+            remember(task);
+        }
+    }
+
+    // the lock makes the increments atomic; volatile is for the marks, which read without it
+    @SuppressWarnings("NonAtomicVolatileUpdate")
+    private static void countUnfollowed(boolean coroutine) {
+        Thread self = Thread.currentThread();
+        try {
+            LOCK.acquire();
+            if (coroutine) {
+                unfollowedDispatches++;
+            } else {
+                unfollowedTasks++;
+            }
+        } finally {
+            if (LOCK.holder == self) {
+                LOCK.holder = null;
+            }
+        }
+    }
+
+    private static void remember(Object task) {
         int hash = System.identityHashCode(task);
         Thread self = Thread.currentThread();
         try {
@@ -31,36 +159,6 @@ public final class PostageTasks {
             if (LOCK.holder == self) {
                 LOCK.holder = null;
             }
-        }
-    }
-
-    /** It has done so. */
-    public static void handed() {
-        PostageThread state = PostageThreads.current().proper();
-        if (state.handing > 0) {
-            state.handing--;
-        }
-    }
-
-    /** A method begins that may be what a task does. */
-    public static void begins(Object task) {
-        PostageThread state = PostageThreads.current().proper();
-        boolean handedOver = number > 0 && take(task);
-        if (state.taskDepth > 0) {
-            state.taskDepth++;
-        } else if (handedOver && state.insideDepth == 0) {
-            state.taskDepth = 1;
-            // left behind where an executor refused a task
-            state.handing = 0;
-            PostageInside.begins();
-        }
-    }
-
-    /** It ends, by return or by exception. */
-    public static void ends() {
-        PostageThread state = PostageThreads.current().proper();
-        if (state.taskDepth > 0 && --state.taskDepth == 0) {
-            PostageInside.ends();
         }
     }
 

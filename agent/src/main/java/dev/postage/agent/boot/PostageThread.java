@@ -83,6 +83,21 @@ public final class PostageThread {
     /** How many calls it is inside of that hand over a task. */
     int handing;
 
+    /** The task that those calls are passing to another thread, or null. */
+    Object handedTask;
+
+    /** Whether the outermost of those calls dispatches a coroutine. */
+    boolean dispatching;
+
+    /** That coroutine, until it turns out to leave this thread; otherwise null. */
+    Object dispatched;
+
+    /** Whether the thread has run a method that may be the body of a task. */
+    boolean ranTask;
+
+    /** The innermost slice of a coroutine that the thread is running, or null. */
+    PostageSlice slice;
+
     /** How many bodies that are not counted the thread is inside of; kept where it counts meanwhile. */
     int silences;
 

@@ -1,8 +1,10 @@
 package dev.postage.agent.collect;
 
 import dev.postage.agent.boot.PostageInside;
+import dev.postage.agent.boot.PostageTasks;
 import dev.postage.agent.boot.PostageThread;
 import dev.postage.agent.boot.PostageThreads;
+import dev.postage.agent.counts.Handovers;
 import dev.postage.agent.counts.Mark;
 import dev.postage.agent.counts.ThreadCounts;
 import java.util.ArrayList;
@@ -13,12 +15,14 @@ import java.util.Map;
 /** A copy of all threads' counters, taken at one mark; it can be taken again into the same arrays. */
 final class Image {
     Mark mark;
+    Handovers handovers = Handovers.NONE;
     private Map<PostageThread, ThreadImage> live = new HashMap<>();
     private List<ThreadImage> threads = List.of();
 
     /** Copies the counters as they are now. */
     void take(Mark at, AllocatedBytes allocated, List<ThreadImage> retired) {
         mark = at;
+        handovers = new Handovers(PostageTasks.unfollowedTasks, PostageTasks.unfollowedDispatches);
         boolean byPath = at.kind() != Mark.Kind.DELIVERY_END;
         List<ThreadImage> taken = new ArrayList<>();
         // without those that have ended since: there may be many in the course of time

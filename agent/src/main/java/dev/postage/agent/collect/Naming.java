@@ -39,7 +39,7 @@ final class Naming {
                 threads.add(counts(thread));
             }
         }
-        return new Snapshot(image.mark, threads);
+        return new Snapshot(image.mark, threads, image.handovers);
     }
 
     static boolean matches(String name, List<Pattern> patterns) {

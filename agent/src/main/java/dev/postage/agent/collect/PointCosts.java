@@ -1,5 +1,6 @@
 package dev.postage.agent.collect;
 
+import dev.postage.agent.boot.PostageCall;
 import dev.postage.agent.boot.PostageExecution;
 import dev.postage.agent.boot.PostagePages;
 import dev.postage.agent.boot.PostageThread;
@@ -28,6 +29,9 @@ public final class PointCosts {
     /** The same by name, since a class may be there several times; in the order in which they are written. */
     private final Map<String, PointSum> points = new TreeMap<>();
 
+    /** Runs of suspend functions that have their result while one of their slices is still running. */
+    private final List<SuspendedRun> finishing = new ArrayList<>();
+
     public PointCosts(Instrumentation vm, SiteRegistry registry, CoverageLog coverage) {
         this.registry = registry;
         this.sums = new PageSums(vm, registry, coverage);
@@ -41,8 +45,8 @@ public final class PointCosts {
      */
     private record Place(int classNumber, int method, String className) {}
 
-    /** The current thread enters a delivery point; {@code self} may be null. */
-    public void enters(PostageThread state, int classNumber, int method, Object self) {
+    /** The current thread enters a delivery point; {@code self} may be null, and {@code call} is unless it is a suspend function. */
+    public void enters(PostageThread state, int classNumber, int method, Object self, PostageCall call) {
         PointSum point =
                 point(classNumber, method, self == null ? "" : self.getClass().getName());
         PostageExecution execution = new PostageExecution(point, state.execution);
@@ -51,13 +55,25 @@ public final class PointCosts {
         }
         if (isInside(state, point)) {
             state.execution = execution;
-        } else if (state.tree != null) {
+            return;
+        }
+        if (call != null) {
+            execution.call = call;
+            run(call, point).sliceBegins();
+        }
+        if (state.tree != null) {
             execution.counted = counted(state);
-            state.execution = execution;
         } else {
             execution.before = PostagePages.setAside(state);
-            state.execution = execution;
         }
+        state.execution = execution;
+    }
+
+    private synchronized SuspendedRun run(PostageCall call, PointSum point) {
+        if (call.cost == null) {
+            call.cost = new SuspendedRun(point);
+        }
+        return (SuspendedRun) call.cost;
     }
 
     private static boolean isInside(PostageThread state, PointSum point) {
@@ -72,7 +88,6 @@ public final class PointCosts {
     /** The current thread leaves the innermost delivery point. */
     public void leaves(PostageThread state, boolean thrown) {
         PostageExecution execution = state.execution;
-        PointSum point = (PointSum) execution.point;
         if (state.tree != null && execution.around == null) {
             state.tree.endsPoint(execution);
         }
@@ -82,14 +97,29 @@ public final class PointCosts {
                 cost[i] -= execution.counted[i];
             }
             state.execution = execution.around;
-            point.add(cost, thrown);
+            add(execution, cost, thrown);
         } else if (execution.before != null) {
             long[] cost = sums.of(state.counts);
             state.execution = execution.around;
             PostagePages.putBack(state, execution.before);
-            point.add(cost, thrown);
+            add(execution, cost, thrown);
         } else {
             state.execution = execution.around;
+        }
+    }
+
+    private synchronized void add(PostageExecution execution, long[] cost, boolean thrown) {
+        if (execution.call == null) {
+            ((PointSum) execution.point).add(cost, thrown);
+        } else if (((SuspendedRun) execution.call.cost).sliceEnds(cost)) {
+            finishing.remove(execution.call.cost);
+        }
+    }
+
+    /** A call of a suspend function has its result. */
+    public synchronized void completes(PostageCall call, boolean thrown) {
+        if (call.cost instanceof SuspendedRun run && !run.completes(thrown)) {
+            finishing.add(run);
         }
     }
 
@@ -126,6 +156,9 @@ public final class PointCosts {
 
     /** Those that were left at least once, in the order of their names. */
     synchronized List<PointCounts> counts() {
+        for (SuspendedRun run : finishing) {
+            run.report();
+        }
         List<PointCounts> counts = new ArrayList<>();
         for (PointSum point : points.values()) {
             PointCounts found = point.counts();

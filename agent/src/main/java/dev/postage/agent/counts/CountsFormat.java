@@ -29,6 +29,7 @@ package dev.postage.agent.counts;
  *   9     points       count, then count x (name text of the class that ran it, class name text, name text, descriptor text,
  *                      runs, runs ended by an exception, instructions, blocks and bytes of the first run, of all others
  *                      together, and the lowest and the highest among these); none where costs of delivery points were not told apart
+ *   10    handovers    tasks, dispatches; belongs to the last snapshot before it, and is left out if both are 0
  *
  *   thread             name text, instructions, blocks, bytes, VM bytes,
  *                      count, then count x (method step, instructions, blocks, bytes),
@@ -68,6 +69,7 @@ final class CountsFormat {
     static final int PATHS = 7;
     static final int DELIVERERS = 8;
     static final int POINTS = 9;
+    static final int HANDOVERS = 10;
 
     static final int MAGIC_LENGTH = 8;
     static final int VERSION_LENGTH = 2;

@@ -131,6 +131,11 @@ public final class CountsWriter {
             thread(threads.get(i));
         }
         block(CountsFormat.SNAPSHOT);
+        if (snapshot.handovers().any()) {
+            payload.number(snapshot.handovers().tasks());
+            payload.number(snapshot.handovers().dispatches());
+            block(CountsFormat.HANDOVERS);
+        }
     }
 
     private void thread(ThreadCounts thread) {

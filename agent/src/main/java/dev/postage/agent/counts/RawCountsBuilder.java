@@ -34,6 +34,7 @@ final class RawCountsBuilder {
             case CountsFormat.DELIVERERS ->
                 deliverers = once(deliverers, texts(payload, "threads", "a thread name"), start);
             case CountsFormat.POINTS -> points = once(points, points(payload), start);
+            case CountsFormat.HANDOVERS -> handovers(payload, start);
             default -> payload.slice(payload.remaining());
         }
         payload.expectEnd("a block of type " + type);
@@ -60,6 +61,15 @@ final class RawCountsBuilder {
         int methodCount = present(methods, "methods", start).size();
         int typeCount = present(types, "types", start).size();
         return new SnapshotReader(payload, methodCount, typeCount).snapshot();
+    }
+
+    private void handovers(Cursor payload, int start) throws CountsFormatException {
+        if (snapshots.isEmpty()) {
+            throw new CountsFormatException(start, "no snapshot block found before this point");
+        }
+        Snapshot last = snapshots.remove(snapshots.size() - 1);
+        Handovers handovers = new Handovers(payload.number("tasks"), payload.number("dispatches"));
+        snapshots.add(new Snapshot(last.mark(), last.threads(), handovers));
     }
 
     private static <T> Optional<T> once(Optional<T> before, T value, int start) throws CountsFormatException {

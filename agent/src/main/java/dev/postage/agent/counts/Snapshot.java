@@ -7,10 +7,16 @@ import java.util.List;
  *
  * @param mark the moment
  * @param threads every thread that had run counted code by then
+ * @param handovers the work that had been handed to other threads and not followed by then
  */
-public record Snapshot(Mark mark, List<ThreadCounts> threads) {
+public record Snapshot(Mark mark, List<ThreadCounts> threads, Handovers handovers) {
 
     public Snapshot {
         threads = List.copyOf(threads);
+    }
+
+    /** A snapshot before which nothing was handed over. */
+    public Snapshot(Mark mark, List<ThreadCounts> threads) {
+        this(mark, threads, Handovers.NONE);
     }
 }

@@ -123,9 +123,9 @@ final class ClassContext {
         return deliveries.matchInside(this, access, name, descriptor, facts);
     }
 
-    /** Whether tasks that are handed to other threads count where they run. */
-    boolean follows() {
-        return deliveries.follows();
+    /** Whether the class is the state machine of a Kotlin suspend function or lambda. */
+    boolean isContinuation() {
+        return Coroutines.isContinuation(superName);
     }
 
     /** Whether the class is the one named, or directly extends or implements it. */

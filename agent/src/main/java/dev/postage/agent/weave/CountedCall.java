@@ -23,10 +23,8 @@ final class CountedCall {
         if (ChargedCall.mayLinkObjectInit(opcode, owner, name, descriptor)) {
             Boot.linking(mv, plan.pageLocal(), plan.slot());
         }
-        boolean handsOver = plan.follows() && Tasks.handsOver(opcode, owner, name, descriptor);
-        if (handsOver) {
-            Tasks.hands(mv);
-        }
+        Handover handover = Handover.at(plan, opcode, owner, name, descriptor);
+        handover.before(mv);
         NativeAllocation allocation = NativeAllocation.at(opcode, owner, name, descriptor);
         allocation.before(mv, plan, opcode, owner);
         if (plan.outsideIntrinsics()) {
@@ -39,9 +37,7 @@ final class CountedCall {
         } else {
             plan.clock().emit(mv, opcode, owner, name, descriptor, isInterface);
         }
-        if (handsOver) {
-            Tasks.handed(mv);
-        }
+        handover.after(mv);
         allocation.after(mv, plan, owner);
         if (plan.outsideIntrinsics()) {
             IntrinsicCall.after(mv, plan, opcode, owner, name, descriptor);

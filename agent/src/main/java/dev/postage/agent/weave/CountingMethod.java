@@ -43,13 +43,7 @@ final class CountingMethod extends MethodVisitor {
     public void visitCode() {
         mv.visitCode();
         plan.prologue(mv, frames);
-        if (plan.inside()) {
-            Boot.insideBegins(mv);
-        }
-        if (plan.task()) {
-            Tasks.begins(mv);
-        }
-        plan.deliveryBegins(mv);
+        plan.begins(mv);
         if (plan.byPath()) {
             paths.enter();
         } else {
@@ -84,13 +78,7 @@ final class CountingMethod extends MethodVisitor {
         paths.leave();
         count.flushAtReturn();
         plan.epilogue(mv);
-        if (plan.task()) {
-            Tasks.ends(mv);
-        }
-        if (plan.inside()) {
-            Boot.insideEnds(mv);
-        }
-        plan.deliveryEnds(mv, false);
+        plan.ends(mv, false);
     }
 
     // ---- places

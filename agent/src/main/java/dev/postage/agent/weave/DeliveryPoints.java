@@ -14,25 +14,17 @@ public final class DeliveryPoints {
 
     private final List<DeliveryPoint> points;
     private final List<DeliveryPoint> inside;
-    private final boolean follows;
     private final TestMethods tests;
 
     /**
      * @param points what the user named; when empty, methods with a known listener annotation are delivery points
      * @param inside methods below which alone is counted; empty where everything is
-     * @param follows whether tasks that these hand to other threads count as well
      * @param tests what is a delivery point besides
      */
-    public DeliveryPoints(List<DeliveryPoint> points, List<DeliveryPoint> inside, boolean follows, TestMethods tests) {
+    public DeliveryPoints(List<DeliveryPoint> points, List<DeliveryPoint> inside, TestMethods tests) {
         this.points = List.copyOf(points);
         this.inside = List.copyOf(inside);
-        this.follows = follows;
         this.tests = tests;
-    }
-
-    /** Whether tasks that are handed to other threads count where they run. */
-    boolean follows() {
-        return follows;
     }
 
     boolean match(ClassContext context, int access, String name, String descriptor, MethodFacts facts) {

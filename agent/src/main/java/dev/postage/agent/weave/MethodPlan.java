@@ -21,6 +21,8 @@ final class MethodPlan {
     private final boolean test;
     private final boolean inside;
     private final boolean task;
+    private final boolean acceptsTasks;
+    private final boolean coroutine;
     private final int slot;
 
     /** @param objectsOnly whether neither its instructions nor arrays it makes are counted */
@@ -35,7 +37,10 @@ final class MethodPlan {
         this.delivery = context.delivers(access, name, descriptor, facts);
         this.test = !delivery && context.tests(access, name, descriptor, facts);
         this.inside = context.countsInside(access, name, descriptor, facts);
-        this.task = context.follows() && Tasks.isTask(access, name, descriptor);
+        this.task = Tasks.isTask(access, name, descriptor);
+        this.acceptsTasks = (access & Opcodes.ACC_STATIC) == 0
+                && Handover.of(context.className(), name, descriptor) != Handover.NONE;
+        this.coroutine = context.isContinuation() && Coroutines.isBody(name, descriptor);
         if (inside && direct()) {
             throw new UnweavableException("the constructor " + name + descriptor
                     + " has an order of code that does not tell where it ends: count inside of what calls it");
@@ -62,6 +67,18 @@ final class MethodPlan {
                     });
         }
         return found.toArray();
+    }
+
+    String className() {
+        return context.className();
+    }
+
+    String name() {
+        return name;
+    }
+
+    String descriptor() {
+        return descriptor;
     }
 
     MethodFacts facts() {
@@ -110,9 +127,50 @@ final class MethodPlan {
         return name.equals("<init>");
     }
 
-    /** Emits that a delivery point is entered, if the method is one; the page of its class is not open yet. */
-    void deliveryBegins(MethodVisitor mv) {
-        if (delivery) {
+    /** Emits the calls that decide where the method is counted; the page of its class is not open yet. */
+    void begins(MethodVisitor mv) {
+        if (coroutine) {
+            Coroutines.resumes(mv);
+        } else if (Coroutines.takesResult(access, name, descriptor)) {
+            Coroutines.receives(mv);
+        }
+        if (inside) {
+            Boot.insideBegins(mv);
+        }
+        if (task) {
+            Tasks.begins(mv);
+        }
+        deliveryBegins(mv);
+    }
+
+    /** Emits the counterparts of those calls; everything that the method counted has reached the page. */
+    void ends(MethodVisitor mv, boolean thrown) {
+        if (thrown && acceptsTasks) {
+            Tasks.rejected(mv);
+        }
+        if (!thrown && constructor() && context.isContinuation()) {
+            Coroutines.created(mv);
+        }
+        if (task) {
+            Tasks.ends(mv);
+        }
+        if (inside) {
+            Boot.insideEnds(mv);
+        }
+        deliveryEnds(mv, thrown);
+        if (coroutine) {
+            Coroutines.pauses(mv);
+        }
+    }
+
+    private boolean suspendingPoint() {
+        return (delivery || test) && Coroutines.isSuspendFunction(descriptor);
+    }
+
+    private void deliveryBegins(MethodVisitor mv) {
+        if (suspendingPoint()) {
+            Coroutines.callBegins(mv, access, descriptor, sites().methodStart(), delivery);
+        } else if (delivery) {
             Boot.deliveryBegins(mv, sites().methodStart());
         } else if (test) {
             // a constructor may not pass on what it has not initialised
@@ -121,33 +179,21 @@ final class MethodPlan {
         }
     }
 
-    /** Emits that a delivery point is left, if the method is one; all that it counted has reached the page. */
-    void deliveryEnds(MethodVisitor mv, boolean thrown) {
-        if (delivery) {
+    private void deliveryEnds(MethodVisitor mv, boolean thrown) {
+        if (suspendingPoint()) {
+            Coroutines.callEnds(mv, thrown);
+        } else if (delivery) {
             Boot.deliveryEnds(mv, thrown);
         } else if (test) {
             Boot.testEnds(mv, thrown);
         }
     }
 
-    /** Whether what runs below it is counted, and nothing else. */
-    boolean inside() {
-        return inside;
-    }
-
-    /** Whether it may be what a task does that was handed over, and such tasks are followed. */
-    boolean task() {
-        return task;
-    }
-
-    /** Whether the calls of the class may hand over tasks that are followed. */
-    boolean follows() {
-        return context.follows();
-    }
-
     /** Whether a handler of everything is added. */
     boolean guarded() {
-        return (facts.throwing || delivery || test || inside || task) && !direct() && !objectsOnly;
+        return (facts.throwing || delivery || test || inside || task || acceptsTasks || coroutine)
+                && !direct()
+                && !objectsOnly;
     }
 
     /**

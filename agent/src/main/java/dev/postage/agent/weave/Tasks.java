@@ -3,10 +3,10 @@ package dev.postage.agent.weave;
 import net.bytebuddy.jar.asm.MethodVisitor;
 import net.bytebuddy.jar.asm.Opcodes;
 
-/** Tasks that one thread hands to another: where that happens, and which methods are what they do. */
+/** Tasks that one thread hands to another: which methods are their bodies. {@link Handover} has the calls that hand them over. */
 final class Tasks {
     private static final String TASKS = "dev/postage/agent/boot/PostageTasks";
-    private static final String OBJECT = "(Ljava/lang/Object;)V";
+    static final String OBJECT = "(Ljava/lang/Object;)V";
 
     private Tasks() {}
 
@@ -22,36 +22,23 @@ final class Tasks {
                 };
     }
 
-    /** Whether a call hands over the task that is its only argument, or the object that it is made on. */
-    static boolean handsOver(int opcode, String owner, String name, String descriptor) {
-        return opcode != Opcodes.INVOKESTATIC
-                && switch (name) {
-                    case "execute" -> descriptor.equals("(Ljava/lang/Runnable;)V");
-                    case "delayedExecute" -> descriptor.equals("(Ljava/util/concurrent/RunnableScheduledFuture;)V");
-                    case "start0" -> owner.equals("java/lang/Thread");
-                    default -> false;
-                };
-    }
-
-    /** Stack: ..., task -> ..., task. */
-    static void hands(MethodVisitor mv) {
-        mv.visitInsn(Opcodes.DUP); // task, task
-        mv.visitMethodInsn(Opcodes.INVOKESTATIC, TASKS, "hands", OBJECT, false); // task
-    }
-
-    /** Stack: unchanged; it is handed over. */
-    static void handed(MethodVisitor mv) {
-        mv.visitMethodInsn(Opcodes.INVOKESTATIC, TASKS, "handed", "()V", false);
+    /** Stack: unchanged; a method that accepts tasks is left by an exception. */
+    static void rejected(MethodVisitor mv) {
+        call(mv, "rejected", "()V");
     }
 
     /** Stack: unchanged; a method of {@code this} begins. */
     static void begins(MethodVisitor mv) {
         mv.visitVarInsn(Opcodes.ALOAD, 0); // this
-        mv.visitMethodInsn(Opcodes.INVOKESTATIC, TASKS, "begins", OBJECT, false); // (empty)
+        call(mv, "begins", OBJECT); // (empty)
     }
 
     /** Stack: unchanged; it ends. */
     static void ends(MethodVisitor mv) {
-        mv.visitMethodInsn(Opcodes.INVOKESTATIC, TASKS, "ends", "()V", false);
+        call(mv, "ends", "()V");
+    }
+
+    static void call(MethodVisitor mv, String name, String descriptor) {
+        mv.visitMethodInsn(Opcodes.INVOKESTATIC, TASKS, name, descriptor, false);
     }
 }

@@ -88,13 +88,7 @@ final class WayOut {
         count.flush();
         paths.leave();
         plan.threadEnds(mv);
-        if (plan.task()) {
-            Tasks.ends(mv);
-        }
-        if (plan.inside()) {
-            Boot.insideEnds(mv);
-        }
-        plan.deliveryEnds(mv, true);
+        plan.ends(mv, true);
         mv.visitInsn(Opcodes.ATHROW);
     }
 }

@@ -2,6 +2,7 @@ package dev.postage.agent.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.postage.agent.counts.Handovers;
 import dev.postage.agent.counts.MethodCounts;
 import dev.postage.agent.counts.RawCounts;
 import dev.postage.agent.counts.Snapshot;
@@ -29,23 +30,58 @@ class HandoverIT {
     @ParameterizedTest
     @ValueSource(strings = {"execute", "cold", "submit", "schedule", "fork", "future", "thread", "twice"})
     void countsWhatTheMethodHandsOver(String way) throws IOException {
-        assertThat(work(way, "follow=on")).isEqualTo(WORK);
+        assertThat(work(counts(List.of(way), "follow=on"))).isEqualTo(WORK);
     }
 
     @Test
-    void countsNoneOfItOtherwise() throws IOException {
-        assertThat(work("execute", "follow=off")).isZero();
+    void followsPoolsTimersAndVirtualThreads() throws IOException {
+        List<String> ways = furtherWays();
+        RawCounts counts = counts(ways, "follow=on");
+        assertThat(work(counts)).isEqualTo(ways.size() * WORK);
+        assertThat(handovers(counts)).isEqualTo(Handovers.NONE);
     }
 
-    /** Instructions of the method {@code work}, on whatever thread. */
-    private long work(String way, String option) throws IOException {
-        RawCounts counts = new ChildRun(
+    @Test
+    void countsNoneOfItOtherwiseAndSaysHowManyTasksThereWere() throws IOException {
+        List<String> ways = furtherWays();
+        ways.addAll(List.of("execute", "submit", "schedule", "fork", "thread", "twice"));
+        RawCounts counts = counts(ways, "follow=off");
+        assertThat(work(counts)).isZero();
+        assertThat(handovers(counts)).isEqualTo(new Handovers(ways.size(), 0));
+    }
+
+    @Test
+    void aTaskThatRunsOnTheCallersThreadIsNotHandedOver() throws IOException {
+        RawCounts counts = counts(List.of("direct"), "follow=off");
+        assertThat(work(counts)).isEqualTo(WORK);
+        assertThat(handovers(counts)).isEqualTo(Handovers.NONE);
+    }
+
+    private List<String> furtherWays() {
+        List<String> ways =
+                new ArrayList<>(List.of("forked", "pool", "delayed", "timer", "direct-then-pool", "rejected"));
+        if (jdk.feature() >= 21) {
+            ways.addAll(List.of("virtual", "virtual-executor"));
+        }
+        return ways;
+    }
+
+    private RawCounts counts(List<String> ways, String option) throws IOException {
+        return new ChildRun(
                         jdk,
                         Mode.FIRST_COMPILER.flags(jdk.feature()),
                         List.of("pin=on", "inside=" + PROGRAM + "#handle", option),
                         PROGRAM,
-                        List.of(way))
+                        ways)
                 .counts(folder);
+    }
+
+    private static Handovers handovers(RawCounts counts) {
+        return counts.snapshots().get(counts.snapshots().size() - 1).handovers();
+    }
+
+    /** Instructions of the method {@code work}, on whatever thread. */
+    private static long work(RawCounts counts) {
         Snapshot end = counts.snapshots().get(counts.snapshots().size() - 1);
         List<MethodCounts> methods = new ArrayList<>();
         end.threads().forEach(thread -> methods.addAll(thread.methods()));

@@ -190,10 +190,7 @@ class WovenClassesTest {
 
     private static Woven woven(Class<?> type) throws IOException {
         return new ClassWeaver(
-                        new DeliveryPoints(List.of(), List.of(), false, TestMethods.NONE),
-                        Unit.INSTRUCTIONS,
-                        false,
-                        false)
+                        new DeliveryPoints(List.of(), List.of(), TestMethods.NONE), Unit.INSTRUCTIONS, false, false)
                 .weave(bytes(type));
     }
 

@@ -1,10 +1,15 @@
 package dev.postage.agent.traces;
 
+import java.util.Timer;
+import java.util.TimerTask;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ForkJoinPool;
+import java.util.concurrent.ForkJoinTask;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
@@ -13,6 +18,11 @@ public final class HandoverProgram {
     private static final ExecutorService POOL = Executors.newSingleThreadExecutor();
     private static final ScheduledExecutorService TIMER = Executors.newSingleThreadScheduledExecutor();
     private static final ForkJoinPool FORKING = new ForkJoinPool(1);
+    private static final Timer OLD_TIMER = new Timer(true);
+    private static final Executor DIRECT = Runnable::run;
+    private static final Executor FULL = task -> {
+        throw new RejectedExecutionException();
+    };
 
     private static ExecutorService cold;
     private static CountDownLatch done;
@@ -66,7 +76,53 @@ public final class HandoverProgram {
             }
             case "thread" -> new Thread(HandoverProgram::work).start();
             case "twice" -> POOL.execute(() -> FORKING.execute(HandoverProgram::work));
+            case "forked" -> {
+                var unused = ForkJoinTask.adapt(HandoverProgram::work).fork();
+            }
+            case "pool" -> {
+                var unused = FORKING.submit(HandoverProgram::called);
+            }
+            case "delayed" ->
+                CompletableFuture.delayedExecutor(1, TimeUnit.MILLISECONDS, POOL)
+                        .execute(HandoverProgram::work);
+            case "timer" -> OLD_TIMER.schedule(new Work(), 1);
+            case "direct" -> DIRECT.execute(HandoverProgram::work);
+            case "direct-then-pool" -> DIRECT.execute(() -> POOL.execute(HandoverProgram::work));
+            case "rejected" -> retry();
+            case "virtual", "virtual-executor" -> virtual(way);
             default -> throw new IllegalArgumentException(way);
+        }
+    }
+
+    private static void retry() {
+        try {
+            FULL.execute(HandoverProgram::work);
+        } catch (RejectedExecutionException e) {
+            POOL.execute(HandoverProgram::work);
+        }
+    }
+
+    /** By reflection, because this is compiled for JDK 17. */
+    private static void virtual(String way) {
+        Runnable work = HandoverProgram::work;
+        try {
+            if (way.equals("virtual")) {
+                Thread.class.getMethod("startVirtualThread", Runnable.class).invoke(null, work);
+            } else {
+                Object executor = Executors.class
+                        .getMethod("newVirtualThreadPerTaskExecutor")
+                        .invoke(null);
+                var unused = ((ExecutorService) executor).submit(work);
+            }
+        } catch (ReflectiveOperationException e) {
+            throw new LinkageError("no virtual threads", e);
+        }
+    }
+
+    private static final class Work extends TimerTask {
+        @Override
+        public void run() {
+            work();
         }
     }
 

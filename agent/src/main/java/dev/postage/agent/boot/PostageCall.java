@@ -1,0 +1,38 @@
+package dev.postage.agent.boot;
+
+/**
+ * One call of a delivery point or test that is a Kotlin suspend function. It lasts until the function has its result, and may
+ * run on several threads in the meantime.
+ */
+public final class PostageCall {
+    /** The call that this one is nested in, or null. */
+    final PostageCall around;
+
+    final int classNumber;
+
+    /** The method's first slot in the page of its class. */
+    final int method;
+
+    /** Whether this call is a delivery, as opposed to a test or a call nested in a delivery. */
+    final boolean delivery;
+
+    /** The test's instance until the call completes; otherwise null. */
+    Object self;
+
+    /** The call that tail-called this one, so that both complete by resuming the same continuation; or null. */
+    PostageCall tailCaller;
+
+    /** Whether the function has returned its result or thrown. */
+    volatile boolean completed;
+
+    /** Where the agent adds up the cost of this call; null if it does not. */
+    public Object cost;
+
+    PostageCall(PostageCall around, int classNumber, int method, boolean delivery, Object self) {
+        this.around = around;
+        this.classNumber = classNumber;
+        this.method = method;
+        this.delivery = delivery;
+        this.self = self;
+    }
+}

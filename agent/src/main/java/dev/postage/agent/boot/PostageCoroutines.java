@@ -1,0 +1,224 @@
+package dev.postage.agent.boot;
+
+/**
+ * Follows Kotlin coroutines across suspensions. A continuation belongs to the code that created it: whenever it is resumed, on
+ * any thread, that thread counts as if it were back in that code.
+ */
+public final class PostageCoroutines {
+    /** Whether a suspend function has been called as a delivery point or test. Never reset, so that slices stay balanced. */
+    private static boolean calls;
+
+    private PostageCoroutines() {}
+
+    /** A continuation has been constructed. */
+    public static void created(Object continuation) {
+        if (!calls && !PostageInside.on) {
+            return;
+        }
+        PostageThread state = PostageThreads.current().proper();
+        PostageCall call = currentCall(state);
+        boolean inside = state.insideDepth > (state.slice == null ? 0 : state.slice.borrowedDepth);
+        if (!inside && call == null) {
+            return;
+        }
+        PostageThread muted = PostageThreads.mute();
+        try {
+            PostageContinuation entry = PostageContinuation.of(continuation);
+            entry.inside = inside;
+            entry.call = call;
+        } finally {
+            PostageThreads.unmute(muted);
+        }
+    }
+
+    /** A continuation's code begins to run, with the result that it was waiting for. */
+    public static void resumes(Object continuation, Object result) {
+        if (!calls && !PostageInside.on) {
+            return;
+        }
+        PostageContinuation entry = deliver(continuation, result);
+        PostageThread state = PostageThreads.current().proper();
+        PostageSlice slice = new PostageSlice(state, entry == null ? null : pending(entry.call));
+        reenter(state, slice.call);
+        state.slice = slice;
+        if (entry != null && entry.inside) {
+            slice.borrowedDepth = 0;
+            PostageInside.setDepth(state, state.insideDepth + 1);
+        } else {
+            // a followed task that completes a coroutine goes on to resume its caller, which is not part of the task
+            if (state.taskDepth > 0 && state.insideDepth == 1) {
+                PostageInside.setDepth(state, 0);
+            }
+            slice.borrowedDepth = state.insideDepth;
+        }
+    }
+
+    /** That code suspends, returns or throws. */
+    public static void pauses() {
+        if (!calls && !PostageInside.on) {
+            return;
+        }
+        PostageThread state = PostageThreads.current().proper();
+        PostageSlice slice = state.slice;
+        if (slice != null) {
+            PostageInside.setDepth(state, slice.insideDepth);
+            leave(state, slice);
+        }
+    }
+
+    /** Any kind of continuation is given a result; it need not have code of its own. */
+    public static void receives(Object continuation, Object result) {
+        if (calls) {
+            deliver(continuation, result);
+        }
+    }
+
+    /**
+     * A suspend function that is a delivery point or test is entered. The compiler also enters it to resume it, which is treated
+     * like recursion.
+     *
+     * @param completion its last argument
+     * @param self the instance of a test; otherwise null
+     * @param method its first slot in the page of its class
+     */
+    public static void callBegins(Object completion, Object self, int classNumber, int method, boolean delivery) {
+        calls = true;
+        PostageThread state = PostageThreads.current().proper();
+        PostageCall around = pending(currentCall(state));
+        if (completion == null || isCallOf(around, classNumber, method)) {
+            state.slice = new PostageSlice(state, around);
+            return;
+        }
+        PostageCall call = new PostageCall(around, classNumber, method, delivery && state.deliveryDepth == 0, self);
+        state.slice = new PostageSlice(state, call);
+        state.slice.completion = completion;
+        // before the function runs, because another thread may complete it before this one has returned
+        call.tailCaller = await(completion, call);
+        if (call.delivery) {
+            PostageDeliveries.startsOn(state);
+        }
+        PostageDeliveries.enters(state, classNumber, method, self, call);
+    }
+
+    /** That function returns its result, or the marker that it has suspended. */
+    public static void callReturns(Object result) {
+        callEnds(isNamed(result, "CoroutineSingletons"), false);
+    }
+
+    /** That function throws. */
+    public static void callThrows() {
+        callEnds(false, true);
+    }
+
+    private static void callEnds(boolean suspended, boolean thrown) {
+        PostageThread state = PostageThreads.current().proper();
+        PostageSlice slice = state.slice;
+        leave(state, slice);
+        if (slice.completion != null && !suspended) {
+            await(slice.completion, slice.call.tailCaller);
+            complete(slice.call, thrown);
+        }
+    }
+
+    /** Makes the continuation wait for the call, and returns the call that it was waiting for until now. */
+    private static PostageCall await(Object continuation, PostageCall call) {
+        PostageThread muted = PostageThreads.mute();
+        try {
+            PostageContinuation entry = PostageContinuation.of(continuation);
+            PostageCall before = entry.awaited;
+            entry.awaited = call;
+            return before;
+        } finally {
+            PostageThreads.unmute(muted);
+        }
+    }
+
+    /** Completes the calls that the continuation was waiting for, and returns its entry, if it has one. */
+    private static PostageContinuation deliver(Object continuation, Object result) {
+        PostageContinuation entry;
+        PostageThread muted = PostageThreads.mute();
+        try {
+            entry = PostageContinuation.find(continuation);
+        } finally {
+            PostageThreads.unmute(muted);
+        }
+        PostageCall awaited = entry == null ? null : entry.awaited;
+        if (awaited != null) {
+            entry.awaited = null;
+            boolean thrown = isNamed(result, "kotlin.Result$Failure");
+            for (PostageCall call = awaited; call != null; call = call.tailCaller) {
+                complete(call, thrown);
+            }
+        }
+        return entry;
+    }
+
+    private static void complete(PostageCall call, boolean thrown) {
+        call.completed = true;
+        call.self = null;
+        PostageDeliveries.completes(call, thrown);
+    }
+
+    /** Enters the call and those around it, outermost first, unless the thread is in them already. */
+    private static void reenter(PostageThread state, PostageCall call) {
+        if (call == null || isRunning(state, call)) {
+            return;
+        }
+        reenter(state, pending(call.around));
+        if (call.delivery) {
+            state.deliveryDepth++;
+            state.delivers = true;
+        }
+        PostageDeliveries.enters(state, call.classNumber, call.method, call.self, call);
+    }
+
+    private static void leave(PostageThread state, PostageSlice slice) {
+        // not by state.execution, which stays as it is if the agent runs out of memory
+        for (PostageExecution open = state.execution; open != null && open != slice.execution; open = open.around) {
+            PostageDeliveries.leaves(state, false);
+        }
+        state.deliveryDepth = slice.deliveryDepth;
+        state.slice = slice.around;
+    }
+
+    private static PostageCall currentCall(PostageThread state) {
+        return state.slice == null ? null : state.slice.call;
+    }
+
+    /** The innermost of the call and those around it that has not completed; a coroutine may outlive the call that launched it. */
+    private static PostageCall pending(PostageCall innermost) {
+        PostageCall call = innermost;
+        while (call != null && call.completed) {
+            call = call.around;
+        }
+        return call;
+    }
+
+    private static boolean isRunning(PostageThread state, PostageCall wanted) {
+        for (PostageCall call = currentCall(state); call != null; call = call.around) {
+            if (call == wanted) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private static boolean isCallOf(PostageCall innermost, int classNumber, int method) {
+        for (PostageCall call = innermost; call != null; call = pending(call.around)) {
+            if (call.classNumber == classNumber && call.method == method) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Kotlin's classes are not visible from here, and may have been relocated. */
+    private static boolean isNamed(Object object, String classNameSuffix) {
+        PostageThread muted = PostageThreads.mute();
+        try {
+            return object != null && object.getClass().getName().endsWith(classNameSuffix);
+        } finally {
+            PostageThreads.unmute(muted);
+        }
+    }
+}

@@ -1,0 +1,123 @@
+package dev.postage.agent.it;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
+
+import dev.postage.agent.counts.CountsReader;
+import dev.postage.agent.counts.Handovers;
+import dev.postage.agent.counts.Mark;
+import dev.postage.agent.counts.MethodName;
+import dev.postage.agent.counts.PointCounts;
+import dev.postage.agent.counts.RawCounts;
+import dev.postage.agent.counts.Snapshot;
+import dev.postage.agent.counts.ThreadCounts;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A Kotlin suspend function is counted across its suspensions, and other coroutines on the same threads are not. */
+@Tag("each-jdk")
+class CoroutinesIT {
+    private static final String PROGRAM = "dev.postage.agent.traces.CoroutineProgram";
+
+    /** The arrays of three messages, by the method that allocates them. */
+    private static final Map<String, Long> ARRAYS = Map.of(
+            "inNested", 3L,
+            "afterNested", 3L,
+            "afterDelay", 3L,
+            "inLambda", 3L,
+            "inChild", 6L,
+            "onIo", 3L,
+            "onPool", 3L,
+            "inTailCall", 3L,
+            "beforeFailure", 3L);
+
+    private final TestJdk jdk = TestJdk.tested();
+
+    @TempDir
+    private Path folder;
+
+    @Test
+    void countsWhatFollowsASuspensionAndNamesDispatchesToOtherThreads() throws IOException {
+        RawCounts counts = counts(List.of("inside"), "follow=off");
+        assertThat(arrays(counts, Mark.Kind.EXIT)).isEqualTo(ARRAYS);
+        assertThat(snapshot(counts, Mark.Kind.EXIT).handovers().dispatches()).isEqualTo(6);
+    }
+
+    @Test
+    void followingTasksAddsNeitherTheCallerNorOtherCoroutines() throws IOException {
+        RawCounts counts = counts(List.of("inside"), "follow=on");
+        assertThat(arrays(counts, Mark.Kind.EXIT)).isEqualTo(ARRAYS);
+        assertThat(snapshot(counts, Mark.Kind.EXIT).handovers()).isEqualTo(Handovers.NONE);
+        assertThat(snapshot(counts, Mark.Kind.EXIT).threads())
+                .filteredOn(thread -> thread.name().startsWith("DefaultDispatcher-worker"))
+                .flatExtracting(ThreadCounts::methods)
+                .extracting(counted -> counts.methods().get(counted.method()))
+                .contains(new MethodName("kotlinx.coroutines.DispatchedTask", "run", "()V"));
+    }
+
+    @Test
+    void aCallIsOneDeliveryThatEndsWithItsResult() throws IOException {
+        RawCounts counts = counts(List.of("inside", "delivery"), "expect=9");
+        assertThat(counts.deliveries()).isEqualTo(9);
+        assertThat(arrays(counts, Mark.Kind.LAST_END)).isEqualTo(ARRAYS);
+    }
+
+    @Test
+    void aListenersRunIsTheSumOfItsSlices() throws IOException {
+        List<PointCounts> points = counts(List.of("delivery"), "apart=on").points();
+        assertThat(points)
+                .extracting(point -> point.method().name(), PointCounts::runs, PointCounts::thrown)
+                .containsExactly(tuple("fails", 3L, 3L), tuple("handle", 3L, 0L), tuple("tailCall", 3L, 0L));
+        // whole megabytes: the one allocated after the suspension, and none of the caller's ten
+        assertThat(points)
+                .extracting(point -> point.lowest().bytes() / 1_000_000)
+                .containsExactly(0L, 0L, 1L);
+        assertThat(points)
+                .extracting(point -> point.highest().bytes() / 1_000_000)
+                .containsExactly(0L, 0L, 1L);
+    }
+
+    /** Runs the program with its three suspend functions as the values of each of these options. */
+    private RawCounts counts(List<String> keys, String option) throws IOException {
+        List<String> options = new ArrayList<>(List.of("pin=on", option));
+        for (String key : keys) {
+            List.of("handle", "tailCall", "fails").forEach(method -> options.add(key + "=" + PROGRAM + "#" + method));
+        }
+        Path out = folder.resolve("run.counts");
+        List<String> command =
+                new ChildRun(jdk, Mode.FIRST_COMPILER.flags(jdk.feature()), options, PROGRAM, List.of()).command(out);
+        command.set(command.indexOf("-cp") + 1, System.getProperty("java.class.path"));
+        ChildJvm.Ended ended = ChildJvm.run(jdk, command, folder);
+        assertThat(ended.exitCode()).as(ended.err()).isZero();
+        return CountsReader.read(out);
+    }
+
+    private static Snapshot snapshot(RawCounts counts, Mark.Kind kind) {
+        return counts.snapshots().stream()
+                .filter(snapshot -> snapshot.mark().kind() == kind)
+                .findFirst()
+                .orElseThrow();
+    }
+
+    /** Objects allocated by the program's ordinary methods, on all threads. */
+    private static Map<String, Long> arrays(RawCounts counts, Mark.Kind kind) {
+        Map<String, Long> arrays = new TreeMap<>();
+        snapshot(counts, kind).threads().stream()
+                .flatMap(thread -> thread.methods().stream())
+                .forEach(counted -> {
+                    MethodName method = counts.methods().get(counted.method());
+                    if (method.className().equals(PROGRAM)
+                            && method.descriptor().equals("()V")) {
+                        arrays.merge(method.name(), counted.blocks(), Long::sum);
+                    }
+                });
+        return arrays;
+    }
+}
