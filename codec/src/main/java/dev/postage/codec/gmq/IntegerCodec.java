@@ -47,7 +47,7 @@ final class IntegerCodec extends ValueCodec {
 
     @Override
     GmqValue fromJson(JsonValue json) throws GmqJsonException {
-        JsonInteger integer = as(JsonInteger.class, json, type.toString());
+        JsonInteger integer = new JsonInteger(wholeNumber(json, type.toString()));
         if (!integer.fitsLong() || !has(integer.longValue())) {
             throw new GmqJsonException(brief(json), type.toString());
         }

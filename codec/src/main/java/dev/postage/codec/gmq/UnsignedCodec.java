@@ -60,7 +60,7 @@ final class UnsignedCodec extends ValueCodec {
     }
 
     static long unsigned(JsonValue json, String expected) throws GmqJsonException {
-        BigInteger value = as(JsonInteger.class, json, expected).value();
+        BigInteger value = wholeNumber(json, expected);
         if (value.signum() < 0 || value.bitLength() > Long.SIZE) {
             throw new GmqJsonException(brief(json), expected);
         }

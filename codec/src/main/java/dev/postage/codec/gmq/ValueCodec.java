@@ -3,7 +3,9 @@ package dev.postage.codec.gmq;
 import dev.postage.codec.bytes.CodecException;
 import dev.postage.codec.gmq.frame.Composer;
 import dev.postage.codec.gmq.frame.Parser;
+import dev.postage.codec.json.JsonReal;
 import dev.postage.codec.json.JsonValue;
+import java.math.BigInteger;
 
 /** Knows one type: its bytes, its JSON twin, and what it is when it is not there. */
 abstract class ValueCodec {
@@ -46,8 +48,14 @@ abstract class ValueCodec {
         return kind.cast(json);
     }
 
+    static BigInteger wholeNumber(JsonValue json, String expected) throws GmqJsonException {
+        return json.wholeNumber()
+                .orElseThrow(() -> new GmqJsonException(
+                        brief(json), json instanceof JsonReal ? expected + ", without a fraction" : expected));
+    }
+
     static String brief(JsonValue json) {
-        String text = json.toString();
+        String text = json instanceof JsonReal real ? real.text() : json.toString();
         return text.length() <= 60 ? text : text.substring(0, 60) + "..";
     }
 

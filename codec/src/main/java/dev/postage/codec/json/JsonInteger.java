@@ -1,6 +1,7 @@
 package dev.postage.codec.json;
 
 import java.math.BigInteger;
+import java.util.Optional;
 
 /**
  * A number written without fraction and exponent, exact.
@@ -25,6 +26,11 @@ public record JsonInteger(BigInteger value) implements JsonValue {
      */
     public long longValue() {
         return value.longValueExact();
+    }
+
+    @Override
+    public Optional<BigInteger> wholeNumber() {
+        return Optional.of(value);
     }
 
     @Override

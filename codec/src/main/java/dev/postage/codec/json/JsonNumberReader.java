@@ -54,7 +54,7 @@ final class JsonNumberReader {
             in.backTo(begin);
             throw in.wrong(digits, "a number within the range of a double");
         }
-        return new JsonReal(value);
+        return new JsonReal(value, digits);
     }
 
     private void digits(String expected) throws JsonException {

@@ -4,8 +4,8 @@ import dev.postage.codec.amqp.convert.OctetString;
 import dev.postage.codec.bytes.CodecException;
 import dev.postage.codec.input.HexDigits;
 import dev.postage.codec.json.JsonArray;
-import dev.postage.codec.json.JsonInteger;
 import dev.postage.codec.json.JsonObject;
+import dev.postage.codec.json.JsonReal;
 import dev.postage.codec.json.JsonString;
 import dev.postage.codec.json.JsonValue;
 import java.math.BigInteger;
@@ -53,10 +53,7 @@ final class Shape {
         if (value.isEmpty()) {
             return Optional.empty();
         }
-        if (!(value.get() instanceof JsonInteger integer)) {
-            throw wrong(name, "a whole number", value.get());
-        }
-        return Optional.of(integer.value());
+        return Optional.of(value.get().wholeNumber().orElseThrow(() -> wrong(name, "a whole number", value.get())));
     }
 
     static OptionalInt octet(JsonObject object, String name) throws CodecException {
@@ -82,6 +79,7 @@ final class Shape {
     }
 
     static CodecException wrong(String name, String expected, Object found) {
-        return new CodecException(0, expected + " as " + name, String.valueOf(found));
+        return new CodecException(
+                0, expected + " as " + name, found instanceof JsonReal real ? real.text() : String.valueOf(found));
     }
 }

@@ -15,6 +15,7 @@ import dev.postage.codec.json.JsonValue;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** Header tables as JSON: an entry is [name, type, value], an element of an array [type, value]. */
 final class TableJson {
@@ -57,9 +58,8 @@ final class TableJson {
             if (parts.size() != 3) {
                 throw Shape.wrong("entry", "[name, type, value]", entry);
             }
-            Object key = parts.get(0) instanceof JsonInteger number
-                    ? number.value()
-                    : Shape.octets(parts.get(0), "name of a header");
+            Optional<BigInteger> number = parts.get(0).wholeNumber();
+            Object key = number.isPresent() ? number.get() : Shape.octets(parts.get(0), "name of a header");
             if (!isDecimal(parts.get(1))) {
                 entries.add(new TableEntry(key, value(parts.get(1), parts.get(2))));
             }
@@ -128,9 +128,10 @@ final class TableJson {
 
     private static BigInteger integer(JsonValue value, TableType type) throws CodecException {
         int bits = bits(type);
-        if (value instanceof JsonInteger integer) {
+        Optional<BigInteger> whole = value.wholeNumber();
+        if (whole.isPresent()) {
             // a timestamp has seconds here, and milliseconds in AMQP 1.0
-            BigInteger number = integer.value();
+            BigInteger number = whole.get();
             BigInteger kept = type == TableType.TIMESTAMP ? number.multiply(BigInteger.valueOf(1_000)) : number;
             // an unsigned long of AMQP 1.0 is a long here
             boolean unsigned = type.label().startsWith("unsigned") || (type == TableType.LONG && number.signum() > 0);

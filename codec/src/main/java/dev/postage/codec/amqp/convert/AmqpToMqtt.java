@@ -47,7 +47,7 @@ public final class AmqpToMqtt {
         add(scan.applicationProperties(), AmqpType.STRING, "", properties);
         return new MqttPublish(
                 container.durable() ? 1 : 0,
-                routingKey.replace('.', '/'),
+                Topics.fromRoutingKey(routingKey),
                 MqttStrings.sendable(texts),
                 OptionalLong.empty(),
                 properties,
@@ -58,7 +58,7 @@ public final class AmqpToMqtt {
     private static Optional<OctetString> responseTopic(Scan scan) throws CodecException {
         Optional<OctetString> address = Ids.text(scan, PropertyField.REPLY_TO);
         Optional<OctetString> key = isTopic(scan) ? address : address.flatMap(Addresses::topicKey);
-        return key.map(words -> words.replace('.', '/'));
+        return key.map(Topics::fromRoutingKey);
     }
 
     private static boolean isTopic(Scan scan) throws CodecException {

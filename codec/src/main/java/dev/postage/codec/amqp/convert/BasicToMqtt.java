@@ -26,10 +26,11 @@ public final class BasicToMqtt {
         content.text(BasicText.CORRELATION_ID)
                 .or(() -> longstr(content, CORRELATION, taken))
                 .ifPresent(id -> texts.put(MqttText.CORRELATION_DATA, id));
-        longstr(content, REPLY_TO, taken).ifPresent(key -> texts.put(MqttText.RESPONSE_TOPIC, key.replace('.', '/')));
+        longstr(content, REPLY_TO, taken)
+                .ifPresent(key -> texts.put(MqttText.RESPONSE_TOPIC, Topics.fromRoutingKey(key)));
         return new MqttPublish(
                 content.isPersistent() ? 1 : 0,
-                routingKey.replace('.', '/'),
+                Topics.fromRoutingKey(routingKey),
                 MqttStrings.sendable(texts),
                 OptionalLong.empty(),
                 userProperties(content, taken),

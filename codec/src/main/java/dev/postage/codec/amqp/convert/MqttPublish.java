@@ -33,7 +33,7 @@ public record MqttPublish(
 
     /** The routing key its topic stands for. */
     public OctetString routingKey() {
-        return topic.replace('/', '.');
+        return Topics.toRoutingKey(topic);
     }
 
     Optional<OctetString> text(MqttText name) {

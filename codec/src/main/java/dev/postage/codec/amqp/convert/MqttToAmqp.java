@@ -69,7 +69,7 @@ public final class MqttToAmqp {
                     }
                 }));
         publish.text(MqttText.RESPONSE_TOPIC)
-                .map(topic -> Addresses.ofTopicKey(topic.replace('/', '.')))
+                .map(topic -> Addresses.ofTopicKey(Topics.toRoutingKey(topic)))
                 .ifPresent(address -> to.property(PropertyField.REPLY_TO, () -> out.string(address.octets())));
         to.properties();
     }

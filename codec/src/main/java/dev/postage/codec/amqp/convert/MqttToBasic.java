@@ -27,7 +27,7 @@ public final class MqttToBasic {
             }
         }
         publish.text(MqttText.RESPONSE_TOPIC)
-                .ifPresent(topic -> headers.add("x-reply-to-topic", TableValue.longstr(topic.replace('/', '.'))));
+                .ifPresent(topic -> headers.add("x-reply-to-topic", TableValue.longstr(Topics.toRoutingKey(topic))));
         publish.expirySeconds()
                 .ifPresent(seconds -> texts.put(BasicText.EXPIRATION, OctetString.of(Long.toString(MS * seconds))));
         for (UserProperty property : publish.userProperties()) {

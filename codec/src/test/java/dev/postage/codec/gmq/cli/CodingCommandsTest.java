@@ -17,6 +17,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** encode, decode and check as a user calls them. */
@@ -34,6 +35,43 @@ class CodingCommandsTest {
 
     static List<Vectors.Case> cases() {
         return Vectors.cases();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "UINTEGER,8.0,8",
+        "UINTEGER,8e0,8",
+        "UINTEGER,80e-1,8",
+        "UINTEGER,-0.0,0",
+        "UINTEGER,0e99999999999999999999,0",
+        "UINTEGER,1.8446744073709551615E19,18446744073709551615",
+        "INTEGER,-0.8E+1,-8",
+        "INTEGER,9007199254740993.0,9007199254740993"
+    })
+    void readsAWholeNumberInAnyNotation(String type, String written, String plain) throws Exception {
+        Path idl = file("a.idl", "STRUCT a { " + type + " n; };");
+        Result expected = encode(idl, "a", file("plain", "{\"n\":" + plain + "}"));
+
+        assertThat(expected.code()).isZero();
+        assertThat(encode(idl, "a", file("written", "{\"n\":" + written + "}"))).isEqualTo(expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "8.5|INTEGER, without a fraction",
+                "8.00000000000000000001|INTEGER, without a fraction",
+                "1e-99999999999999999999|INTEGER, without a fraction",
+                "1e300|INTEGER",
+                "1e999999999|a number within the range of a double"
+            })
+    void refusesAnIntegerWithAFractionOrOutOfRange(String written, String expected) throws Exception {
+        Result result =
+                encode(file("a.idl", "STRUCT a { INTEGER n; };"), "a", file("value", "{\"n\":" + written + "}"));
+
+        assertThat(result.code()).isEqualTo(1);
+        assertThat(result.out() + result.err()).contains(written + " found", "expected " + expected);
     }
 
     @ParameterizedTest
