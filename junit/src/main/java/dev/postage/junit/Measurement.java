@@ -117,10 +117,9 @@ record Measurement(MessageCost wanted, ExtensionContext context) {
         putAll(request, "limit", limits());
         request.setProperty("baseline.folder", Places.baselines().toString());
         request.setProperty("baseline.name", Places.fileName(test.getName().replace('$', '.')));
-        boolean onServer = !System.getenv().getOrDefault("CI", "").isEmpty();
+
         request.setProperty(
-                "baseline.record",
-                Boolean.toString(!onServer || List.of("record", "compare").contains(mode())));
+                "baseline.record", Boolean.toString(List.of("record", "compare").contains(mode())));
         request.setProperty("baseline.renew", Boolean.toString(mode().equals("renew")));
         request.setProperty("baseline.compare", Boolean.toString(mode().equals("compare")));
         request.setProperty("prove", Boolean.toString(mode().equals("prove")));

@@ -28,6 +28,11 @@ public final class CheckMojo extends PostageMojo {
         if (skips()) {
             return;
         }
+        if (!hasScenarios() && hasBaseline()) {
+            getLog().warn("Baseline " + baseline()
+                    + " is not checked, because this module has no postage.yaml. Tests with"
+                    + " @MessageCost use their own baselines in src/test/postage");
+        }
         int exitCode = hasScenarios() ? measured() : 0;
         Map<String, Path> results = allResults();
         if (results.isEmpty() && hasScenarios()) {
@@ -48,7 +53,7 @@ public final class CheckMojo extends PostageMojo {
         if (hasBaseline()) {
             words.addAll(List.of("--baseline", baseline()));
         } else {
-            getLog().info("No baseline found: only limits that are numbers hold. mvn postage:save-baseline saves one");
+            getLog().warn("No baseline found, so growth is not checked. Save one with mvn postage:save-baseline");
         }
         return run(words);
     }

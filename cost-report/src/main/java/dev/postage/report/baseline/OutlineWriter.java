@@ -74,7 +74,7 @@ final class OutlineWriter {
         line("messages", Long.toString(messages));
         line("steady", each(recorded.figures().steady(), messages));
         Spread spread = recorded.spread();
-        if (!spread.lowest().equals(spread.highest())) {
+        if (spread.jvms() > 1 || !spread.lowest().equals(spread.highest())) {
             line("lowest", each(spread.lowest(), messages));
             line("highest", each(spread.highest(), messages));
         }
@@ -121,7 +121,10 @@ final class OutlineWriter {
             line("place", place.toString());
         }
         // what else is told of the program changes with each build of it
-        own.keySet().removeIf(name -> name.startsWith(Fingerprint.PROGRAM) && !name.equals(Fingerprint.PACKAGES));
+        own.keySet()
+                .removeIf(name -> name.startsWith(Fingerprint.PROGRAM)
+                        && !name.equals(Fingerprint.PACKAGES)
+                        && !name.equals(Fingerprint.EXPECT));
         conditions(own);
     }
 

@@ -2,6 +2,7 @@ package dev.postage.report.baseline;
 
 import dev.postage.report.cost.Amount;
 import dev.postage.report.cost.Cost;
+import dev.postage.report.cost.Expectation;
 import dev.postage.report.cost.Figures;
 import dev.postage.report.cost.Measure;
 import dev.postage.report.cost.Spread;
@@ -56,13 +57,20 @@ public record Recorded(
 
     /** What is worth keeping of a cost. */
     public static Recorded of(Cost cost) {
+        Fingerprint fingerprint = cost.runs().fingerprint();
+        Spread spread = cost.spread();
+        if (cost.scenario().expectation() == Expectation.VARIES
+                && cost.repeats().size() > 1) {
+            fingerprint = fingerprint.with(Map.of(Fingerprint.EXPECT, "varies"));
+            spread = Spread.of(cost.repeats().stream().map(Figures::steady).toList());
+        }
         return new Recorded(
-                cost.figures(),
-                CoverageSize.of(cost.runs()),
-                cost.runs().fingerprint(),
-                cost.methods(),
-                cost.types(),
-                cost.spread());
+                cost.figures(), CoverageSize.of(cost.runs()), fingerprint, cost.methods(), cost.types(), spread);
+    }
+
+    /** Whether the scenario was declared to vary and measured several times, so that its spread is known. */
+    public boolean declaredToVary() {
+        return fingerprint.entries().containsKey(Fingerprint.EXPECT);
     }
 
     /** The lowest that was measured. */

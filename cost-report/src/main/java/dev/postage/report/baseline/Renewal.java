@@ -23,7 +23,9 @@ record Renewal(Recorded earlier, Recorded now) {
     Recorded recorded() {
         Figures before = earlier.figures();
         Figures after = now.figures();
-        if (before.messages() != after.messages() || !sameConditions()) {
+        if (before.messages() != after.messages()
+                || !sameConditions()
+                || earlier.declaredToVary() != now.declaredToVary()) {
             return now;
         }
         boolean same = isSame();

@@ -116,7 +116,7 @@ final class BenchCode implements Callable<Integer> {
         BaselineConditions conditions = BaselineConditions.of(spec, baselines);
         Request request = new Request(
                 chosen.stream().map(scenario -> planned(scenario, conditions)).toList(),
-                reporting.series(choice.deliveries(messages.orElse(configuration.messages()))),
+                reporting.series(choice.deliveries(messages.orElse(configuration.messages())), judge),
                 choice.jobs(jobs.orElse(configuration.jobs())),
                 configuration.owners(),
                 judge,

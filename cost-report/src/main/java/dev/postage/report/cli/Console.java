@@ -19,6 +19,7 @@ import java.util.regex.Pattern;
  * @param errIsTerminal whether a person looks at {@code err}
  * @param environment the process's environment
  * @param directory what file names are relative to
+ * @param summary the last line of the result
  */
 record Console(
         PrintStream out,
@@ -26,12 +27,23 @@ record Console(
         boolean outIsTerminal,
         boolean errIsTerminal,
         Map<String, String> environment,
-        Path directory) {
+        Path directory,
+        SummaryLine summary) {
     private static final int USUAL_WIDTH = 80;
     private static final Pattern COLUMNS = Pattern.compile("(?<![0-9])[1-9][0-9]{0,3}$");
 
     Console {
         environment = Map.copyOf(environment);
+    }
+
+    Console(
+            PrintStream out,
+            PrintStream err,
+            boolean outIsTerminal,
+            boolean errIsTerminal,
+            Map<String, String> environment,
+            Path directory) {
+        this(out, err, outIsTerminal, errIsTerminal, environment, directory, new SummaryLine());
     }
 
     /** This process's own, in UTF-8 whatever the system's language is. */
@@ -51,7 +63,7 @@ record Console(
 
     /** Whether progress is shown: to a person, never in a log. */
     boolean showsProgress() {
-        return errIsTerminal && !isSet("CI");
+        return errIsTerminal && BuildServer.variable(environment).isEmpty();
     }
 
     /** Whether text for this stream may be coloured. */

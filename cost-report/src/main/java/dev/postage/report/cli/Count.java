@@ -55,8 +55,8 @@ final class Count implements Callable<Integer> {
     @Option(
             names = "--varies",
             description =
-                    "The numbers are known to differ from run to run: measure once, and hold that to the limits that"
-                            + " are given.")
+                    "The numbers are known to differ from run to run: measure once and check the given limits. With a"
+                            + " baseline, measure three times and fail on growth beyond the spread.")
     private boolean varies;
 
     @Mixin
@@ -117,7 +117,7 @@ final class Count implements Callable<Integer> {
         Scenario scenario = Scenario.of(plan.name(), varies ? Expectation.VARIES : expectation);
         return new Request(
                 List.of(new PlannedScenario(scenario, plan, List.of())),
-                reporting.series(program.at()),
+                reporting.series(program.at(), judge),
                 1,
                 Owners.standard(),
                 judge,

@@ -99,8 +99,9 @@ final class Init implements Callable<Integer> {
         long begin = System.nanoTime();
         Report report = measured(plan, messages);
         Duration each = Duration.ofNanos((System.nanoTime() - begin) / 4);
-        console.out().print(ReportTable.render(ReportDocument.of(report), console.coloured(console.out())));
-        console.out().flush();
+        console.summary()
+                .printAllButLastLine(
+                        console.out(), ReportTable.render(ReportDocument.of(report), console.coloured(console.out())));
         if (!(report.results().get(0) instanceof Judged judged) || !(judged.verdict() instanceof Verdict.Pass)) {
             console.err()
                     .println("postage: " + FILE + " is not written, because these numbers are no ground for limits:"

@@ -110,8 +110,8 @@ final class Merge implements Callable<Integer> {
         }
         ReportDocument report = ReportDocument.merged(reports);
         if (!quiet) {
-            console.out().print(ReportTable.render(report, console.coloured(console.out())));
-            console.out().flush();
+            console.summary()
+                    .printAllButLastLine(console.out(), ReportTable.render(report, console.coloured(console.out())));
         }
         write(page, ReportPage.render(report, List.of()));
         write(json, report.json());

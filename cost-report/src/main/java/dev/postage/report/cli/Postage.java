@@ -49,6 +49,7 @@ final class Postage implements Runnable {
     static int execute(Console console, Cleanup cleanup, String... arguments) {
         int code = executed(console, cleanup, arguments);
         // a stream that prints keeps its errors to itself
+        console.summary().print(console.out().checkError() ? ExitCode.FAILED.code() : code);
         if (!console.out().checkError()) {
             return code;
         }

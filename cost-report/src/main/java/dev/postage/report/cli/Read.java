@@ -15,7 +15,6 @@ import dev.postage.report.points.PointsReader;
 import dev.postage.report.render.markdown.PointMarkdown;
 import dev.postage.report.render.table.PointTable;
 import dev.postage.report.render.text.Words;
-import dev.postage.report.verdict.ExitCode;
 import dev.postage.report.verdict.LimitException;
 import dev.postage.report.verdict.ScopedLimit;
 import java.io.IOException;
@@ -152,12 +151,20 @@ final class Read implements Callable<Integer> {
         }
         List<ScopedLimit> parsed = limits(counted);
         Optional<PointReport.Compared> compared = compared(counted);
-        if (baseline.isPresent() && compared.isEmpty() && savedBaseline.isEmpty()) {
+        if (baseline.isPresent() && compared.isEmpty() && savedBaseline.isPresent()) {
+            console.err()
+                    .println("postage: growth was NOT CHECKED, because baseline " + baseline.get()
+                            + " does not exist yet");
+        } else if (baseline.isPresent() && compared.isEmpty()) {
             throw new IOException("no baseline " + console.directory().relativize(baselineFile(baseline.get()))
                     + " found: save one with --save-baseline " + baseline.get());
         }
         PointReport report = new PointReport(
-                counted, compared, new PointJudge(parsed, compared).checks(counted), ReadFiles.unfinished(found));
+                counted,
+                compared,
+                new PointJudge(parsed, compared).checks(counted),
+                ReadFiles.unfinished(found),
+                savedBaseline.isPresent());
         write(report);
         if (graph.isPresent()) {
             graph.get().write(counted, metric);
@@ -222,8 +229,9 @@ final class Read implements Callable<Integer> {
     private void write(PointReport report) throws IOException {
         boolean jsonOnOut = json.filter(ReportWriter.STANDARD_OUTPUT::equals).isPresent();
         PrintStream table = jsonOnOut ? console.err() : console.out();
-        table.print(PointTable.render(report, all ? Integer.MAX_VALUE : MOST, console.coloured(table)));
-        table.flush();
+        console.summary()
+                .printAllButLastLine(
+                        table, PointTable.render(report, all ? Integer.MAX_VALUE : MOST, console.coloured(table)));
         String text = PointMarkdown.render(report);
         new JobSummary(console).add(text);
         if (jsonOnOut) {
@@ -242,11 +250,7 @@ final class Read implements Callable<Integer> {
         if (savedBaseline.isPresent() && report.inPart()) {
             console.err()
                     .println("postage: baseline " + savedBaseline.get() + " is not saved, because not all was counted");
-            return report.exitCode() == ExitCode.LIMIT_BREACHED
-                    ? ExitCode.LIMIT_BREACHED.code()
-                    : ExitCode.NOT_COMPARABLE.code();
-        }
-        if (savedBaseline.isPresent()) {
+        } else if (savedBaseline.isPresent()) {
             Path file = baselineFile(savedBaseline.get());
             PointBaseline costs = PointBaseline.of(report.counted());
             PointBaselineFile.write(Files.exists(file) ? costs.keeping(PointBaselineFile.read(file)) : costs, file);

@@ -92,15 +92,19 @@ final class ReportOptions {
      * The runs asked for.
      *
      * @param deliveries at which numbers a scenario is run in any case
+     * @param judge what will judge them
      */
-    RunSeries series(List<Long> deliveries) {
+    RunSeries series(List<Long> deliveries, Judge judge) {
         int least = prove ? 2 : 1;
         int measurements = repeat.orElse(least);
         if (measurements < least || measurements > MOST_REPEATS) {
             throw wrong("--repeat " + measurements + " found, expected a number from " + least + " to " + MOST_REPEATS
                     + (prove ? ": a proof compares at least two measurements" : ""));
         }
-        return new RunSeries(deliveries, prove, measurements);
+        RunSeries series = new RunSeries(deliveries, prove, measurements);
+        return savedBaseline.isPresent() || renewedBaseline.isPresent() || judge.needsSpread()
+                ? series.withConfirmation()
+                : series;
     }
 
     boolean prove() {

@@ -57,7 +57,7 @@ final class ReportWriter {
         ReportDocument document = ReportDocument.of(report);
         boolean jsonOnOut = wanted.json().filter(STANDARD_OUTPUT::equals).isPresent();
         PrintStream table = jsonOnOut ? console.err() : console.out();
-        table.print(ReportTable.render(document, console.coloured(table)));
+        console.summary().printAllButLastLine(table, ReportTable.render(document, console.coloured(table)));
         if (wanted.renews()) {
             String name = wanted.baseline().orElseThrow();
             BaselineFile before = baselines.read(name);

@@ -67,23 +67,30 @@ final class TestMethod implements Callable<Integer> {
         TestRequest asked = TestRequest.read(in);
         ScenarioPlan plan = asked.plan(console.environment());
         BaselineFile before = asked.baselines().read(asked.baseline());
-        ScenarioResult result = measured(asked, plan);
+        boolean known = before.scenario(plan.name()) instanceof Baseline.Present;
+        Optional<String> server = BuildServer.variable(console.environment());
+        boolean recorded = asked.renews() || (!known && (asked.records() || server.isEmpty()));
+        ScenarioResult result = measured(asked, plan, recorded);
         if (!(result instanceof Judged measured)) {
             return said(asked, result);
         }
-        boolean known = before.scenario(plan.name()) instanceof Baseline.Present;
-        boolean recorded = asked.renews() || (asked.records() && !known);
+
         if (recorded && measured.verdict() instanceof Verdict.Pass) {
             Path file = recorded(asked, BaselineFile.of(before.name(), List.of(measured.cost())));
             int code = said(asked, measured);
             console.out().println("Recorded in " + plan.program().directory().relativize(file) + ": commit it.");
             return code;
         }
-        return said(
-                asked,
-                asked.compares() && known
-                        ? new Judge(Optional.of(before), List.of()).judge(measured.cost(), asked.limits())
-                        : judged(measured, asked.limits(), before, known));
+        Judged judged = asked.compares() && known
+                ? new Judge(Optional.of(before), List.of()).judge(measured.cost(), asked.limits())
+                : judged(measured, asked.limits(), before, known);
+        int code = said(asked, judged);
+        if (judged.verdict() instanceof Verdict.NoBaseline && server.isPresent()) {
+            console.out()
+                    .println("Nothing was recorded, because the variable " + server.get()
+                            + " marks this machine as a build server.");
+        }
+        return code;
     }
 
     /** Builds and people end the JVM of the tests without a word to this one. */
@@ -113,7 +120,7 @@ final class TestMethod implements Callable<Integer> {
     }
 
     /** Without limits on growth, which need the baseline. */
-    private ScenarioResult measured(TestRequest asked, ScenarioPlan plan)
+    private ScenarioResult measured(TestRequest asked, ScenarioPlan plan, boolean forBaseline)
             throws LaunchException, IOException, InterruptedException {
         JavaHome home = JavaHome.choose(Optional.of(Path.of(System.getProperty("java.home"))), console.environment());
         Setting setting = new Setting(
@@ -125,7 +132,7 @@ final class TestMethod implements Callable<Integer> {
                 : RunSeries.inOneJvm(asked.messages());
         Request request = new Request(
                 List.of(new PlannedScenario(Scenario.of(plan.name(), Expectation.OPEN), plan, plain)),
-                series,
+                forBaseline ? series.withConfirmation() : series,
                 1,
                 Owners.standard(),
                 new Judge(Optional.empty(), List.of()),

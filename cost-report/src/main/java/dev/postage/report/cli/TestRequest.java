@@ -86,7 +86,7 @@ final class TestRequest {
         return is("baseline.compare");
     }
 
-    /** Whether costs are to be written where there are none. */
+    /** Whether a missing baseline is to be recorded even on a build server. */
     boolean records() {
         return is("baseline.record") || renews();
     }

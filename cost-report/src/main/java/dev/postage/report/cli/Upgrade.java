@@ -133,11 +133,9 @@ final class Upgrade implements Callable<Integer> {
                     .shown(Typed.of(spec.commandLine(), words), program, jvmOptions);
         }
         ReportDocument document = base.isPresent() ? ofProject(base.get()) : ofLibrary();
-        output.write(
-                document,
-                ReportTable.render(document, console.coloured(console.out())),
-                ReportMarkdown.render(document),
-                console);
+        console.summary()
+                .printAllButLastLine(console.out(), ReportTable.render(document, console.coloured(console.out())));
+        output.write(document, ReportMarkdown.render(document), console);
         return document.exitCode();
     }
 

@@ -46,11 +46,9 @@ record UpgradeHistory(
         List<String> versions = names.size() == 2 ? List.of(names.get(1).split(",", -1)) : releases.minors(MINORS);
         ReportDocument document = History.of(releases, versions);
         String name = names.get(0).replaceFirst(".*:", "");
-        output.write(
-                document,
-                HistoryTable.render(name, document, console.coloured(console.out())),
-                HistoryMarkdown.render(name, document),
-                console);
+        console.out().print(HistoryTable.render(name, document, console.coloured(console.out())));
+        console.out().flush();
+        output.write(document, HistoryMarkdown.render(name, document), console);
         output.draw(name, document, console);
         return document.exitCode();
     }

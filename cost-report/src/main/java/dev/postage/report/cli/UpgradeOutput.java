@@ -40,12 +40,10 @@ final class UpgradeOutput {
     /**
      * Writes what was asked for.
      *
-     * @param table what the terminal shows
-     * @param text the same as markdown
+     * @param text the result as markdown
      */
-    void write(ReportDocument document, String table, String text, Console console) throws IOException {
-        console.out().print(table);
-        console.out().flush();
+    void write(ReportDocument document, String text, Console console) throws IOException {
+
         new JobSummary(console).add(text);
         write(json, document.json(), console);
         write(markdown, text, console);

@@ -26,6 +26,9 @@ import java.util.function.Function;
  * @param runs the runs these numbers come from
  * @param repeats the numbers of every measurement in the order they were made, at least one
  * @param spread how far apart the JVMs are that say what the steady cost is
+ * @param otherWindow the cost of the same runs over other messages, where that is a different number: over the middle
+ *     half of the largest run instead of its second half, or the reverse
+ * @param uncountedCalls JDK methods that the counted code calls, but whose bytecode the JVM never runs
  */
 public record Cost(
         Scenario scenario,
@@ -38,10 +41,42 @@ public record Cost(
         Optional<Linearity> linearity,
         RunSet runs,
         List<Figures> repeats,
-        Spread spread) {
+        Spread spread,
+        Optional<Cost> otherWindow,
+        List<String> uncountedCalls) {
 
     public Cost {
         repeats = List.copyOf(repeats);
+        uncountedCalls = List.copyOf(uncountedCalls);
+    }
+
+    /** A cost that does not depend on which messages it is taken over. */
+    public Cost(
+            Scenario scenario,
+            Figures figures,
+            SortedMap<MethodKey, Counts> methods,
+            SortedMap<String, Allocation> types,
+            Map<String, Counts> owners,
+            Map<String, Counts> coldOwners,
+            Exactness exactness,
+            Optional<Linearity> linearity,
+            RunSet runs,
+            List<Figures> repeats,
+            Spread spread) {
+        this(
+                scenario,
+                figures,
+                methods,
+                types,
+                owners,
+                coldOwners,
+                exactness,
+                linearity,
+                runs,
+                repeats,
+                spread,
+                Optional.empty(),
+                List.of());
     }
 
     /** A cost that is told by one number. */
@@ -103,7 +138,44 @@ public record Cost(
                 linearity,
                 runs,
                 repeats,
-                spread);
+                spread,
+                otherWindow,
+                uncountedCalls);
+    }
+
+    Cost withOtherWindow(Cost other) {
+        return new Cost(
+                scenario,
+                figures,
+                methods,
+                types,
+                owners,
+                coldOwners,
+                exactness,
+                linearity,
+                runs,
+                repeats,
+                spread,
+                Optional.of(other),
+                uncountedCalls);
+    }
+
+    /** The same cost, known to leave out the bytecode of these JDK methods. */
+    public Cost withUncountedCalls(List<String> calls) {
+        return new Cost(
+                scenario,
+                figures,
+                methods,
+                types,
+                owners,
+                coldOwners,
+                exactness,
+                linearity,
+                runs,
+                repeats,
+                spread,
+                otherWindow.map(other -> other.withUncountedCalls(calls)),
+                calls);
     }
 
     /** The lowest that was measured. */
@@ -149,7 +221,17 @@ public record Cost(
 
     /** Whether at least two fresh JVMs counted the same, none anything else, and later messages cost no other amount. */
     public boolean exact() {
+        return repeatable() && exactness.comparison().jvms() > 1 && windows().isEmpty();
+    }
+
+    /** Whether everything that was compared is the same, even if that is only the parts of one JVM's run. */
+    public boolean repeatable() {
         return exactness instanceof Exactness.Identical
                 && linearity.map(Linearity::linear).orElse(true);
+    }
+
+    /** What two windows of the run cost, where the JVMs agree with each other but the windows do not. */
+    public Optional<Windows> windows() {
+        return repeatable() ? Windows.ifDifferent(runs) : Optional.empty();
     }
 }

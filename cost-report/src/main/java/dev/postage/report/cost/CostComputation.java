@@ -30,15 +30,27 @@ final class CostComputation {
 
     Cost cost(Scenario scenario) {
         Exactness exactness = new Comparisons(measurements, steady).exactness();
-        return scenario.expectation() == Expectation.OPEN && exactness instanceof Exactness.Differing differing
-                ? apart(scenario, differing)
-                : told(scenario, exactness);
+        if (scenario.expectation() != Expectation.OPEN || exactness instanceof Exactness.Once) {
+            return told(scenario, exactness);
+        }
+        SteadyTallies each = SteadyTallies.of(measurements);
+        boolean agreed = exactness instanceof Exactness.Identical;
+        Cost cost = agreed ? told(scenario, exactness) : fromEachJvm(scenario, exactness, each);
+        if (!each.middle() || followsNumberOfMessages(exactness)) {
+            return cost;
+        }
+        Cost other = fromEachJvm(scenario, exactness, agreed ? each : SteadyTallies.ofSecondHalves(measurements));
+        return cost.spread().overlaps(other.spread()) ? cost : cost.withOtherWindow(other);
     }
 
-    /** JVMs do not agree on whole runs: what each says of the middle of its own is the cost. */
-    private Cost apart(Scenario scenario, Exactness.Differing whole) {
-        boolean byNumber = whole.methods().stream().allMatch(method -> method.cause() == Cause.NUMBER_OF_MESSAGES);
-        SteadyTallies each = SteadyTallies.of(measurements);
+    private static boolean followsNumberOfMessages(Exactness exactness) {
+        return exactness instanceof Exactness.Differing differing
+                && differing.methods().stream().allMatch(method -> method.cause() == Cause.NUMBER_OF_MESSAGES);
+    }
+
+    /** The median of what each JVM counted by itself, which needs no agreement on whole runs. */
+    private Cost fromEachJvm(Scenario scenario, Exactness whole, SteadyTallies each) {
+        boolean byNumber = followsNumberOfMessages(whole);
         List<Tally> tallies = each.tallies();
         int middle = middle(tallies);
         Tally tally = tallies.get(middle);
@@ -93,7 +105,7 @@ final class CostComputation {
         RunSet runs = measurements.get(index);
         List<Run> disturbed =
                 measurements.stream().flatMap(set -> set.disturbed().stream()).toList();
-        return new RunSet(runs.runs(), runs.further(), runs.controls(), disturbed);
+        return new RunSet(runs.runs(), runs.further(), runs.controls(), disturbed, runs.oneJvm());
     }
 
     private static int middle(List<Tally> tallies) {

@@ -2,6 +2,7 @@ package dev.postage.report.cost;
 
 import dev.postage.report.runs.Counts;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * How far apart JVMs are that measured the same steady cost.
@@ -17,7 +18,8 @@ public record Spread(Counts lowest, Counts highest, int jvms) {
         return new Spread(steady, steady, 1);
     }
 
-    static Spread of(List<Counts> steady) {
+    /** The lowest and highest of one or more totals. */
+    public static Spread of(List<Counts> steady) {
         return new Spread(MethodSpreads.each(steady, Math::min), MethodSpreads.each(steady, Math::max), steady.size());
     }
 
@@ -39,6 +41,13 @@ public record Spread(Counts lowest, Counts highest, int jvms) {
         return measure.phase() == Phase.STEADY
                 ? new Amount(measure.metric().of(steady), otherwise.messages())
                 : otherwise.amount(measure);
+    }
+
+    /** Whether the two ranges have a value in common in every metric. */
+    boolean overlaps(Spread other) {
+        return Stream.of(Metric.values())
+                .allMatch(metric ->
+                        metric.of(lowest) <= metric.of(other.highest) && metric.of(other.lowest) <= metric.of(highest));
     }
 
     /** How far apart the values of a metric are, over all messages. */

@@ -28,13 +28,13 @@ record SteadyTallies(List<Tally> tallies, boolean middle) {
                 .filter(middle -> middle.messages() == messages && middle.goesOn())
                 .map(Middle::tally)
                 .toList();
-        return middles.size() == largest.size()
-                ? new SteadyTallies(middles, true)
-                : new SteadyTallies(
-                        measurements.stream()
-                                .flatMap(SteadyTallies::differences)
-                                .toList(),
-                        false);
+        return middles.size() == largest.size() ? new SteadyTallies(middles, true) : ofSecondHalves(measurements);
+    }
+
+    /** What each of the largest runs cost more than a smaller one. */
+    static SteadyTallies ofSecondHalves(List<RunSet> measurements) {
+        return new SteadyTallies(
+                measurements.stream().flatMap(SteadyTallies::differences).toList(), false);
     }
 
     /** What as many messages would cost if they cost what those in the middle of the smaller runs do. */

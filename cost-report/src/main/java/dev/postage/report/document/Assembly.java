@@ -135,7 +135,8 @@ final class Assembly {
                         .map(proved -> cost.runs().all().stream().map(Run::n).toList())
                         .orElse(List.of()),
                 linearity,
-                comparison.middle());
+                comparison.middle(),
+                cost.windows());
     }
 
     private Judgement judgement() {

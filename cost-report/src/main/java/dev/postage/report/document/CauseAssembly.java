@@ -36,7 +36,8 @@ final class CauseAssembly {
                 differing.map(Exactness.Differing::suspects),
                 Stream.of(Metric.values()).flatMap(this::top).distinct().toList(),
                 before.map(recorded -> judged.changed(TOP_CHANGES)),
-                types());
+                types(),
+                judged.cost().uncountedCalls());
     }
 
     private Stream<Causes.MethodCost> top(Metric metric) {

@@ -3,7 +3,9 @@ package dev.postage.report.document;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonInclude.Include;
 import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import com.fasterxml.jackson.annotation.Nulls;
 import dev.postage.report.cost.Exactness;
 import dev.postage.report.cost.MethodSpread;
 import dev.postage.report.runs.Allocation;
@@ -21,13 +23,27 @@ import java.util.Optional;
  * @param topMethods the costliest by each metric
  * @param changedMethods those that changed most against the baseline; empty without a comparable one
  * @param types those that take most bytes
+ * @param uncountedCalls JDK methods that the counted code calls, but whose bytecode the JVM never runs
  */
 public record Causes(
         @JsonInclude(Include.NON_ABSENT) Optional<List<MethodSpread>> differingMethods,
         @JsonInclude(Include.NON_ABSENT) Optional<List<Exactness.Suspect>> suspectMethods,
         List<MethodCost> topMethods,
         @JsonInclude(Include.NON_ABSENT) Optional<List<MethodGrowth>> changedMethods,
-        List<TypeCost> types) {
+        List<TypeCost> types,
+
+        @JsonInclude(Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
+        List<String> uncountedCalls) {
+    /** Causes without uncounted calls. */
+    public Causes(
+            Optional<List<MethodSpread>> differingMethods,
+            Optional<List<Exactness.Suspect>> suspectMethods,
+            List<MethodCost> topMethods,
+            Optional<List<MethodGrowth>> changedMethods,
+            List<TypeCost> types) {
+        this(differingMethods, suspectMethods, topMethods, changedMethods, types, List.of());
+    }
+
     /**
      * A method and what it costs.
      *

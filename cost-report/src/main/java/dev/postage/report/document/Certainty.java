@@ -7,6 +7,7 @@ import com.fasterxml.jackson.annotation.Nulls;
 import dev.postage.report.cost.Disturbance;
 import dev.postage.report.cost.Expectation;
 import dev.postage.report.cost.Linearity;
+import dev.postage.report.cost.Windows;
 import dev.postage.report.runs.Counts;
 import java.util.List;
 import java.util.Optional;
@@ -15,7 +16,7 @@ import java.util.OptionalLong;
 /**
  * Whether numbers are the same every time.
  *
- * @param exact whether nothing that was compared differs
+ * @param exact whether at least two fresh JVMs were compared and nothing differs
  * @param proof what was compared to tell
  * @param expected what the scenario's author says
  * @param repeats every measurement in the order they were made, one or more
@@ -31,6 +32,11 @@ public record Certainty(
 
         @JsonInclude(Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
         List<Disturbance> disturbed) {
+    public Certainty {
+        // earlier releases also wrote true for a single JVM
+        exact = exact && proof.jvms() > 1;
+    }
+
     /**
      * The lowest and the highest that were measured.
      *
@@ -54,6 +60,7 @@ public record Certainty(
      * @param runs deliveries of the runs of a proof
      * @param linearity whether later messages cost what earlier ones do; with a proof alone
      * @param middle how many messages in the middle of each run were compared; empty when something else was
+     * @param windows what two windows of the run cost, where the JVMs agree but the windows do not
      */
     @JsonInclude(Include.NON_EMPTY)
     public record Proof(
@@ -66,7 +73,34 @@ public record Certainty(
             Optional<Sameness> repeated,
             @JsonSetter(nulls = Nulls.AS_EMPTY) List<Long> runs,
             Optional<Linearity> linearity,
-            OptionalLong middle) {}
+            OptionalLong middle,
+            Optional<Windows> windows) {
+        /** A proof that found no difference between windows. */
+        public Proof(
+                long measurements,
+                long jvms,
+                OptionalLong deliveries,
+                Optional<Sameness> coldStarts,
+                OptionalLong run,
+                List<Long> controlled,
+                Optional<Sameness> repeated,
+                List<Long> runs,
+                Optional<Linearity> linearity,
+                OptionalLong middle) {
+            this(
+                    measurements,
+                    jvms,
+                    deliveries,
+                    coldStarts,
+                    run,
+                    controlled,
+                    repeated,
+                    runs,
+                    linearity,
+                    middle,
+                    Optional.empty());
+        }
+    }
 
     /** What came of a comparison. */
     public enum Sameness {

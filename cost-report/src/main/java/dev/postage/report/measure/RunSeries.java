@@ -15,8 +15,11 @@ import java.util.List;
  * @param prove whether a further run shows if the cost is linear
  * @param measurements how often all runs are made, at least 1
  * @param oneJvm whether the largest run is to say what the smaller ones cost, as long as its parts agree
+ * @param confirmed whether a single JVM, or a single measurement of numbers that vary, is too little, as it is for a baseline
  */
-public record RunSeries(List<Long> deliveries, boolean prove, int measurements, boolean oneJvm) {
+public record RunSeries(List<Long> deliveries, boolean prove, int measurements, boolean oneJvm, boolean confirmed) {
+    /** The lowest and highest of fewer measurements say little about their spread. */
+    private static final int MEASUREMENTS_FOR_SPREAD = 3;
 
     public RunSeries {
         deliveries = List.copyOf(deliveries);
@@ -24,6 +27,11 @@ public record RunSeries(List<Long> deliveries, boolean prove, int measurements, 
             throw new IllegalArgumentException(measurements + " measurements with runs of " + deliveries
                     + " deliveries found, expected one or more with at least two runs");
         }
+    }
+
+    /** A series that may rest on a single JVM or measurement. */
+    public RunSeries(List<Long> deliveries, boolean prove, int measurements, boolean oneJvm) {
+        this(deliveries, prove, measurements, oneJvm, false);
     }
 
     /** A series in which each run has a JVM of its own. */
@@ -40,6 +48,18 @@ public record RunSeries(List<Long> deliveries, boolean prove, int measurements, 
         return new RunSeries(List.of(1L, messages, 2 * messages), false, 1, true);
     }
 
+    /** The same series with enough JVMs to show whether their counts agree, and how far apart they are if not. */
+    public RunSeries withConfirmation() {
+        return new RunSeries(deliveries, prove, measurements, oneJvm, true);
+    }
+
+    /** How often all runs of a scenario are made. */
+    int measurements(Expectation expectation) {
+        return confirmed && expectation == Expectation.VARIES && measurements == 1
+                ? MEASUREMENTS_FOR_SPREAD
+                : measurements;
+    }
+
     /**
      * The numbers of deliveries of one measurement's runs: with a proof one more, as far on as the last two are apart;
      * otherwise those that are run again, should the only measurement have to be exact.
@@ -48,7 +68,7 @@ public record RunSeries(List<Long> deliveries, boolean prove, int measurements, 
      */
     List<Long> numbers(Expectation expectation, boolean beginnings) {
         if (oneJvm) {
-            return List.of(largest());
+            return confirmed ? List.of(largest(), largest()) : List.of(largest());
         }
         List<Long> numbers = new ArrayList<>(deliveries);
         if (prove) {
@@ -105,7 +125,8 @@ public record RunSeries(List<Long> deliveries, boolean prove, int measurements, 
      */
     RunSet set(List<Run> runs) throws RunException {
         if (oneJvm) {
-            return RunSet.within(runs.get(0), deliveries);
+            RunSet first = RunSet.within(runs.get(0), deliveries);
+            return confirmed ? first.with(runs.get(1)) : first;
         }
         if (prove) {
             return RunSet.proving(runs);
@@ -116,6 +137,6 @@ public record RunSeries(List<Long> deliveries, boolean prove, int measurements, 
 
     /** How many runs there are for one scenario. */
     int runs(Expectation expectation, boolean beginnings) {
-        return numbers(expectation, beginnings).size() * measurements;
+        return numbers(expectation, beginnings).size() * measurements(expectation);
     }
 }

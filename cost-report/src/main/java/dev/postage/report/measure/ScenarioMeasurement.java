@@ -5,6 +5,7 @@ import dev.postage.report.cost.Vote;
 import dev.postage.report.launch.ClassFiles;
 import dev.postage.report.launch.LaunchException;
 import dev.postage.report.launch.ScenarioRunner;
+import dev.postage.report.launch.UncountedCalls;
 import dev.postage.report.runs.Run;
 import dev.postage.report.runs.RunException;
 import dev.postage.report.runs.RunSet;
@@ -59,7 +60,7 @@ record ScenarioMeasurement(ScenarioRunner runner, Request request, Listener list
     private List<RunSet> measurements(PlannedScenario planned)
             throws LaunchException, RunException, InterruptedException {
         List<RunSet> measurements = new ArrayList<>();
-        for (int i = 0; i < request.series().measurements(); i++) {
+        for (int i = 0; i < request.series().measurements(planned.scenario().expectation()); i++) {
             measurements.add(request.series().set(runs(planned)));
         }
         RunSet.requireAlike(measurements);
@@ -72,9 +73,11 @@ record ScenarioMeasurement(ScenarioRunner runner, Request request, Listener list
     }
 
     private Judged judged(PlannedScenario planned, List<RunSet> measurements) {
-        Cost cost = Cost.of(planned.scenario(), measurements, request.owners())
-                .explained(new ClassFiles(planned.plan().program()));
-        return request.judge().judge(cost, planned.limits());
+        ClassFiles classes = new ClassFiles(planned.plan().program());
+        Cost cost = Cost.of(planned.scenario(), measurements, request.owners()).explained(classes);
+        List<String> uncounted =
+                UncountedCalls.in(cost.methods().keySet(), classes, cost.runs().fingerprint());
+        return request.judge().judge(cost.withUncountedCalls(uncounted), planned.limits());
     }
 
     private HeardRuns heard(PlannedScenario planned) {

@@ -13,13 +13,24 @@ import java.util.Optional;
  * @param baseline what they are compared with, if that was asked for
  * @param checks every limit that applies, by delivery point
  * @param unfinished names of counts files that a JVM has begun and never written, because it was killed
+ * @param saving whether the numbers are to be saved as a baseline, which needs all of them
  */
 public record PointReport(
-        CountedPoints counted, Optional<Compared> baseline, List<PointCheck> checks, List<String> unfinished) {
+        CountedPoints counted,
+        Optional<Compared> baseline,
+        List<PointCheck> checks,
+        List<String> unfinished,
+        boolean saving) {
 
     public PointReport {
         checks = List.copyOf(checks);
         unfinished = List.copyOf(unfinished);
+    }
+
+    /** A report on numbers that are not to be saved. */
+    public PointReport(
+            CountedPoints counted, Optional<Compared> baseline, List<PointCheck> checks, List<String> unfinished) {
+        this(counted, baseline, checks, unfinished, false);
     }
 
     /**
@@ -55,7 +66,7 @@ public record PointReport(
         if (!checks(LimitCheck.Outcome.BROKEN).isEmpty()) {
             return ExitCode.LIMIT_BREACHED;
         }
-        boolean judged = !checks.isEmpty() || baseline.isPresent();
+        boolean judged = !checks.isEmpty() || baseline.isPresent() || saving;
         boolean nothingToGrowFrom = baseline.isPresent()
                 && checks.stream().noneMatch(check -> check.before().isPresent());
         return judged && (inPart() || nothingToGrowFrom) ? ExitCode.NOT_COMPARABLE : ExitCode.WITHIN_LIMITS;

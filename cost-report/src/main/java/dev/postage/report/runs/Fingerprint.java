@@ -33,6 +33,12 @@ public record Fingerprint(SortedMap<String, String> entries) {
     public static final String PACKAGES = PROGRAM + "packages";
 
     /**
+     * Name of the entry that marks a baseline's scenario as declared to vary and recorded with its spread. Baselines of earlier
+     * releases never have it.
+     */
+    public static final String EXPECT = PROGRAM + "expect";
+
+    /**
      * Start of the names of entries for what the program was given beside its words. They are there only for a program that
      * was given something.
      */

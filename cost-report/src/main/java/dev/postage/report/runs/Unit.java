@@ -2,7 +2,7 @@ package dev.postage.report.runs;
 
 /** What an instruction count counts. Counts in different units are never compared. */
 public enum Unit {
-    /** Every bytecode instruction: the VM has no machine code of its own in the place of a method's body. */
+    /** Every bytecode instruction that the interpreter runs: only the few methods that it replaces itself are left out. */
     INSTRUCTIONS("instructions"),
     /** Bytecode instructions but those of bodies in whose place a compiler may put machine code, and of all they call. */
     OUTSIDE_INTRINSICS("instructions outside intrinsics");

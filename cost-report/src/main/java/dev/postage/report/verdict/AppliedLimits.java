@@ -1,6 +1,5 @@
 package dev.postage.report.verdict;
 
-import dev.postage.report.cost.Expectation;
 import dev.postage.report.cost.Scenario;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,7 +14,7 @@ import java.util.List;
 record AppliedLimits(List<Limit> applied, List<ReplacedLimit> replaced) {
 
     static AppliedLimits choose(
-            Scenario scenario, List<Limit> configured, List<ScopedLimit> commandLine, boolean baselineAsked) {
+            Scenario scenario, List<Limit> configured, List<ScopedLimit> commandLine, boolean withDefaults) {
         List<Limit> given = commandLine.stream()
                 .filter(scoped -> scoped.scenarios().matches(scenario.name()))
                 .map(ScopedLimit::limit)
@@ -30,8 +29,8 @@ record AppliedLimits(List<Limit> applied, List<ReplacedLimit> replaced) {
             }
         }
         applied.addAll(given);
-        if (baselineAsked && scenario.expectation() != Expectation.VARIES) {
-            addBuiltIn(applied);
+        if (withDefaults) {
+            applied.addAll(defaultsBeside(applied));
         }
         return new AppliedLimits(List.copyOf(applied), List.copyOf(replaced));
     }
@@ -43,11 +42,11 @@ record AppliedLimits(List<Limit> applied, List<ReplacedLimit> replaced) {
                 .toList();
     }
 
-    private static void addBuiltIn(List<Limit> applied) {
-        List<Limit> set = List.copyOf(applied);
-        Limit.builtIn().stream()
+    /** The default limits that none of these replaces. */
+    static List<Limit> defaultsBeside(List<Limit> set) {
+        return Limit.builtIn().stream()
                 .filter(limit -> set.stream().noneMatch(other -> sameKind(limit, other)))
-                .forEach(applied::add);
+                .toList();
     }
 
     private static boolean sameKind(Limit one, Limit other) {

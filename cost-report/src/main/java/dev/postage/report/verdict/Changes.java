@@ -23,7 +23,7 @@ public record Changes(List<MethodGrowth> methods, List<TypeGrowth> types) {
     static Changes between(Recorded before, Cost cost) {
         boolean moved = !Movement.metrics(cost, before, 1).isEmpty()
                 || !Movement.metrics(cost, before, -1).isEmpty();
-        if (!moved && !cost.exact()) {
+        if (!moved && !cost.repeatable()) {
             return NONE;
         }
         List<Metric> metrics = List.of(Metric.values());

@@ -13,6 +13,7 @@ import dev.postage.report.cost.Phase;
 import dev.postage.report.runs.Fingerprint;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Judges scenarios by limits and a baseline. Of several findings the one that makes the others meaningless is the verdict:
@@ -37,16 +38,30 @@ public final class Judge {
         return baseline.flatMap(file -> file.condition(key));
     }
 
+    /** Whether the baseline has the spread of a scenario that is declared to vary; judging it takes several measurements. */
+    public boolean needsSpread() {
+        return baseline.stream()
+                .flatMap(file -> file.scenarios().values().stream())
+                .anyMatch(Recorded::declaredToVary);
+    }
+
     /**
      * Judges one scenario.
      *
-     * @param cost what it costs
+     * @param measured what it costs
      * @param configured limits that the configuration sets for this scenario
      */
-    public Judged judge(Cost cost, List<Limit> configured) {
+    public Judged judge(Cost measured, List<Limit> configured) {
         Optional<Baseline> known =
-                baseline.map(file -> file.scenario(cost.scenario().name()));
-        AppliedLimits limits = AppliedLimits.choose(cost.scenario(), configured, commandLine, known.isPresent());
+                baseline.map(file -> file.scenario(measured.scenario().name()));
+        Cost cost = known.flatMap(Judge::recorded)
+                .map(recorded -> MatchingWindow.of(measured, recorded))
+                .orElse(measured);
+        AppliedLimits limits = AppliedLimits.choose(
+                cost.scenario(),
+                configured,
+                commandLine,
+                known.filter(entry -> takesDefaults(cost, entry)).isPresent());
         List<Verdict.Obstacle> obstacles = Obstacles.between(known.flatMap(Judge::recorded), cost, limits.applied());
         boolean inPartAlone = obstacles.stream().allMatch(Verdict.Obstacle::ofAPart);
         Optional<Recorded> comparable = known.flatMap(Judge::recorded).filter(recorded -> inPartAlone);
@@ -55,7 +70,18 @@ public final class Judge {
                 .map(limit -> LimitChecks.check(limit, cost, comparable, build))
                 .toList();
         Verdict verdict = new VerdictChoice(cost, known, comparable, build, checks, obstacles).verdict();
-        return new Judged(cost, known, build, checks, limits.replaced(), verdict);
+        Stream<LimitCheck> skipped = comparable.stream()
+                .flatMap(recorded -> AppliedLimits.defaultsBeside(limits.applied()).stream()
+                        .map(limit -> LimitChecks.unchecked(limit, cost, recorded)));
+        return new Judged(
+                cost, known, build, Stream.concat(checks.stream(), skipped).toList(), limits.replaced(), verdict);
+    }
+
+    /** Without their spread on both sides, numbers that vary would break the default limits by chance. */
+    private static boolean takesDefaults(Cost cost, Baseline baseline) {
+        return cost.scenario().expectation() != Expectation.VARIES
+                || (recorded(baseline).filter(Recorded::declaredToVary).isPresent()
+                        && Recorded.of(cost).declaredToVary());
     }
 
     private static Optional<Recorded> recorded(Baseline baseline) {

@@ -39,13 +39,34 @@ final class LimitChecks {
             return new LimitCheck(limit, actual, before, Optional.empty(), Outcome.UNCHECKED);
         }
         Allowance allowed = Allowance.of(growth, comparable.get().highest(measure));
-        Outcome outcome = outcome(allowed, cost, comparable.get(), limit);
+        Outcome outcome;
+        if (cost.scenario().expectation() == Expectation.VARIES && limit.origin() instanceof Origin.BuiltIn) {
+            // the user has accepted that the numbers vary, so only growth beyond their spread fails and nothing is
+            // undecided
+            Recorded now = Recorded.of(cost);
+            allowed = allowed.wider(Math.max(
+                    now.spread().width(measure.metric()),
+                    comparable.get().spread().width(measure.metric())));
+            outcome = allowed.permits(now.lowest(measure)) ? Outcome.HELD : Outcome.BROKEN;
+        } else {
+            outcome = outcome(allowed, cost, comparable.get(), limit);
+        }
         boolean known = build.isEmpty()
                 || outcome == Outcome.UNCHECKED
                 || (measure.phase() == Phase.STEADY && stays(outcome, allowed, cost, measure, build.get()));
         return known
                 ? new LimitCheck(limit, actual, before, Optional.of(allowed), outcome)
                 : new LimitCheck(limit, actual, before, Optional.empty(), Outcome.UNCHECKED);
+    }
+
+    /** A limit on growth that is listed with both values, but not judged. */
+    static LimitCheck unchecked(Limit limit, Cost cost, Recorded before) {
+        return new LimitCheck(
+                limit,
+                cost.figures().amount(limit.measure()),
+                Optional.of(before.figures().amount(limit.measure())),
+                Optional.empty(),
+                Outcome.UNCHECKED);
     }
 
     /** Whether the outcome would be the same with what the JDK's classes cost in the baseline, as far as that can be told. */

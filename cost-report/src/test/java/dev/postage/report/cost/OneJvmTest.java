@@ -6,13 +6,25 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.postage.agent.counts.Mark;
 import dev.postage.agent.counts.Snapshot;
+import dev.postage.report.baseline.BaselineFile;
+import dev.postage.report.document.DocumentException;
+import dev.postage.report.document.ReportDocument;
+import dev.postage.report.render.text.ExactnessWords;
+import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.Run;
 import dev.postage.report.runs.RunException;
 import dev.postage.report.runs.RunSet;
 import dev.postage.report.runs.ThreadFilter;
 import dev.postage.report.sample.SampleProgram;
+import dev.postage.report.verdict.Judge;
+import dev.postage.report.verdict.Judged;
+import dev.postage.report.verdict.Limit;
+import dev.postage.report.verdict.Origin;
+import dev.postage.report.verdict.Report;
+import dev.postage.report.verdict.Verdict;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** One JVM tells the cost as long as its parts agree, and none that others outvote has a part in it. */
@@ -42,10 +54,47 @@ final class OneJvmTest {
     }
 
     @Test
-    void partsThatAgreeAreExact() throws RunException {
+    void partsThatAgreeAreExactOnlyOnceASecondJvmConfirmsThem() throws Exception {
         RunSet one = RunSet.within(run(0), DELIVERIES);
         assertThat(Vote.agreed(one)).isTrue();
-        assertThat(cost(one).exact()).isTrue();
+        assertThat(cost(one).repeatable()).isTrue();
+        assertThat(cost(one).exact()).isFalse();
+        assertThat(cost(one.with(run(0))).exact()).isTrue();
+        assertThat(label(cost(one))).isEqualTo("one JVM");
+        assertThat(label(cost(one.with(run(0))))).isEqualTo("exact");
+    }
+
+    private static String label(Cost cost) throws DocumentException {
+        Report report = new Report(List.of(new Judge(Optional.empty(), List.of()).judge(cost, List.of())), false);
+        return ExactnessWords.word(
+                ReportDocument.read(ReportDocument.of(report).json()).measured().get(0));
+    }
+
+    @Test
+    void jvmsThatAgreeAreNotExactIfTheWindowChangesTheCost() throws Exception {
+        Cost cost = cost(RunSet.within(run(5_000), DELIVERIES).with(run(5_000)));
+
+        assertThat(cost.exact()).isFalse();
+        assertThat(label(cost)).isEqualTo("not linear");
+        Windows windows = cost.windows().orElseThrow();
+        assertThat(windows.middle().minus(windows.secondHalf())).isEqualTo(new Counts(5_000, 0, 0));
+    }
+
+    @Test
+    void aCostIsComparedOverTheWindowOfItsBaseline() throws Exception {
+        Cost agreed = cost(RunSet.within(run(5_000), DELIVERIES).with(run(5_000)));
+        Cost differed =
+                cost(RunSet.within(run(4_999), DELIVERIES).with(run(5_000)).with(run(5_001)));
+        assertThat(differed.figures().steady().minus(agreed.figures().steady())).isEqualTo(new Counts(5_000, 0, 0));
+
+        for (List<Cost> pair : List.of(List.of(agreed, differed), List.of(differed, agreed))) {
+            Judge judge = new Judge(Optional.of(BaselineFile.of("main", List.of(pair.get(0)))), List.of());
+            Judged judged = judge.judge(pair.get(1), List.of(Limit.parse("instructions<=+0%", new Origin.BuiltIn())));
+
+            assertThat(judged.verdict()).isEqualTo(new Verdict.Pass());
+            assertThat(judged.cost().figures().steady())
+                    .isEqualTo(pair.get(0).figures().steady());
+        }
     }
 
     @Test

@@ -171,6 +171,15 @@ final class GateIT {
     /** A message of chance has up to 90,090 instructions, and one block. */
     @Tag("ci")
     @Test
+    void whatIsDeclaredToVaryStillBreaksTheDefaultLimitsOfItsBaseline() throws Exception {
+        count("10", 1, "--varies", "--save-baseline", "main").ends(0);
+
+        assertThat(count("35", 5, "--varies", "--baseline", "main").ends(3).out())
+                .contains("broke 2 default limits");
+        assertThat(scenario().at("/proof/measurements").asInt()).isEqualTo(3);
+    }
+
+    @Test
     void whatVariesIsJudgedByItsLowestAndItsHighest() throws Exception {
         String[] at = {"--delivery", POINT, "--limit"};
         assertThat(count("chance", 1, with(at, "*:instructions<=100000", "--save-baseline", "main"))

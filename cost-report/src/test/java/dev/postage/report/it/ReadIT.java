@@ -109,7 +109,9 @@ final class ReadIT {
     @Test
     void forksAreAddedUpAndHeldAgainstLimitsAndABaseline() throws Exception {
         runTests("", "once");
-        assertThat(read(0, "--save-baseline", "main").err()).contains("Saved baselines/main.tests");
+        CommandLineRun first = read(0, "--baseline", "main", "--save-baseline", "main", "--limit", "*:blocks<=+0%");
+        assertThat(first.err()).contains("growth was NOT CHECKED", "Saved baselines/main.tests");
+        assertThat(first.out()).endsWith(": 2 not checked (exit code 0)\n");
         runTests("", "once", "again");
 
         assertThat(json(read(0, "--json", "-", "--baseline", "main"))
@@ -138,5 +140,6 @@ final class ReadIT {
 
         assertThat(read(0).out()).contains("Not there: 1.counts.");
         assertThat(read(4, "--limit", "*:blocks<=1000").out()).contains("not comparable (exit code 4)");
+        assertThat(read(4, "--save-baseline", "main").out()).endsWith("(exit code 4)\n");
     }
 }

@@ -83,7 +83,11 @@ final class UpgradeIT {
                 "--",
                 PROGRAM,
                 "{n}");
-        assertThat(run.ends(0).out()).contains("\n2.1 ").contains("\n2.2 ").contains("exact");
+        assertThat(run.ends(0).out())
+                .contains("\n2.1 ")
+                .contains("\n2.2 ")
+                .contains("one JVM")
+                .doesNotContain("exact");
         assertThat(folder.resolve("prepared")).hasContent("2.1\n2.2\n");
         assertThat(folder.resolve("chart.svg")).content().contains(">2.1</text>");
     }

@@ -7,15 +7,18 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
 
 /**
  * JUnit's console launcher in a JVM of its own.
  *
  * @param project the folder it runs in
- * @param environment besides this process's
+ * @param environment besides the basic variables of this process
  */
 record Console(Path project, Map<String, String> environment) {
     private static final long MOST_SECONDS = 300;
+    private static final Pattern INHERITED =
+            Pattern.compile("PATH|HOME|USER|TMPDIR|LANG|(LC|XDG|POSTAGE)_.*|JAVA.*_HOME");
 
     /** What it printed, and its exit code. */
     record Ended(int exitCode, String out) {}
@@ -39,7 +42,8 @@ record Console(Path project, Map<String, String> environment) {
                 .directory(project.toFile())
                 .redirectErrorStream(true)
                 .redirectOutput(out.toFile());
-        builder.environment().remove("CI");
+        // whichever build server runs this, the tests in that JVM must not recognise it
+        builder.environment().keySet().removeIf(name -> !INHERITED.matcher(name).matches());
         builder.environment().putAll(environment);
         Process process = builder.start();
         try {

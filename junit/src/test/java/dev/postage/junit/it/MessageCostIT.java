@@ -51,16 +51,21 @@ class MessageCostIT {
     @Test
     void growthIsHeldAgainstWhatIsRecordedBesideTheTests() throws IOException, InterruptedException {
         Path recorded = project.resolve("src/test/postage/" + SAMPLES + "FrameCosts.txt");
-        Console onServer = new Console(project, Map.of("CI", "true"));
-        assertThat(onServer.run(List.of(), GROWTH).out()).contains("Nothing recorded found to hold it against");
+        Console onServer = new Console(project, Map.of("TF_BUILD", "True"));
+        assertThat(onServer.run(List.of(), GROWTH).out())
+                .contains("No baseline to compare with", "the variable TF_BUILD");
         assertThat(onServer.run(List.of(), "--select-method=" + SAMPLES + "FrameCosts#unlimited")
                         .exitCode())
                 .isEqualTo(1);
         assertThat(recorded).doesNotExist();
 
-        assertThat(run(List.of(), GROWTH).exitCode()).isZero();
+        Console.Ended recording = new Console(project, Map.of("CI", "false")).run(List.of(), GROWTH);
+        assertThat(recording.exitCode()).isZero();
+        assertThat(recording.out()).contains("80.0 bytes per message (exact)");
         assertThat(recorded).exists();
-        assertThat(onServer.run(List.of(), GROWTH).exitCode()).isZero();
+        Console.Ended compared = onServer.run(List.of(), GROWTH);
+        assertThat(compared.exitCode()).isZero();
+        assertThat(compared.out()).contains("80.0 bytes per message (one JVM)");
 
         Console.Ended grown = run(List.of("-Dmore.arrays=1"), GROWTH);
         assertThat(grown.exitCode()).isEqualTo(1);

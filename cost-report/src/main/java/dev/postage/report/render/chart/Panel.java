@@ -4,6 +4,7 @@ import dev.postage.report.cost.Amount;
 import dev.postage.report.cost.Metric;
 import dev.postage.report.document.Measured;
 import dev.postage.report.document.ReportDocument.Entry;
+import dev.postage.report.render.text.ExactnessWords;
 import dev.postage.report.render.text.Markup;
 import dev.postage.report.render.text.Numbers;
 import java.util.List;
@@ -50,7 +51,8 @@ record Panel(String name, List<Entry> entries, int x, int y) {
                         "",
                         middle,
                         ground - height - 5,
-                        (measured.certainty().exact() ? "" : "\u2248 ") + Numbers.perMessage(now));
+                        (measured.certainty().exact() || ExactnessWords.isFromOneJvm(measured) ? "" : "\u2248 ")
+                                + Numbers.perMessage(now));
                 text(out, "faint", middle, ground + 30, objects(measured));
                 before = Optional.of(now);
             } else {

@@ -22,6 +22,7 @@ final class ProofWords {
         Certainty.Proof proof = measured.certainty().proof();
         return switch (ExactnessWords.word(measured)) {
             case "exact" -> "exact: the same in " + ExactnessWords.compared(proof) + ", method by method.";
+            case "one JVM" -> ExactnessWords.oneJvm(proof);
             case "proved" ->
                 "proved: the same each time every run was repeated, and later messages cost what earlier ones cost,"
                         + " method by method.";

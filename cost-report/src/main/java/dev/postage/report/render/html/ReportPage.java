@@ -4,6 +4,8 @@ import dev.postage.report.document.Measured;
 import dev.postage.report.document.ReportDocument;
 import dev.postage.report.render.text.BuildWords;
 import dev.postage.report.render.text.MeaningWords;
+import dev.postage.report.render.text.UncheckedLimits;
+import dev.postage.report.render.text.UnitWords;
 import dev.postage.report.render.text.Words;
 import dev.postage.report.runs.Fingerprint;
 import dev.postage.report.runs.Unit;
@@ -93,7 +95,12 @@ public final class ReportPage {
     }
 
     private static Html meaning(ReportDocument report) {
-        return Html.of(Stream.of(MeaningWords.paragraphs(), ProofWords.meanings(report), BuildWords.notes(report))
+        return Html.of(Stream.of(
+                                MeaningWords.paragraphs(),
+                                ProofWords.meanings(report),
+                                UncheckedLimits.notes(report),
+                                UnitWords.uncountedCalls(report),
+                                BuildWords.notes(report))
                         .flatMap(List::stream)
                         .map(sentence -> Html.text(sentence).in("p").line())
                         .toList())

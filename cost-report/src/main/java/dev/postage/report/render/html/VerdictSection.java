@@ -8,6 +8,7 @@ import dev.postage.report.document.ReportDocument;
 import dev.postage.report.render.text.ExactnessWords;
 import dev.postage.report.render.text.Numbers;
 import dev.postage.report.render.text.SpreadWords;
+import dev.postage.report.render.text.UncheckedLimits;
 import dev.postage.report.render.text.VerdictWords;
 import dev.postage.report.render.text.Words;
 import java.util.ArrayList;
@@ -24,7 +25,10 @@ final class VerdictSection {
     /** The result in a few words. */
     static String headline(ReportDocument report) {
         return switch (report.outcome()) {
-            case WITHIN_LIMITS -> report.scenarios().isEmpty() ? "Nothing was measured" : "Every limit holds";
+            case WITHIN_LIMITS ->
+                report.scenarios().isEmpty()
+                        ? "Nothing was measured"
+                        : UncheckedLimits.any(report) ? "Some costs were not checked" : "Every limit holds";
             case LIMIT_BREACHED -> "A message costs more than it may";
             case NOT_COMPARABLE -> "Some numbers cannot be judged";
             case IMPROVED -> "Messages cost less than before";
@@ -35,7 +39,7 @@ final class VerdictSection {
     /** The class that gives the page its colour. */
     static String colour(ReportDocument report) {
         return switch (report.outcome()) {
-            case WITHIN_LIMITS, IMPROVED -> "good";
+            case WITHIN_LIMITS, IMPROVED -> UncheckedLimits.any(report) ? "doubtful" : "good";
             case NOT_COMPARABLE -> "doubtful";
             default -> "bad";
         };
@@ -95,8 +99,8 @@ final class VerdictSection {
 
     private static List<Html> cells(Measured measured) {
         Optional<Amounts> before = measured.before();
-        Judgement.Word verdict = measured.verdict();
-        Html word = Html.text(word(measured)).in("span class=\"verdict " + colour(verdict) + "\"");
+        String colour = UncheckedLimits.nothingChecked(measured) ? "doubtful" : colour(measured.verdict());
+        Html word = Html.text(word(measured)).in("span class=\"verdict " + colour + "\"");
         List<Html> cells = new ArrayList<>(List.of(Table.cell(word)));
         for (Metric metric : Metric.values()) {
             cells.add(Change.cell(measured.steady().of(metric), before.map(amounts -> amounts.of(metric))));
@@ -110,6 +114,9 @@ final class VerdictSection {
     }
 
     private static String word(Measured measured) {
+        if (UncheckedLimits.nothingChecked(measured)) {
+            return VerdictWords.of(measured);
+        }
         return VerdictWords.isUndecided(measured) ? "undecided" : word(measured.verdict());
     }
 

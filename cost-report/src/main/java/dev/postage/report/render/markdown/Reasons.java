@@ -10,6 +10,7 @@ import dev.postage.report.render.text.ExactnessWords;
 import dev.postage.report.render.text.MethodNames;
 import dev.postage.report.render.text.ObstacleWords;
 import dev.postage.report.render.text.SpreadWords;
+import dev.postage.report.render.text.UncheckedLimits;
 import dev.postage.report.render.text.Words;
 import dev.postage.report.runs.MethodKey;
 import dev.postage.report.verdict.LimitCheck;
@@ -52,7 +53,7 @@ final class Reasons {
                                 obstacle, measured.judgement().baselineName()))
                         .forEach(lines -> item(measured, "is not comparable: " + obstacle(lines)));
             case NO_BASELINE -> item(measured, "has no baseline: " + Literal.sentence(BaselineWords.missing(measured)));
-            default -> {}
+            default -> UncheckedLimits.note(measured).ifPresent(note -> item(measured, Literal.sentence(note)));
         }
     }
 

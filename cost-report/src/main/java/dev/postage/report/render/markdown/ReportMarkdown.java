@@ -3,6 +3,7 @@ package dev.postage.report.render.markdown;
 import dev.postage.report.document.ReportDocument;
 import dev.postage.report.render.table.ReportTable;
 import dev.postage.report.render.text.SummaryWords;
+import dev.postage.report.render.text.UncheckedLimits;
 import dev.postage.report.verdict.Report;
 
 /** A report as markdown for a pull request: the verdict, what changed, what broke, and folds for the rest. */
@@ -44,7 +45,7 @@ public final class ReportMarkdown {
 
     private static String sign(ReportDocument report) {
         return switch (report.outcome()) {
-            case WITHIN_LIMITS, IMPROVED -> "\u2705";
+            case WITHIN_LIMITS, IMPROVED -> UncheckedLimits.any(report) ? "\u26a0\ufe0f" : "\u2705";
             case NOT_COMPARABLE -> "\u26a0\ufe0f";
             default -> "\u274c";
         };

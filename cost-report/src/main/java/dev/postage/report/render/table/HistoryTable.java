@@ -7,6 +7,7 @@ import dev.postage.report.document.ReportDocument.Entry;
 import dev.postage.report.document.ReportDocument.Failure;
 import dev.postage.report.render.text.Numbers;
 import dev.postage.report.render.text.StepWords;
+import java.util.List;
 
 /** What a message cost with several releases of a library, a line each. */
 public final class HistoryTable {
@@ -33,6 +34,11 @@ public final class HistoryTable {
         grid.rule();
         releases.scenarios().forEach(release -> grid.row(cells(release)));
         page.grid(grid);
+        List<String> meanings = StepWords.meanings(releases);
+        if (!meanings.isEmpty()) {
+            page.blank();
+            meanings.forEach(line -> page.line(Style.FAINT, line));
+        }
         return page.text();
     }
 

@@ -8,6 +8,7 @@ import dev.postage.report.render.text.ExactnessWords;
 import dev.postage.report.render.text.LimitWords;
 import dev.postage.report.render.text.PlaceWords;
 import dev.postage.report.render.text.SpreadWords;
+import dev.postage.report.render.text.UncheckedLimits;
 import dev.postage.report.render.text.UnitWords;
 import dev.postage.report.verdict.LimitCheck;
 import dev.postage.report.verdict.ReplacedLimit;
@@ -29,7 +30,9 @@ final class Notes {
         UnitWords.notes(report).forEach(line -> page.line(Style.DOUBTFUL, line));
         PlaceWords.notes(report).forEach(line -> page.line(Style.DOUBTFUL, line));
         BuildWords.notes(report).forEach(line -> page.line(Style.DOUBTFUL, line));
+        UncheckedLimits.notes(report).forEach(line -> page.line(Style.DOUBTFUL, line));
         List<LimitCheck> unchecked = report.measured().stream()
+                .filter(measured -> UncheckedLimits.note(measured).isEmpty())
                 .flatMap(measured -> measured.judgement().limits(LimitCheck.Outcome.UNCHECKED).stream())
                 .filter(check -> !check.undecided())
                 .toList();

@@ -2,6 +2,7 @@ package dev.postage.report.render.table;
 
 import dev.postage.report.document.ReportDocument;
 import dev.postage.report.render.text.SummaryWords;
+import dev.postage.report.render.text.UncheckedLimits;
 import dev.postage.report.verdict.ExitCode;
 
 /** The last line. */
@@ -10,7 +11,10 @@ final class Summary {
 
     static void print(ReportDocument report, Page page) {
         page.blank();
-        page.line(style(report.outcome()), SummaryWords.of(report) + " (exit code " + report.exitCode() + ")");
+        boolean unchecked = report.outcome() == ExitCode.WITHIN_LIMITS && UncheckedLimits.any(report);
+        page.line(
+                unchecked ? Style.DOUBTFUL : style(report.outcome()),
+                SummaryWords.of(report) + " (exit code " + report.exitCode() + ")");
     }
 
     private static Style style(ExitCode code) {

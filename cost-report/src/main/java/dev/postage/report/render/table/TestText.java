@@ -9,6 +9,8 @@ import dev.postage.report.render.text.BreachWords;
 import dev.postage.report.render.text.CheckNumbers;
 import dev.postage.report.render.text.ExactnessWords;
 import dev.postage.report.render.text.Numbers;
+import dev.postage.report.render.text.UncheckedLimits;
+import dev.postage.report.render.text.UnitWords;
 import dev.postage.report.verdict.LimitCheck;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,6 +25,7 @@ public final class TestText {
     public static String render(ReportDocument report) {
         List<String> notes = new ArrayList<>();
         report.measured().forEach(measured -> ExactnessWords.variesIn(measured).ifPresent(notes::add));
+        report.measured().forEach(measured -> ExactnessWords.windows(measured).ifPresent(notes::add));
         if (report.measured().stream().anyMatch(measured -> measured.verdict() == Word.BREACH)) {
             notes.add(
                     "If it is meant to cost that: -Dpostage.cost=renew records it anew, and a limit that is a number is"
@@ -51,10 +54,12 @@ public final class TestText {
             }
         }
         notes.forEach(note -> page.line("  " + note));
+        UncheckedLimits.notes(report).forEach(note -> page.line("  " + note));
+        UnitWords.uncountedCalls(report).forEach(note -> page.line("  " + note));
         if (report.measured().stream().anyMatch(measured -> measured.verdict() == Word.NO_BASELINE)) {
             page.line(
-                    "Nothing recorded found to hold it against, expected a file of src/test/postage: run the test where the"
-                            + " variable CI is not set and commit what it writes, or record it here with -Dpostage.cost=record");
+                    "No baseline to compare with. Run the test on your own machine and commit the file that it writes to"
+                            + " src/test/postage, or record it here with -Dpostage.cost=record.");
         } else {
             Doubts.print(report, page);
         }

@@ -1,6 +1,7 @@
 package dev.postage.report.render.table;
 
 import dev.postage.report.document.Measured;
+import dev.postage.report.render.text.UncheckedLimits;
 import dev.postage.report.render.text.VerdictWords;
 
 /** A verdict in its colour. */
@@ -11,7 +12,7 @@ final class VerdictCell {
         return Cell.left(VerdictWords.of(measured))
                 .styled(
                         switch (measured.verdict()) {
-                            case PASS -> Style.GOOD;
+                            case PASS -> UncheckedLimits.nothingChecked(measured) ? Style.DOUBTFUL : Style.GOOD;
                             case IMPROVED -> Style.BETTER;
                             case BREACH -> Style.BAD;
                             default -> Style.DOUBTFUL;

@@ -1,5 +1,6 @@
 package dev.postage.report.render.text;
 
+import dev.postage.report.cost.Amount;
 import dev.postage.report.cost.Linearity;
 import dev.postage.report.document.Certainty;
 import dev.postage.report.document.Certainty.Proof;
@@ -7,6 +8,7 @@ import dev.postage.report.document.Certainty.Sameness;
 import dev.postage.report.document.Judgement.Word;
 import dev.postage.report.document.Measured;
 import dev.postage.report.document.ReportDocument;
+import dev.postage.report.runs.Counts;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -17,6 +19,7 @@ import java.util.stream.Collectors;
 public final class ExactnessWords {
     private static final String EXACT = "exact";
     private static final String ONCE = "once";
+    private static final String ONE_JVM = "one JVM";
     private static final String VARIES = "varies";
     private static final String VARIES_MEANS = VARIES + ": the same work did not count the same each time";
     private static final String PROVED = "proved";
@@ -33,8 +36,42 @@ public final class ExactnessWords {
         if (proof.jvms() == 0 && proof.measurements() == 1) {
             return ONCE;
         }
+        if (isFromOneJvm(measured)) {
+            return ONE_JVM;
+        }
+        if (proof.windows().isPresent()) {
+            return NOT_LINEAR;
+        }
         boolean repeatable = proof.repeated().equals(Optional.of(Sameness.IDENTICAL));
         return repeatable && grows(measured).isPresent() ? NOT_LINEAR : VARIES;
+    }
+
+    /** Whether a single JVM was measured, and the parts of its run cost the same. */
+    public static boolean isFromOneJvm(Measured measured) {
+        return measured.certainty().proof().jvms() == 1
+                && measured.causes().differingMethods().isEmpty();
+    }
+
+    /** What each of two windows of the run costs, in a line; empty if they cost the same. */
+    public static Optional<String> windows(Measured measured) {
+        long messages = measured.messages();
+        return measured.certainty()
+                .proof()
+                .windows()
+                .map(windows -> NOT_LINEAR + ": the JVMs agree, but " + messages(messages / 2 + 1, messages) + " cost "
+                        + each(windows.middle(), messages) + " each, and " + messages(messages + 1, messages) + " cost "
+                        + each(windows.secondHalf(), messages)
+                        + ". Measuring more messages usually gets past a warm-up.");
+    }
+
+    private static String each(Counts total, long messages) {
+        return Numbers.perMessage(new Amount(total.instructions(), messages)) + " instructions and "
+                + Numbers.perMessage(new Amount(total.blocks(), messages)) + " objects";
+    }
+
+    /** What {@code one JVM} stands for, in a line. */
+    public static String oneJvm(Proof proof) {
+        return ONE_JVM + ": the same in " + compared(proof) + ", method by method; no second JVM has confirmed it.";
     }
 
     /** How later messages cost something else than earlier ones, if they do. */
@@ -47,6 +84,11 @@ public final class ExactnessWords {
         List<String> lines = new ArrayList<>();
         add(lines, report, EXACT, proof -> "the same in " + compared(proof));
         add(lines, report, PROVED, ExactnessWords::proof);
+        report.measured().stream()
+                .filter(ExactnessWords::isFromOneJvm)
+                .map(measured -> oneJvm(measured.certainty().proof()))
+                .distinct()
+                .forEach(lines::add);
         varies(report).ifPresent(lines::add);
         if (any(report, NOT_LINEAR)) {
             lines.add(NOT_LINEAR + ": the same each time, but later messages cost something else than earlier ones.");

@@ -5,6 +5,7 @@ import dev.postage.report.points.CountedPoints;
 import dev.postage.report.points.PointCost;
 import dev.postage.report.points.PointReport;
 import dev.postage.report.runs.Coverage;
+import dev.postage.report.runs.MethodKey;
 import dev.postage.report.runs.Unit;
 import dev.postage.report.verdict.Allowance;
 import dev.postage.report.verdict.LimitCheck.Outcome;
@@ -13,6 +14,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /** What is written for people about the costs of tests and other delivery points. */
@@ -160,8 +162,24 @@ public final class PointWords {
         String verdict = switch (report.exitCode()) {
             case LIMIT_BREACHED -> Numbers.whole(broken) + " over a limit";
             case NOT_COMPARABLE -> "not comparable";
-            default -> report.checks().isEmpty() ? "no limits" : "within limits";
+            default -> report.checks().isEmpty() ? "no limits" : passed(report);
         };
         return what + ": " + verdict;
+    }
+
+    private static String passed(PointReport report) {
+        Set<MethodKey> checked = report.checks(Outcome.HELD).stream()
+                .map(check -> check.point().method())
+                .collect(Collectors.toSet());
+        long unchecked = report.checks(Outcome.UNCHECKED).stream()
+                .map(check -> check.point().method())
+                .distinct()
+                .filter(method -> !checked.contains(method))
+                .count();
+        if (unchecked == 0) {
+            return "within limits";
+        }
+        return (checked.isEmpty() ? "" : Numbers.whole(checked.size()) + " within limits, ") + Numbers.whole(unchecked)
+                + " not checked";
     }
 }

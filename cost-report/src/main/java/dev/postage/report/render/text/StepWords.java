@@ -3,6 +3,7 @@ package dev.postage.report.render.text;
 import dev.postage.report.cost.Amount;
 import dev.postage.report.cost.Metric;
 import dev.postage.report.document.Measured;
+import dev.postage.report.document.ReportDocument;
 import dev.postage.report.verdict.MethodGrowth;
 import java.util.Comparator;
 import java.util.List;
@@ -28,6 +29,15 @@ public final class StepWords {
     public static String numbers(Measured measured) {
         return ExactnessWords.word(measured)
                 + SpreadWords.share(measured).map(share -> " by " + share).orElse("");
+    }
+
+    /** Explains the label {@code one JVM}, if a release has it. */
+    public static List<String> meanings(ReportDocument releases) {
+        return releases.measured().stream()
+                .filter(ExactnessWords::isFromOneJvm)
+                .map(measured -> ExactnessWords.oneJvm(measured.certainty().proof()))
+                .distinct()
+                .toList();
     }
 
     /** The method whose own instructions changed most, with how much that is; empty where a message costs the same. */

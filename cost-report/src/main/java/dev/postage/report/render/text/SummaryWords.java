@@ -16,7 +16,11 @@ public final class SummaryWords {
 
     private static List<String> parts(ReportDocument report) {
         List<String> parts = new ArrayList<>();
-        add(parts, count(report, Word.PASS), "within limits");
+        long unchecked = report.measured().stream()
+                .filter(UncheckedLimits::nothingChecked)
+                .count();
+        add(parts, count(report, Word.PASS) - unchecked, "within limits");
+        add(parts, unchecked, "not checked");
         add(parts, count(report, Word.IMPROVED), "improved");
         add(parts, count(report, Word.BREACH), "over a limit");
         long undecided = report.measured().stream()

@@ -6,6 +6,7 @@ import dev.postage.report.runs.Unit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** What the numbers of a table count. */
 public final class UnitWords {
@@ -23,6 +24,21 @@ public final class UnitWords {
 
     /** What has to be known of them, a line each. */
     public static List<String> notes(ReportDocument report) {
+        return Stream.concat(outsideIntrinsics(report).stream(), uncountedCalls(report).stream())
+                .toList();
+    }
+
+    /** A line for each scenario that calls JDK methods whose bytecode never runs. */
+    public static List<String> uncountedCalls(ReportDocument report) {
+        return report.measured().stream()
+                .filter(measured -> !measured.causes().uncountedCalls().isEmpty())
+                .map(measured -> Words.printable(measured.name() + " has calls to "
+                                + String.join(", ", measured.causes().uncountedCalls()))
+                        + ". The JVM always runs these as machine code, so their instructions are not counted.")
+                .toList();
+    }
+
+    private static List<String> outsideIntrinsics(ReportDocument report) {
         List<Measured> outside = report.measured().stream()
                 .filter(measured -> of(measured) == Unit.OUTSIDE_INTRINSICS)
                 .toList();
@@ -36,7 +52,7 @@ public final class UnitWords {
         }
         lines.add(Unit.OUTSIDE_INTRINSICS.label()
                 + ": methods in whose place a compiler may put machine code are not counted, nor what they call, but what they"
-                + " hand out is; without JIT flags of the program's own all are.");
+                + " hand out is; without JIT flags of the program's own nearly all are.");
         return lines;
     }
 

@@ -13,7 +13,7 @@ public final class VerdictWords {
     /** The verdict, and how many limits were held or broken. */
     public static String of(Measured measured) {
         return switch (measured.verdict()) {
-            case PASS -> "pass" + held(measured);
+            case PASS -> UncheckedLimits.nothingChecked(measured) ? "not checked" : "pass" + held(measured);
             case IMPROVED -> "improved" + held(measured);
             case BREACH -> "broke " + LimitWords.counted(measured.judgement().limits(Outcome.BROKEN));
             case NO_BASELINE -> "no baseline";

@@ -1,0 +1,76 @@
+package dev.postage.report.render.text;
+
+import dev.postage.report.cost.Metric;
+import dev.postage.report.document.Amounts;
+import dev.postage.report.document.Judgement.Word;
+import dev.postage.report.document.Measured;
+import dev.postage.report.document.ReportDocument;
+import dev.postage.report.verdict.LimitCheck;
+import dev.postage.report.verdict.LimitCheck.Outcome;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Says which limits on growth were not checked, and what grew regardless. */
+public final class UncheckedLimits {
+    private UncheckedLimits() {}
+
+    /** Whether the scenario passed only because none of its limits could be checked. */
+    public static boolean nothingChecked(Measured measured) {
+        return measured.verdict() == Word.PASS
+                && measured.judgement().limits(Outcome.HELD).isEmpty()
+                && !unchecked(measured).isEmpty();
+    }
+
+    /** Whether any scenario passed without a single limit being checked. */
+    public static boolean any(ReportDocument report) {
+        return report.measured().stream().anyMatch(UncheckedLimits::nothingChecked);
+    }
+
+    /** A line for each scenario that passed with unchecked limits. */
+    public static List<String> notes(ReportDocument report) {
+        return report.measured().stream()
+                .flatMap(measured -> note(measured).map(note -> Words.printable(measured.name()) + " " + note).stream())
+                .toList();
+    }
+
+    /** The same for one scenario, to follow its name; empty if it did not pass or every limit was checked. */
+    public static Optional<String> note(Measured measured) {
+        List<LimitCheck> unchecked = unchecked(measured);
+        if (measured.verdict() != Word.PASS || unchecked.isEmpty()) {
+            return Optional.empty();
+        }
+        String limits = "was NOT CHECKED against " + LimitWords.counted(unchecked);
+        if (measured.judgement().baseline().isEmpty()) {
+            return Optional.of(
+                    limits + " on growth, because there is no baseline to compare with. Save one with --save-baseline"
+                            + " NAME and pass --baseline NAME.");
+        }
+        // beside a baseline of another build of Java, BuildWords gives the reason
+        boolean lacksSpread = measured.judgement().baseline().get().otherBuild().isEmpty() || nothingChecked(measured);
+        return measured.before()
+                .filter(before -> lacksSpread)
+                .map(before -> limits + ": it is declared to vary, and its spread in "
+                        + measured.judgement().baselineName()
+                        + " is unknown. " + growth(measured.steady(), before)
+                        + " Renew the baseline with --varies or 'expect: varies'"
+                        + " in effect, or set a limit on growth.");
+    }
+
+    private static List<LimitCheck> unchecked(Measured measured) {
+        return measured.judgement().limits(Outcome.UNCHECKED).stream()
+                .filter(check -> !check.undecided())
+                .toList();
+    }
+
+    private static String growth(Amounts now, Amounts before) {
+        String grown = Stream.of(Metric.values())
+                .filter(metric ->
+                        now.of(metric).difference() > before.of(metric).difference())
+                .map(metric -> (metric == Metric.BLOCKS ? "objects" : metric.label()) + " from "
+                        + Numbers.perMessage(before.of(metric)) + " to " + Numbers.perMessage(now.of(metric)))
+                .collect(Collectors.joining(", "));
+        return grown.isEmpty() ? "Nothing grew." : "Per message, these grew: " + grown + ".";
+    }
+}
