@@ -77,7 +77,13 @@ final class TestMethod implements Callable<Integer> {
 
         if (recorded && measured.verdict() instanceof Verdict.Pass) {
             Path file = recorded(asked, BaselineFile.of(before.name(), List.of(measured.cost())));
-            int code = said(asked, measured);
+            // a comparison was asked for, so the limits on growth are reported as not checked
+            int code = said(
+                    asked,
+                    asked.compares()
+                            ? new Judge(Optional.empty(), List.of())
+                                    .judge(measured.cost(), Limit.withDefaults(asked.limits()))
+                            : measured);
             console.out().println("Recorded in " + plan.program().directory().relativize(file) + ": commit it.");
             return code;
         }

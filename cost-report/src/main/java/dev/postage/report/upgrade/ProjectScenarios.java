@@ -10,6 +10,7 @@ import dev.postage.report.launch.LaunchException;
 import dev.postage.report.verdict.Failed;
 import dev.postage.report.verdict.Judge;
 import dev.postage.report.verdict.Judged;
+import dev.postage.report.verdict.Limit;
 import dev.postage.report.verdict.Report;
 import dev.postage.report.verdict.ScenarioResult;
 import dev.postage.report.verdict.ScopedLimit;
@@ -99,16 +100,15 @@ final class ProjectScenarios {
         String name = cost.scenario().name();
         Optional<BaselineFile> baseline = Optional.ofNullable(recorded.get(module.name()))
                 .filter(file -> file.scenarios().containsKey(name));
+        List<Limit> configured = configuration.scenarios().stream()
+                .filter(scenario -> scenario.name().equals(name))
+                .flatMap(scenario -> scenario.limits().stream())
+                .toList();
         if (baseline.isEmpty()) {
             notes.add(name + " was not measured with " + before + ": there is nothing to compare it with.");
+            return new Judge(baseline, limits).judge(cost, Limit.withDefaults(configured));
         }
-        return new Judge(baseline, limits)
-                .judge(
-                        cost,
-                        configuration.scenarios().stream()
-                                .filter(scenario -> scenario.name().equals(name))
-                                .flatMap(scenario -> scenario.limits().stream())
-                                .toList());
+        return new Judge(baseline, limits).judge(cost, configured);
     }
 
     private Report report(Configuration configuration) throws LaunchException, InterruptedException {

@@ -5,6 +5,7 @@ import dev.postage.report.cost.Metric;
 import dev.postage.report.cost.Phase;
 import java.math.BigDecimal;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * How high one measure of a scenario may be.
@@ -31,6 +32,12 @@ public record Limit(Measure measure, Bound bound, Origin origin) {
     /** The limits that hold against a baseline when no other is set: 5 % for instructions, 0 for blocks. */
     public static List<Limit> builtIn() {
         return List.of(builtIn(Metric.INSTRUCTIONS, 5), builtIn(Metric.BLOCKS, 0));
+    }
+
+    /** These limits, followed by the default limits that none of them replaces. */
+    public static List<Limit> withDefaults(List<Limit> limits) {
+        return Stream.concat(limits.stream(), AppliedLimits.defaultsBeside(limits).stream())
+                .toList();
     }
 
     /** Whether a baseline is needed to check it. */

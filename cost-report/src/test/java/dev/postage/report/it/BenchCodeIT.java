@@ -97,7 +97,8 @@ final class BenchCodeIT {
         String missing = "not measured, because the command was stopped before: measure it again";
         assertThat(run.ends(128 + 15).out())
                 .containsPattern("good +[0-9.,]+ +1.0 +32.0 ")
-                .contains(missing);
+                .contains(missing)
+                .endsWith("1 failed (stopped)\n");
         assertThat(run.err()).isEqualTo("scenario 1 of 2: good\nscenario 2 of 2: hanging\n");
         JsonNode part = new ObjectMapper().readTree(Files.readString(folder.resolve("part.json")));
         assertThat(part.at("/scenarios/0/steady/blocks/difference").asLong()).isEqualTo(10);

@@ -80,6 +80,15 @@ final class VaryingBaselineTest {
     }
 
     @Test
+    void aScenarioThatTheBaseCommitLacksIsNotCalledAPass() throws Exception {
+        Judged judged = judge(List.of()).judge(withObjects(14), Limit.withDefaults(limits("blocks<=+1%")));
+
+        assertThat(ReportTable.render(new Report(List.of(judged), false), false))
+                .contains("raw was NOT CHECKED against 1 limit and 1 default limit on growth")
+                .endsWith("1 scenario: 1 not checked (exit code 0)\n");
+    }
+
+    @Test
     void aLimitOnGrowthWithoutABaselineIsNotCalledAPass() throws Exception {
         Judged judged = judge(List.of()).judge(withObjects(14), limits("blocks<=+0%"));
 
