@@ -17,6 +17,9 @@ public final class PostageCounters {
     private static final long FLAGS = offsetInMember("flags");
     private static final int CONSTRUCTOR = 0x20000;
 
+    /** The flag of that name in {@code MethodHandleNatives.Constants}. */
+    private static final int HIDDEN_CLASS = 0x2;
+
     /** How many times the stack that woven code may need: its frames are larger, and the first compiler's as well. */
     private static final int STACK = 4;
 
@@ -203,9 +206,12 @@ public final class PostageCounters {
         return (bytes + alignment - 1) & -alignment;
     }
 
-    /** Weaves a hidden class on its way into the VM. */
-    public static byte[] hidden(ClassLoader loader, Class<?> lookupClass, String name, byte[] bytes) {
-        if (PostageThreads.hooks == null) {
+    /**
+     * Instruments a hidden class on its way into the VM. Classes from {@code Lookup.defineClass} come this way too, but the VM
+     * shows those to the transformer, so instrumenting them here would count them twice.
+     */
+    public static byte[] hidden(ClassLoader loader, Class<?> lookupClass, String name, byte[] bytes, int flags) {
+        if (PostageThreads.hooks == null || (flags & HIDDEN_CLASS) == 0) {
             return bytes;
         }
         PostageThread state = PostageThreads.mute();

@@ -29,13 +29,14 @@ final class JdkHooks {
                 && descriptor.equals(DEFINE_HIDDEN);
     }
 
-    /** Stack: unchanged; the bytes in the method's fourth parameter are woven. */
+    /** Stack: unchanged; the bytes in the method's fourth parameter are instrumented, if they are a hidden class. */
     static void weaveHidden(MethodVisitor mv) {
         mv.visitVarInsn(Opcodes.ALOAD, 1); // loader
         mv.visitVarInsn(Opcodes.ALOAD, 2); // loader, lookup class
         mv.visitVarInsn(Opcodes.ALOAD, 3); // loader, lookup class, name
         mv.visitVarInsn(Opcodes.ALOAD, 4); // loader, lookup class, name, bytes
-        Boot.call(mv, "hidden", "(Ljava/lang/ClassLoader;Ljava/lang/Class;Ljava/lang/String;[B)[B"); // bytes
+        mv.visitVarInsn(Opcodes.ILOAD, 7); // loader, lookup class, name, bytes, flags
+        Boot.call(mv, "hidden", "(Ljava/lang/ClassLoader;Ljava/lang/Class;Ljava/lang/String;[BI)[B"); // bytes
         mv.visitVarInsn(Opcodes.ASTORE, 4); // (empty)
     }
 
