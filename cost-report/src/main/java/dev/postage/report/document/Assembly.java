@@ -79,7 +79,8 @@ final class Assembly {
                 Amounts.each(cost::steady),
                 cost.cold(),
                 cost.owners(),
-                cost.coldOwners());
+                cost.coldOwners(),
+                Costs.HandedOver.of(cost.runs()));
     }
 
     private static Costs.RunTotals run(Run run) {

@@ -1,9 +1,12 @@
 package dev.postage.report.document;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonInclude.Include;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import com.fasterxml.jackson.annotation.Nulls;
 import dev.postage.report.runs.Counts;
+import dev.postage.report.runs.RunSet;
 import dev.postage.report.runs.ThreadTotals;
 import dev.postage.report.runs.Unit;
 import java.util.List;
@@ -21,6 +24,7 @@ import java.util.OptionalLong;
  * @param cold the whole first run
  * @param owners who pays the steady difference, by name, over all messages
  * @param coldOwners who pays the first run; empty in reports written before it was split
+ * @param handedOver work that is missing from the cost because it ran on other threads; empty if there was none
  */
 public record Costs(
         Unit unit,
@@ -29,10 +33,36 @@ public record Costs(
         Amounts steady,
         Counts cold,
         Map<String, Counts> owners,
-        @JsonSetter(nulls = Nulls.AS_EMPTY) Map<String, Counts> coldOwners) {
+        @JsonSetter(nulls = Nulls.AS_EMPTY) Map<String, Counts> coldOwners,
+        @JsonInclude(Include.NON_ABSENT) Optional<HandedOver> handedOver) {
     public Costs {
         if (runs.size() < 2) {
             throw new IllegalArgumentException(runs.size() + " runs found, expected two or more");
+        }
+    }
+
+    /** Costs of messages that handed nothing over. */
+    public Costs(
+            Unit unit,
+            long messages,
+            List<RunTotals> runs,
+            Amounts steady,
+            Counts cold,
+            Map<String, Counts> owners,
+            Map<String, Counts> coldOwners) {
+        this(unit, messages, runs, steady, cold, owners, coldOwners, Optional.empty());
+    }
+
+    /**
+     * What the counted methods handed to other threads without following it, over all the messages of the steady cost.
+     *
+     * @param tasks tasks given to executors, pools and timers, and threads started
+     * @param coroutineDispatches coroutines dispatched to other threads; only the dispatcher's work there is missing
+     */
+    public record HandedOver(long tasks, long coroutineDispatches) {
+        static Optional<HandedOver> of(RunSet runs) {
+            return Optional.of(new HandedOver(runs.unfollowedTasks(), runs.unfollowedDispatches()))
+                    .filter(work -> work.tasks > 0 || work.coroutineDispatches > 0);
         }
     }
 

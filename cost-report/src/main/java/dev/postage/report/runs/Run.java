@@ -1,5 +1,6 @@
 package dev.postage.report.runs;
 
+import dev.postage.agent.counts.Handovers;
 import dev.postage.agent.counts.RawCounts;
 import java.util.Collections;
 import java.util.Map;
@@ -25,6 +26,7 @@ import java.util.TreeMap;
  * @param paths the same counts of chosen threads by call path; none unless they were asked for
  * @param coverage what the numbers cover
  * @param fingerprint what they depend on
+ * @param handovers work handed to other threads and not followed, by the number of deliveries that had ended
  */
 public record Run(
         long n,
@@ -37,11 +39,41 @@ public record Run(
         SortedMap<String, ThreadTotals> threads,
         CallPaths paths,
         Coverage coverage,
-        Fingerprint fingerprint) {
+        Fingerprint fingerprint,
+        SortedMap<Long, Handovers> handovers) {
 
     public Run {
         beginnings = Collections.unmodifiableSortedMap(new TreeMap<>(beginnings));
         threads = Collections.unmodifiableSortedMap(new TreeMap<>(threads));
+        handovers = Collections.unmodifiableSortedMap(new TreeMap<>(handovers));
+    }
+
+    /** A run that handed nothing over to other threads. */
+    public Run(
+            long n,
+            long deliveries,
+            Tally whole,
+            Optional<Tally> window,
+            SortedMap<Long, Tally> beginnings,
+            Optional<Middle> middle,
+            Optional<ByteCheck> windowBytes,
+            SortedMap<String, ThreadTotals> threads,
+            CallPaths paths,
+            Coverage coverage,
+            Fingerprint fingerprint) {
+        this(
+                n,
+                deliveries,
+                whole,
+                window,
+                beginnings,
+                middle,
+                windowBytes,
+                threads,
+                paths,
+                coverage,
+                fingerprint,
+                new TreeMap<>());
     }
 
     /** A run whose middle is not known. */
@@ -110,7 +142,8 @@ public record Run(
                 threads,
                 paths,
                 coverage,
-                fingerprint.with(more));
+                fingerprint.with(more),
+                handovers);
     }
 
     /**
@@ -131,7 +164,13 @@ public record Run(
                         threads,
                         paths,
                         coverage,
-                        fingerprint));
+                        fingerprint,
+                        handovers));
+    }
+
+    /** The work that all of its deliveries handed to other threads without being followed. */
+    Handovers handedOver() {
+        return handovers.getOrDefault(n, Handovers.NONE);
     }
 
     /** Deliveries the agent has seen; empty without a delivery point, where the program is taken at its word. */

@@ -1,5 +1,6 @@
 package dev.postage.report.runs;
 
+import dev.postage.agent.counts.Handovers;
 import dev.postage.agent.counts.Mark;
 import dev.postage.agent.counts.RawCounts;
 import dev.postage.agent.counts.Snapshot;
@@ -91,7 +92,21 @@ final class RunReader {
                 snapshots.threads(exit),
                 paths(whole, window),
                 coverage(),
-                new Fingerprint(counts.fingerprint()));
+                new Fingerprint(counts.fingerprint()),
+                handovers(exit, window.isPresent()));
+    }
+
+    private SortedMap<Long, Handovers> handovers(Snapshot exit, boolean marked) {
+        TreeMap<Long, Handovers> handovers = new TreeMap<>();
+        for (Snapshot snapshot : counts.snapshots()) {
+            if (marked && snapshot.mark().kind() == Mark.Kind.DELIVERY_END) {
+                handovers.put(snapshot.mark().delivery(), snapshot.handovers());
+            }
+        }
+        handovers.put(
+                n,
+                find(Mark.Kind.LAST_END, n).filter(last -> marked).orElse(exit).handovers());
+        return handovers;
     }
 
     /** The agent adds call paths up to the other counts: where they differ, one of them is wrong. */

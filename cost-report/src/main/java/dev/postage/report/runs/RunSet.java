@@ -1,5 +1,6 @@
 package dev.postage.report.runs;
 
+import dev.postage.agent.counts.Handovers;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -229,6 +230,20 @@ public record RunSet(List<Run> runs, Optional<Run> further, List<Run> controls, 
      */
     public Tally steady() {
         return upper().measured().minus(lower().measured());
+    }
+
+    /** How many tasks the messages of {@link #steady} handed to other threads, where they were not counted. */
+    public long unfollowedTasks() {
+        return steadyHandovers().tasks();
+    }
+
+    /** How many times those messages dispatched a coroutine to another thread without following the dispatcher. */
+    public long unfollowedDispatches() {
+        return steadyHandovers().dispatches();
+    }
+
+    private Handovers steadyHandovers() {
+        return upper().handedOver().since(lower().handedOver());
     }
 
     /** The bytes of {@link #steady} beside what the VM says. */

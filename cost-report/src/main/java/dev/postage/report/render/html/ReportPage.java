@@ -3,6 +3,7 @@ package dev.postage.report.render.html;
 import dev.postage.report.document.Measured;
 import dev.postage.report.document.ReportDocument;
 import dev.postage.report.render.text.BuildWords;
+import dev.postage.report.render.text.HandoverWords;
 import dev.postage.report.render.text.MeaningWords;
 import dev.postage.report.render.text.UncheckedLimits;
 import dev.postage.report.render.text.UnitWords;
@@ -48,6 +49,7 @@ public final class ReportPage {
                 section("upgrade", "What differs", UpgradeSection.html(report)),
                 section("result", "Result", VerdictSection.table(report), LimitSection.broken(report)),
                 section("reasons", "Not judged", ReasonSection.html(report)),
+                section("uncounted", "Not counted", notCounted(report)),
                 section(
                         "owners",
                         "Who pays",
@@ -92,6 +94,12 @@ public final class ReportPage {
     /** Chooses which bars are shown; without style all are. */
     private static Html metrics(ReportDocument report) {
         return report.measured().isEmpty() ? Html.NOTHING : new Html(resource("metrics.html"));
+    }
+
+    private static Html notCounted(ReportDocument report) {
+        return Html.of(HandoverWords.notes(report).stream()
+                .map(line -> Html.text(line).in("p").line())
+                .toList());
     }
 
     private static Html meaning(ReportDocument report) {

@@ -5,6 +5,7 @@ import dev.postage.report.document.ReportDocument;
 import dev.postage.report.render.text.BuildWords;
 import dev.postage.report.render.text.ColdWords;
 import dev.postage.report.render.text.ExactnessWords;
+import dev.postage.report.render.text.HandoverWords;
 import dev.postage.report.render.text.LimitWords;
 import dev.postage.report.render.text.PlaceWords;
 import dev.postage.report.render.text.SpreadWords;
@@ -26,6 +27,7 @@ final class Notes {
         ExactnessWords.meanings(report).forEach(line -> page.line(Style.FAINT, line));
         report.measured()
                 .forEach(measured -> SpreadWords.notes(measured).forEach(line -> page.line(Style.DOUBTFUL, line)));
+        HandoverWords.notes(report).forEach(line -> page.line(Style.DOUBTFUL, line));
         ColdWords.notes(report).forEach(line -> page.line(Style.DOUBTFUL, line));
         UnitWords.notes(report).forEach(line -> page.line(Style.DOUBTFUL, line));
         PlaceWords.notes(report).forEach(line -> page.line(Style.DOUBTFUL, line));

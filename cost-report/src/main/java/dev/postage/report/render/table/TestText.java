@@ -8,6 +8,7 @@ import dev.postage.report.document.ReportDocument;
 import dev.postage.report.render.text.BreachWords;
 import dev.postage.report.render.text.CheckNumbers;
 import dev.postage.report.render.text.ExactnessWords;
+import dev.postage.report.render.text.HandoverWords;
 import dev.postage.report.render.text.Numbers;
 import dev.postage.report.render.text.UncheckedLimits;
 import dev.postage.report.render.text.UnitWords;
@@ -24,6 +25,7 @@ public final class TestText {
     /** Each broken limit in a sentence, what a message costs, then what is behind it; ends with a line feed. */
     public static String render(ReportDocument report) {
         List<String> notes = new ArrayList<>();
+        report.measured().forEach(measured -> notes.addAll(HandoverWords.ofTest(measured)));
         report.measured().forEach(measured -> ExactnessWords.variesIn(measured).ifPresent(notes::add));
         report.measured().forEach(measured -> ExactnessWords.windows(measured).ifPresent(notes::add));
         if (report.measured().stream().anyMatch(measured -> measured.verdict() == Word.BREACH)) {
@@ -38,7 +40,11 @@ public final class TestText {
     public static String ofScenario(ReportDocument report) {
         return render(
                 report,
-                Stream.concat(ExactnessWords.varies(report).stream(), BreachWords.notes(report).stream())
+                Stream.of(
+                                HandoverWords.notes(report),
+                                ExactnessWords.varies(report).stream().toList(),
+                                BreachWords.notes(report))
+                        .flatMap(List::stream)
                         .toList());
     }
 
