@@ -9,6 +9,7 @@ import dev.postage.agent.collect.CoverageLog;
 import dev.postage.agent.collect.Marks;
 import dev.postage.agent.collect.PointCosts;
 import dev.postage.agent.collect.Reserve;
+import dev.postage.agent.contact.Contacts;
 import dev.postage.agent.pin.MethodOrder;
 import java.lang.instrument.Instrumentation;
 import java.lang.reflect.Method;
@@ -29,6 +30,7 @@ final class AgentHooks extends PostageHooks {
     private final Transformer transformer;
     private final CoverageLog coverage;
     private final MadeTypes types;
+    private final Optional<Contacts> contacts;
     private final Thread main = Thread.currentThread();
     private final Reserve forTheEnd = new Reserve();
     /** By name: by class would give the class an identity hash code, and the program's objects other ones. */
@@ -41,7 +43,8 @@ final class AgentHooks extends PostageHooks {
             PointCosts points,
             Transformer transformer,
             CoverageLog coverage,
-            MadeTypes types) {
+            MadeTypes types,
+            Optional<Contacts> contacts) {
         this.instrumentation = instrumentation;
         this.allocated = allocated;
         this.marks = marks;
@@ -49,6 +52,7 @@ final class AgentHooks extends PostageHooks {
         this.transformer = transformer;
         this.coverage = coverage;
         this.types = types;
+        this.contacts = contacts;
     }
 
     @Override
@@ -144,6 +148,15 @@ final class AgentHooks extends PostageHooks {
     @Override
     protected Object dateBy(Object date, long ahead) {
         return date == null ? null : new Date(PostageWaits.later(((Date) date).getTime(), ahead));
+    }
+
+    @Override
+    protected void contact(int event, Object subject, int number) {
+        try {
+            contacts.orElseThrow().report(event, subject, number);
+        } catch (RuntimeException e) {
+            coverage.failed("(contacts with the outside world)", "they could not be tracked: " + e);
+        }
     }
 
     @Override

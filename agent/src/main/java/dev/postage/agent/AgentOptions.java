@@ -30,6 +30,8 @@ import java.util.regex.Pattern;
  * @param apart whether the costs of delivery points are told apart, and tests are delivery points
  * @param tests tests besides the methods with a known annotation
  * @param treeOfDeliveries whether only those call paths are written that ran from the first delivery to the last
+ * @param realDate whether the program gets the real date from the start, even if time follows the work
+ * @param contacts where the program's contacts with the outside world are logged; empty if nobody will read them
  */
 record AgentOptions(
         Path out,
@@ -47,10 +49,12 @@ record AgentOptions(
         boolean timed,
         boolean apart,
         List<DeliveryPoint> tests,
-        boolean treeOfDeliveries) {
+        boolean treeOfDeliveries,
+        boolean realDate,
+        Optional<Path> contacts) {
 
     private static final String VALID =
-            "valid keys are out (required), delivery, test, apart, inside, follow, expect, threads, exclude, pin, unit, tree, woven, jdk and clock";
+            "valid keys are out (required), delivery, test, apart, inside, follow, expect, threads, exclude, pin, unit, tree, woven, jdk, clock, date and contacts";
 
     /** Stands in {@code out} for the number of the process. */
     private static final String PID = "{pid}";
@@ -118,6 +122,11 @@ record AgentOptions(
                 .concat(counted.word());
     }
 
+    /** Whether contacts with the outside world matter, because the date or the random seeds may be fixed. */
+    boolean tracksContacts() {
+        return pinned || timed;
+    }
+
     /** Whether classes of the JDK are woven in a way of their own: one may hold a delivery point. */
     boolean weavesJdk() {
         for (DeliveryPoint delivery : deliveries) {
@@ -159,6 +168,8 @@ record AgentOptions(
         private Optional<Path> jdk = Optional.empty();
         private boolean follows;
         private boolean timed;
+        private boolean realDate;
+        private Optional<Path> contacts = Optional.empty();
         private Optional<Boolean> apart = Optional.empty();
         private final List<DeliveryPoint> tests = new ArrayList<>();
 
@@ -178,6 +189,8 @@ record AgentOptions(
                 case "unit" -> unit = Optional.of(unit(value));
                 case "woven" -> woven = Optional.of(path(key, value));
                 case "clock" -> timed = choice(key, value, "work", "real");
+                case "date" -> realDate = choice(key, value, "real", "auto");
+                case "contacts" -> contacts = Optional.of(path(key, value));
                 case "jdk" -> jdk = Optional.of(path(key, value));
                 default -> throw new IllegalArgumentException("option '" + key + "' is unknown: " + VALID);
             }
@@ -272,7 +285,9 @@ record AgentOptions(
                     // a JVM that is measured by itself is told what to count
                     apart.isPresent() ? apart.get() : !pinned,
                     List.copyOf(tests),
-                    treeOfDeliveries);
+                    treeOfDeliveries,
+                    realDate,
+                    contacts);
         }
     }
 }

@@ -34,6 +34,7 @@ final class BootClasses {
         "PostageClock",
         "PostageDate",
         "PostageWaits",
+        "PostageContacts",
         "PostageLocals",
         "PostageAdders",
         "PostageForAgent",

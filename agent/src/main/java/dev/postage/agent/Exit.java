@@ -1,5 +1,6 @@
 package dev.postage.agent;
 
+import dev.postage.agent.boot.PostageContacts;
 import dev.postage.agent.boot.PostageThread;
 import dev.postage.agent.boot.PostageThreads;
 import dev.postage.agent.collect.ExitWriter;
@@ -11,6 +12,8 @@ record Exit(ExitWriter counts, WovenClasses kept) implements Runnable {
 
     @Override
     public void run() {
+        // the files that the agent writes are not the program's
+        PostageContacts.end();
         counts.run();
         PostageThread state = PostageThreads.mute();
         try {

@@ -62,7 +62,8 @@ final class Wiring {
                         options.deliveries(), options.inside(), new TestMethods(options.apart(), options.tests())),
                 unit,
                 options.tree(),
-                options.timed());
+                options.timed(),
+                options.tracksContacts());
         ClassPinner pinner = options.pinned() ? ClassPinner.on() : ClassPinner.off();
         WovenClasses kept = kept(options, unit);
         Transformer transformer =
@@ -87,7 +88,14 @@ final class Wiring {
                 || !options.deliveries().isEmpty();
         PostageCounters.ordered = options.pinned();
         PostageThreads.use(new AgentHooks(
-                instrumentation, allocated, marks, points, transformer, coverage, new MadeTypes(registry)));
+                instrumentation,
+                allocated,
+                marks,
+                points,
+                transformer,
+                coverage,
+                new MadeTypes(registry),
+                OutsideWorld.contacts(options)));
         if (options.pinned()) {
             WaitingClasses.initialise();
         }
@@ -98,10 +106,14 @@ final class Wiring {
         PostageThreads.tryOut();
         Thread[] threads = threads();
         if (options.pinned()) {
+            FreshSeeds.applyIfAsked();
             HashNumbers.useUp();
         }
         if (options.timed()) {
             PostageClock.begin();
+        }
+        if (options.tracksContacts()) {
+            OutsideWorld.begin(options);
         }
         PostageThreads.begin(threads, allocated.of(threads));
     }

@@ -34,6 +34,8 @@ class LayersTest {
                 .definedBy(ROOT)
                 .layer("boot")
                 .definedBy(ROOT + ".boot")
+                .layer("contact")
+                .definedBy(ROOT + ".contact")
                 .layer("pin")
                 .definedBy(ROOT + ".pin")
                 .layer("weave")
@@ -55,6 +57,8 @@ class LayersTest {
                 .mayOnlyBeAccessedByLayers("start", "collect")
                 .whereLayer("flags")
                 .mayNotBeAccessedByAnyLayer()
+                .whereLayer("contact")
+                .mayOnlyBeAccessedByLayers("start", "weave")
                 .whereLayer("pin")
                 .mayOnlyBeAccessedByLayers("start")
                 .whereLayer("keep")
@@ -85,7 +89,8 @@ class LayersTest {
         return Stream.of(
                 only("boot", "java.lang", "java.lang.ref", "jdk.internal.misc", "jdk.internal.vm.annotation"),
                 only("pin", "java..", "jdk.internal.misc", "net.bytebuddy.jar.asm.."),
-                only("weave", "java..", ROOT + ".sites", "net.bytebuddy.jar.asm.."),
+                only("contact", "java.."),
+                only("weave", "java..", ROOT + ".contact", ROOT + ".sites", "net.bytebuddy.jar.asm.."),
                 only("keep", "java..", "jdk.internal.misc", ROOT + ".sites", ROOT + ".weave"),
                 only("sites", "java.."),
                 only("collect", "java..", "com.sun.management", ROOT + ".boot", ROOT + ".sites", ROOT + ".counts"),

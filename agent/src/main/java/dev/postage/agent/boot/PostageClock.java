@@ -52,7 +52,6 @@ public final class PostageClock {
     /** Lets time begin; to be called once, before a thread asks. */
     public static void begin() {
         origin = System.nanoTime();
-        PostageDate.begin();
         PostageLocals.begin();
         PostageAdders.begin();
     }
@@ -75,6 +74,7 @@ public final class PostageClock {
         state.idled = 0;
         if (state.looks > 0) {
             add(DELIVERY);
+            PostageDate.awaitNextMillisecond();
         }
         state.looks = 0;
         catchUp(shared ? excused : LONG);

@@ -1,11 +1,17 @@
 package dev.postage.agent.boot;
 
+import jdk.internal.misc.Unsafe;
+import jdk.internal.misc.VM;
+
 /**
- * The date where time follows the work. A program starts at one that is the same in every run, and so does its first delivery: what a
- * program makes of a date, such as its place in a table, is the same as well.
+ * The date of a JVM whose time follows the work. Each JVM has one date for all of its classes, either real or fixed. Whichever
+ * comes first decides: a contact with the outside world makes it real, reading it makes it fixed.
  *
- * <p>While the program starts, the date stands still for each thread but for its waits. From the first delivery on it goes by
- * the {@linkplain PostageClock clock}.
+ * <p>The fixed date is the same in every run, at the start and at the first delivery, so whatever the program derives from it
+ * costs the same too. During the start it stands still for each thread, except while that thread waits. From the first delivery
+ * on it follows the {@linkplain PostageClock clock}.
+ *
+ * <p>The real date is the machine's, without lag: other processes compare it with theirs.
  */
 public final class PostageDate {
     /**
@@ -22,14 +28,13 @@ public final class PostageDate {
 
     private static final long LOOK = 10;
 
-    /** Thirty days in milliseconds. */
-    private static final long RECENT = 30L * 24 * 60 * 60 * 1_000;
+    private static final int UNDECIDED = 0;
+    private static final int FIXED = 1;
+    private static final int REAL = 2;
 
-    /** What is asked for: the thread's own date, the real one, or the one that passes for all threads. */
-    static final int OWN = 0;
-
-    private static final int REAL = 1;
-    private static final int PASSING = 2;
+    private static final Unsafe UNSAFE = Unsafe.getUnsafe();
+    private static final long KIND = UNSAFE.objectFieldOffset(PostageDate.class, "kind");
+    private static final PostageDate DATE = new PostageDate();
 
     /** What the clock's nanoseconds are added to; 0 before the first delivery. */
     private static volatile long base;
@@ -37,29 +42,55 @@ public final class PostageDate {
     /** The latest that a thread has got to while the program started, in nanoseconds since then. */
     private static volatile long latest;
 
-    /** What the machine's clock was ahead of the program's at the start, in milliseconds, to the second. */
-    private static long ahead;
+    /** The real date that a thread with deliveries read last, in milliseconds since 1970. */
+    private static volatile long lastReadMs;
+
+    /** Whether the date is fixed or real. While the agent itself starts, it reads the real date and decides nothing. */
+    private volatile int kind = REAL;
 
     private PostageDate() {}
 
-    /** Lets the date begin; to be called once, before a thread asks. */
-    static void begin() {
-        long second = PostageClock.SECOND / PostageClock.MILLISECOND;
-        ahead = (System.currentTimeMillis() - START / PostageClock.MILLISECOND) / second * second;
+    /**
+     * To be called once, just before the program starts.
+     *
+     * @param real whether the program is already known to need the real date
+     */
+    public static void begin(boolean real) {
+        DATE.kind = real ? REAL : UNDECIDED;
     }
 
-    /** A date of the program as others are to be told it, if it is one of these days; all others stand for themselves. */
-    public static long machineMillis(long date) {
-        return isRecent(date - passingMillis()) ? date + ahead : date;
+    /** Makes the date real, unless the program has read the fixed one; returns whether it is real now. */
+    public static boolean tryReal() {
+        return decide(REAL) == REAL;
     }
 
-    /** A date that others tell, as the program would have seen it. */
-    public static long programMillis(long date) {
-        return isRecent(date - ahead - passingMillis()) ? date - ahead : date;
+    /** Makes the date real even though the program has read the fixed one. */
+    public static void jumpToReal() {
+        DATE.kind = REAL;
     }
 
-    private static boolean isRecent(long since) {
-        return since > -RECENT && since < RECENT;
+    /** Whether the date is real. If that was undecided, it is fixed from now on. */
+    static boolean isReal() {
+        return decide(FIXED) == REAL;
+    }
+
+    private static int decide(int wanted) {
+        if (DATE.kind == UNDECIDED) {
+            UNSAFE.compareAndSetInt(DATE, KIND, UNDECIDED, wanted);
+        }
+        return DATE.kind;
+    }
+
+    /**
+     * Waits until the real date differs from the one that the previous delivery read, which takes a millisecond at most. Loggers
+     * format each millisecond once: without this wait, how often they do would depend on the machine's speed.
+     */
+    static void awaitNextMillisecond() {
+        long lastMs = lastReadMs;
+        long deadline = System.nanoTime() + PostageClock.MILLISECOND;
+        while (System.currentTimeMillis() == lastMs && System.nanoTime() - deadline <= 0) {
+            // sleeping is instrumented code, and would overshoot
+        }
     }
 
     /** Whether nothing has been delivered. */
@@ -75,16 +106,27 @@ public final class PostageDate {
 
     /** In the place of {@code System.currentTimeMillis}. */
     public static long currentTimeMillis() {
-        return date() / PostageClock.MILLISECOND;
+        PostageContacts.readsDate();
+        return isReal() ? realMillis() : fixedDate() / PostageClock.MILLISECOND;
     }
 
-    /** The current thread's date, in nanoseconds since 1970. */
-    private static long date() {
-        PostageThread state = PostageThreads.current().proper();
-        if (state.dateAsked == REAL) {
-            return System.currentTimeMillis() * PostageClock.MILLISECOND;
+    private static long realMillis() {
+        if (starts()) {
+            return System.currentTimeMillis();
         }
-        if (state.dateAsked == PASSING) {
+        // elapsed time moves on as it does when the fixed date is read
+        PostageClock.look();
+        long nowMs = System.currentTimeMillis();
+        if (PostageThreads.current().proper().delivers) {
+            lastReadMs = nowMs;
+        }
+        return nowMs;
+    }
+
+    /** The current thread's fixed date, in nanoseconds since 1970. */
+    private static long fixedDate() {
+        PostageThread state = PostageThreads.current().proper();
+        if (state.asksPassing) {
             return START + PostageClock.real();
         }
         if (!starts()) {
@@ -115,7 +157,7 @@ public final class PostageDate {
 
     /** In the place of {@code currentTimeMillis} in code that serves any thread: real time goes on from the date of the start. */
     public static long passingMillis() {
-        return (START + PostageClock.real()) / PostageClock.MILLISECOND;
+        return isReal() ? System.currentTimeMillis() : (START + PostageClock.real()) / PostageClock.MILLISECOND;
     }
 
     /**
@@ -124,21 +166,21 @@ public final class PostageDate {
      * @return nanoseconds since that many seconds after 1970
      */
     public static long nanoTimeAdjustment(long seconds) {
-        return date() - seconds * PostageClock.SECOND;
+        PostageContacts.readsDate();
+        if (isReal()) {
+            realMillis();
+            return VM.getNanoTimeAdjustment(seconds);
+        }
+        return fixedDate() - seconds * PostageClock.SECOND;
     }
 
-    /** The current thread asks for a date to hold a certificate against. */
-    public static void asksReal() {
-        PostageThreads.current().proper().dateAsked = REAL;
-    }
-
-    /** It asks for one to see, on whatever thread, whether something is due. */
+    /** The current thread is about to read the date for a timer, which serves all threads. */
     public static void asksPassing() {
-        PostageThreads.current().proper().dateAsked = PASSING;
+        PostageThreads.current().proper().asksPassing = true;
     }
 
-    /** It has got it. */
+    /** It has read that date. */
     public static void asked() {
-        PostageThreads.current().proper().dateAsked = OWN;
+        PostageThreads.current().proper().asksPassing = false;
     }
 }

@@ -60,6 +60,13 @@ public abstract class PostageHooks {
      */
     protected abstract Object dateBy(Object date, long ahead);
 
+    /**
+     * The program does something that may involve the outside world. May halt the JVM.
+     *
+     * @param event a {@code contact.Event}, which says what the other parameters mean
+     */
+    protected abstract void contact(int event, Object subject, int number);
+
     /** Size in bytes of an object as this VM lays it out. */
     protected abstract long size(Object object);
 

@@ -21,6 +21,7 @@ public final class PostageLoaders {
         PostageClock.class,
         PostageDate.class,
         PostageWaits.class,
+        PostageContacts.class,
         PostageLocals.class,
         PostageAdders.class,
         PostageLoaders.class

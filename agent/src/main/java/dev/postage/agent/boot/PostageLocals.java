@@ -29,6 +29,9 @@ public final class PostageLocals {
     /** How many threads have names that lead to a place. */
     private static int[] orders = new int[ORDERS];
 
+    /** Whether every JVM draws different random numbers; to be set before the program starts. */
+    public static boolean freshSeeds;
+
     private static Thread main;
     private static int first;
 
@@ -53,7 +56,7 @@ public final class PostageLocals {
     /** Where the random numbers of the current thread begin. */
     public static long seed(long given) {
         PostageThread state = PostageThreads.current().proper();
-        return state.thread == main || main == null ? given : numberOf(state) * SEED;
+        return state.thread == main || main == null || freshSeeds ? given : numberOf(state) * SEED;
     }
 
     /** By which it finds its place among others that do the same; never 0. */

@@ -47,8 +47,8 @@ public final class PostageThread {
     /** Nanoseconds from the start to its date, where it starts the program and nothing has been delivered. */
     long started;
 
-    /** Which date it is about to ask for: {@link PostageDate#OWN}, unless code asks that wants another one. */
-    int dateAsked;
+    /** Whether it is about to read the date for a timer, which needs time that really passes. */
+    boolean asksPassing;
 
     /** The longest its present wait may take, in nanoseconds; when it began by the clock, and when in real time. */
     long waitLimit;

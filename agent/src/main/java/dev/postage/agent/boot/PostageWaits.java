@@ -93,17 +93,19 @@ public final class PostageWaits {
 
     /** The time of the machine's clock, in milliseconds, at which it is this time by the program's. */
     public static long realMillis(long time) {
-        return later(time, System.currentTimeMillis() - PostageDate.currentTimeMillis());
+        return PostageDate.isReal() ? time : later(time, System.currentTimeMillis() - PostageDate.currentTimeMillis());
     }
 
     /** The same {@code java.util.Date} by the machine's clock. */
     public static Object realDate(Object date) {
-        return dateBy(date, System.currentTimeMillis() - PostageDate.currentTimeMillis());
+        return PostageDate.isReal() ? date : dateBy(date, System.currentTimeMillis() - PostageDate.currentTimeMillis());
     }
 
     /** The same {@code java.util.Date} by the clock of timers. */
     public static Object passingDate(Object date) {
-        return dateBy(date, PostageDate.passingMillis() - PostageDate.currentTimeMillis());
+        return PostageDate.isReal()
+                ? date
+                : dateBy(date, PostageDate.passingMillis() - PostageDate.currentTimeMillis());
     }
 
     private static Object dateBy(Object date, long ahead) {

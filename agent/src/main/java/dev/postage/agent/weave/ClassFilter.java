@@ -22,7 +22,7 @@ public final class ClassFilter {
 
     private static final String AGENT = "dev/postage/agent/";
     private static final List<String> PACKAGES =
-            List.of("boot", "pin", "weave", "keep", "sites", "collect", "counts", "flags", "shaded");
+            List.of("boot", "contact", "pin", "weave", "keep", "sites", "collect", "counts", "flags", "shaded");
 
     private final List<Pattern> userExcluded;
 

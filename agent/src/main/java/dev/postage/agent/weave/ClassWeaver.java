@@ -21,16 +21,19 @@ public final class ClassWeaver {
     private final Unit unit;
     private final boolean byPath;
     private final boolean timed;
+    private final boolean tracksContacts;
 
     /**
      * @param byPath whether counters are kept by call path
      * @param timed whether time follows the work
+     * @param tracksContacts whether contacts with the outside world are reported
      */
-    public ClassWeaver(DeliveryPoints deliveries, Unit unit, boolean byPath, boolean timed) {
+    public ClassWeaver(DeliveryPoints deliveries, Unit unit, boolean byPath, boolean timed, boolean tracksContacts) {
         this.deliveries = deliveries;
         this.unit = unit;
         this.byPath = byPath;
         this.timed = timed;
+        this.tracksContacts = tracksContacts;
     }
 
     /**
@@ -42,7 +45,7 @@ public final class ClassWeaver {
         ClassHead.require(classFile);
         try {
             OffsetReader reader = new OffsetReader(classFile);
-            return weave(reader, timed ? ClockCalls.of(reader.getClassName(), classFile) : ClockCalls.REAL);
+            return weave(reader, timed ? ClockCalls.of(reader.getClassName()) : ClockCalls.REAL);
         } catch (ClassTooLargeException e) {
             throw new UnweavableException("woven it would exceed the 65535 constants a class may have", e);
         } catch (UnweavableException e) {
@@ -74,7 +77,7 @@ public final class ClassWeaver {
         reader.accept(scan, ClassReader.SKIP_DEBUG | (look ? 0 : ClassReader.SKIP_FRAMES));
         ClassWriter writer = new ClassWriter(reader, 0);
         int numberOffset = scan.facts().isEmpty() ? -1 : numberOffset(reader, writer);
-        reader.accept(new Rewriting(writer, scan, left, tooLarge, timed), ClassReader.EXPAND_FRAMES);
+        reader.accept(new Rewriting(tracked(writer), scan, left, tooLarge, timed), ClassReader.EXPAND_FRAMES);
         ClassSites sites =
                 scan.context().sites().build(scan.context().className().replace('/', '.'));
         Woven.Extent extent = new Woven.Extent(sites.slots(), sites.methods().size());
@@ -82,30 +85,33 @@ public final class ClassWeaver {
     }
 
     /**
-     * The class with no more changed in it than how it learns the time, for one that is not counted.
+     * The class with no more changed in it than how it learns the time and reports contacts, for one that is not counted.
      *
-     * @return the same array where time is that of the machine
+     * @return the same array if there is nothing to change
      * @throws IllegalArgumentException when the class file cannot be read, such as a version newer than the reader knows
      */
     public byte[] timed(byte[] classFile) {
-        if (!timed) {
+        if (!tracksContacts) {
             return classFile;
         }
         ClassReader reader = new ClassReader(classFile);
         ClassWriter writer = new ClassWriter(reader, 0);
-        ClockCalls clock = ClockCalls.of(reader.getClassName(), classFile);
+        ClockCalls clock = timed ? ClockCalls.of(reader.getClassName()) : ClockCalls.REAL;
         reader.accept(
-                new ClassVisitor(Opcodes.ASM9, writer) {
+                new ClassVisitor(Opcodes.ASM9, tracked(writer)) {
                     @Override
                     public MethodVisitor visitMethod(
                             int access, String name, String descriptor, String signature, String[] exceptions) {
                         MethodVisitor written = cv.visitMethod(access, name, descriptor, signature, exceptions);
-                        return new TimedMethod(
-                                RecordDates.of(written, reader.getClassName(), access, name, descriptor), clock);
+                        return new TimedMethod(written, clock);
                     }
                 },
                 0);
         return writer.toByteArray();
+    }
+
+    private ClassVisitor tracked(ClassVisitor writer) {
+        return tracksContacts ? ContactCalls.in(writer) : writer;
     }
 
     /** Makes room for the number of the class: the first constant behind those it has, which stay as they are. */
@@ -139,9 +145,6 @@ public final class ClassWeaver {
             MethodVisitor written = cv.visitMethod(access, name, descriptor, signature, exceptions);
             if (!ClassScan.hasCode(access)) {
                 return written;
-            }
-            if (timed) {
-                written = RecordDates.of(written, scan.context().className(), access, name, descriptor);
             }
             MethodVisitor next = timed ? new TimedMethod(written, scan.context().clock()) : written;
             MethodFacts facts = scan.facts().get(bodies++);

@@ -28,8 +28,8 @@ abstract class ClockCalls {
     private ClockCalls() {}
 
     /** Those of a class, where time follows the work. */
-    static ClockCalls of(String className, byte[] classFile) {
-        return new Followed(className, classFile);
+    static ClockCalls of(String className) {
+        return new Followed(className);
     }
 
     /** Writes the call with what belongs around it. */
@@ -37,18 +37,16 @@ abstract class ClockCalls {
 
     private static final class Followed extends ClockCalls {
         private final String className;
-        private final byte[] classFile;
         private ClockUse known;
 
-        private Followed(String className, byte[] classFile) {
+        private Followed(String className) {
             this.className = className;
-            this.classFile = classFile;
         }
 
         /** Found out for the few classes that ask. */
         private ClockUse use() {
             if (known == null) {
-                known = ClockUse.of(className, classFile);
+                known = ClockUse.of(className);
             }
             return known;
         }
@@ -190,12 +188,12 @@ abstract class ClockCalls {
 
         private void dated(
                 MethodVisitor mv, int opcode, String owner, String name, String descriptor, boolean ofInterface) {
-            String asked = ClockUse.tellsDate(owner, name, descriptor) ? use().dates() : "";
-            if (!asked.isEmpty()) {
-                call(mv, DATE, asked, "()V");
+            boolean passing = ClockUse.tellsDate(owner, name, descriptor) && use().passes();
+            if (passing) {
+                call(mv, DATE, "asksPassing", "()V");
             }
             mv.visitMethodInsn(opcode, owner, name, descriptor, ofInterface);
-            if (!asked.isEmpty()) {
+            if (passing) {
                 call(mv, DATE, "asked", "()V");
             }
         }

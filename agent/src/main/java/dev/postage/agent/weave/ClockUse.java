@@ -1,20 +1,16 @@
 package dev.postage.agent.weave;
 
-import java.nio.charset.StandardCharsets;
-
 /** What a class wants to know the time for, and so which time it is told where time follows the work. */
 enum ClockUse {
     /** The program, for whatever it does. */
     WORK("nanoTime", "currentTimeMillis"),
     /** Timers of the program, which serve all threads: time that really passes. */
     TIMER("", "passingMillis"),
-    /** The program, to hold certificates against it: the real date. */
-    REAL("nanoTime", ""),
     /** The JDK, to hand a date on to the program. */
     DATE("", "currentTimeMillis"),
     /** The JDK, to see whether something is due: time that really passes. */
     PASSING("", "passingMillis"),
-    /** The JDK, for certificates, and where the VM itself waits until a date. */
+    /** The JDK, for seeds and TLS sessions, and where the VM itself waits until a date. The program never sees these. */
     REAL_JDK("", "");
 
     private static final String[] JDK = {"java/", "javax/", "jdk/", "sun/", "com/sun/"};
@@ -45,11 +41,6 @@ enum ClockUse {
         "/netty/util/concurrent/", "/netty/util/HashedWheelTimer", "/netty/handler/timeout/"
     };
 
-    private static final String CERTIFICATES = "/bouncycastle/";
-
-    /** A class that names such types is about certificates. */
-    private static final byte[] CERTIFICATE = "java/security/cert/X509".getBytes(StandardCharsets.US_ASCII);
-
     private final String nanoseconds;
     private final String millis;
 
@@ -68,8 +59,8 @@ enum ClockUse {
         return millis;
     }
 
-    /** What the class is: its name tells, or the types that it names. */
-    static ClockUse of(String className, byte[] classFile) {
+    /** How the class with this internal name uses the time. */
+    static ClockUse of(String className) {
         if (startsWith(className, JDK)) {
             if (startsWith(className, DATES)) {
                 return DATE;
@@ -81,7 +72,7 @@ enum ClockUse {
                 return TIMER;
             }
         }
-        return className.contains(CERTIFICATES) || contains(classFile, CERTIFICATE) ? REAL : WORK;
+        return WORK;
     }
 
     /** Whether it is a class of the JDK. */
@@ -89,13 +80,9 @@ enum ClockUse {
         return this == DATE || this == PASSING || this == REAL_JDK;
     }
 
-    /** The method of the agent's clock to call before a date is asked for; empty where it is the thread's own. */
-    String dates() {
-        return switch (millis) {
-            case "" -> "asksReal";
-            case "passingMillis" -> "asksPassing";
-            default -> "";
-        };
+    /** Whether it needs time that really passes, rather than the current thread's own. */
+    boolean passes() {
+        return this == TIMER || this == PASSING;
     }
 
     /** Whether the call gives the present date, or an object that holds it. */
@@ -115,24 +102,5 @@ enum ClockUse {
             }
         }
         return false;
-    }
-
-    private static boolean contains(byte[] classFile, byte[] text) {
-        int last = classFile.length - text.length;
-        for (int i = 0; i <= last; i++) {
-            if (classFile[i] == text[0] && isAt(classFile, i, text)) {
-                return true;
-            }
-        }
-        return false;
-    }
-
-    private static boolean isAt(byte[] classFile, int at, byte[] text) {
-        for (int i = 1; i < text.length; i++) {
-            if (classFile[at + i] != text[i]) {
-                return false;
-            }
-        }
-        return true;
     }
 }

@@ -65,16 +65,17 @@ enum Handover {
 
     /** Stack: the call's operands, unchanged. */
     void before(MethodVisitor mv) {
-        switch (this) {
-            case NONE -> {
-                return;
-            }
-            case ON_TOP, DISPATCH -> mv.visitInsn(Opcodes.DUP); // task, task
-            case BELOW_TOP -> {
-                mv.visitInsn(Opcodes.DUP2); // task, argument, task, argument
-                mv.visitInsn(Opcodes.POP); // task, argument, task
-            }
-            case INTERNAL -> mv.visitInsn(Opcodes.ACONST_NULL); // null
+        // no switch: over an enum it would load NoSuchFieldError before the program does
+        if (this == NONE) {
+            return;
+        }
+        if (this == INTERNAL) {
+            mv.visitInsn(Opcodes.ACONST_NULL); // null
+        } else if (this == BELOW_TOP) {
+            mv.visitInsn(Opcodes.DUP2); // task, argument, task, argument
+            mv.visitInsn(Opcodes.POP); // task, argument, task
+        } else {
+            mv.visitInsn(Opcodes.DUP); // task, task
         }
         Tasks.call(mv, this == DISPATCH ? "dispatches" : "hands", Tasks.OBJECT); // (operands)
     }

@@ -190,7 +190,11 @@ class WovenClassesTest {
 
     private static Woven woven(Class<?> type) throws IOException {
         return new ClassWeaver(
-                        new DeliveryPoints(List.of(), List.of(), TestMethods.NONE), Unit.INSTRUCTIONS, false, false)
+                        new DeliveryPoints(List.of(), List.of(), TestMethods.NONE),
+                        Unit.INSTRUCTIONS,
+                        false,
+                        false,
+                        false)
                 .weave(bytes(type));
     }
 

@@ -6,7 +6,10 @@ import dev.postage.report.cost.Metric;
 import dev.postage.report.cost.Phase;
 import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.Fingerprint;
+import dev.postage.report.runs.Observations;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
@@ -39,13 +42,15 @@ record Renewal(Recorded earlier, Recorded now) {
         }
         // an exact cost has the same methods, of which more may be known now
         Recorded known = isExact(now) ? now : earlier;
-        Fingerprint conditions = earlier.fingerprint().with(ownPackages());
+        Fingerprint conditions = earlier.fingerprint().with(alwaysRenewed());
         return new Recorded(figures, now.coverage(), conditions, known.methods(), known.types(), earlier.spread());
     }
 
-    private Map<String, String> ownPackages() {
-        String packages = now.fingerprint().entries().get(Fingerprint.PACKAGES);
-        return packages == null ? Map.of() : Map.of(Fingerprint.PACKAGES, packages);
+    /** What is recorded about the program even if its cost is the same. */
+    private Map<String, String> alwaysRenewed() {
+        Map<String, String> entries = new TreeMap<>(now.fingerprint().entries());
+        entries.keySet().retainAll(Set.of(Fingerprint.PACKAGES, Observations.DATE));
+        return entries;
     }
 
     /** The program and the release of the agent are no conditions, and are kept as they were with a cost that is. */

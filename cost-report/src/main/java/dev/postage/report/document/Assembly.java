@@ -13,6 +13,7 @@ import dev.postage.report.cost.Surcharge;
 import dev.postage.report.document.Certainty.Sameness;
 import dev.postage.report.document.Judgement.Word;
 import dev.postage.report.runs.ByteCheck;
+import dev.postage.report.runs.Observations;
 import dev.postage.report.runs.Run;
 import dev.postage.report.verdict.Failed;
 import dev.postage.report.verdict.Judged;
@@ -161,7 +162,11 @@ final class Assembly {
                 baseline.name(),
                 figures.map(known -> Amounts.each(known::steady)),
                 figures.map(Figures::cold),
-                judged.build());
+                judged.build(),
+                baseline instanceof Baseline.Present present
+                        && Observations.dateWasCorrected(
+                                present.recorded().fingerprint(),
+                                judged.cost().runs().fingerprint()));
     }
 
     private static Word word(Verdict verdict) {

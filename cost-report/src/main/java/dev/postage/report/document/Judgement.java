@@ -77,18 +77,29 @@ public record Judgement(
      * @param steady per message then; empty where the baseline does not know the scenario
      * @param cold the whole first run then
      * @param otherBuild the build of Java then, where it is another one of the same release, and what its classes cost
+     * @param dateCorrected whether it was recorded when every program had the fixed date, and this one now reads the real date
      */
     public record Earlier(
             String name,
             @JsonInclude(Include.NON_ABSENT) Optional<Amounts> steady,
             @JsonInclude(Include.NON_ABSENT) Optional<Counts> cold,
-            @JsonInclude(Include.NON_ABSENT) Optional<OtherBuild> otherBuild) {}
+            @JsonInclude(Include.NON_ABSENT) Optional<OtherBuild> otherBuild,
+
+            @JsonInclude(Include.NON_DEFAULT) @JsonSetter(nulls = Nulls.AS_EMPTY)
+            boolean dateCorrected) {
+
+        /** A baseline whose program has the date that it had then. */
+        public Earlier(String name, Optional<Amounts> steady, Optional<Counts> cold, Optional<OtherBuild> otherBuild) {
+            this(name, steady, cold, otherBuild, false);
+        }
+    }
 
     /** The same with another name for the baseline, if there is one. */
     Judgement against(String name) {
         return new Judgement(
                 verdict,
-                baseline.map(earlier -> new Earlier(name, earlier.steady(), earlier.cold(), earlier.otherBuild())),
+                baseline.map(earlier -> new Earlier(
+                        name, earlier.steady(), earlier.cold(), earlier.otherBuild(), earlier.dateCorrected())),
                 limits,
                 replacedLimits,
                 grownMethods,

@@ -32,8 +32,9 @@ public record AgentOptions(Path jar, boolean byPath, boolean wholeRun) {
      * @param deliveries how many are planned
      * @param files where it writes and reads
      * @param base where classes of the JDK have been woven, for the unit of the flags that are ours
+     * @param realDate whether the program is known to need the real date
      */
-    String flag(ScenarioPlan plan, long deliveries, RunFiles files, PinnedBase base) {
+    String flag(ScenarioPlan plan, long deliveries, RunFiles files, PinnedBase base, boolean realDate) {
         List<String> options = new ArrayList<>();
         options.add("out=" + files.counts());
         plan.deliveryPoints().forEach(point -> options.add("delivery=" + point));
@@ -51,6 +52,9 @@ public record AgentOptions(Path jar, boolean byPath, boolean wholeRun) {
         if (!base.words(plan.program()).isEmpty()) {
             addClock(options, plan.clock());
         }
+        // as long as the other value, so that the JVM allocates the same for its arguments
+        options.add(realDate ? "date=real" : "date=auto");
+        options.add("contacts=" + files.contacts());
         if (byPath) {
             options.add(wholeRun || !plan.hasDeliveryPoint() ? BY_PATH : "tree=deliveries");
         }

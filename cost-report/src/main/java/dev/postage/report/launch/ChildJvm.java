@@ -41,9 +41,11 @@ public record ChildJvm(JavaHome java, Mode mode, AgentOptions agent, HugePages p
      * @param deliveries how many are planned
      * @param files where the agent writes and reads
      * @param base what it starts with
+     * @param realDate whether the program is known to need the real date
      * @throws LaunchException when something that the program is to get is not there
      */
-    Command measured(ScenarioPlan plan, Program program, long deliveries, RunFiles files, PinnedBase base)
+    Command measured(
+            ScenarioPlan plan, Program program, long deliveries, RunFiles files, PinnedBase base, boolean realDate)
             throws LaunchException {
         List<String> words = new ArrayList<>();
         words.add(java.executable().toString());
@@ -56,7 +58,7 @@ public record ChildJvm(JavaHome java, Mode mode, AgentOptions agent, HugePages p
             StartFlags.all().forEach(flag -> words.add(flag.word()));
         }
         words.addAll(base.words(program));
-        words.add(agent.flag(plan, deliveries, files, base));
+        words.add(agent.flag(plan, deliveries, files, base, realDate));
         words.addAll(program.words());
         return Command.of(words, program, Command.measured(environment), environment);
     }

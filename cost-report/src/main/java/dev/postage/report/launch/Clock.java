@@ -5,8 +5,8 @@ import java.util.Locale;
 /** What a measured program's time goes by. */
 public enum Clock {
     /**
-     * A date that is the same in every run, from which threads that handle deliveries see time go on by what they do. All
-     * others see real time pass.
+     * Threads that handle deliveries see time pass by what they do, all others see real time. The date is the same in every run,
+     * unless the program has contact with the outside world: then it is the real one.
      */
     WORK,
     /** The machine's clock. */

@@ -15,16 +15,16 @@ final class ClockHint {
     private ClockHint() {}
 
     /**
-     * What the program's clock was and how it gets another; empty where that cannot be why it failed.
+     * Advice for a program that failed after it had read the fixed date; empty if its output blames no date.
      *
      * @param lastLines the end of what it printed
      */
-    static Optional<String> of(ScenarioPlan plan, List<String> lastLines) {
-        boolean refused = plan.clock() == Clock.WORK
-                && lastLines.stream().anyMatch(line -> REFUSED.matcher(line).matches());
-        return refused
-                ? Optional.of("; its time follows the work and begins at a fixed date, which others may refuse: give it"
-                        + " the machine's clock with --clock real, or with clock: real in postage.yaml")
+    static Optional<String> of(List<String> lastLines) {
+        return lastLines.stream().anyMatch(line -> REFUSED.matcher(line).matches())
+                ? Optional.of(
+                        "; it had a fixed date, because Postage saw no contact with the outside world: give it the"
+                                + " machine's clock with --clock real, clock: real in postage.yaml, or realClock = true in"
+                                + " @MessageCost")
                 : Optional.empty();
     }
 }

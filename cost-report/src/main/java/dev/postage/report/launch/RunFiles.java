@@ -17,6 +17,11 @@ record RunFiles(Path counts, Path woven) {
         return new RunFiles(folder.resolve("counts"), folder.resolve("woven"));
     }
 
+    /** Where the agent logs the program's contacts with the outside world. */
+    Path contacts() {
+        return counts.resolveSibling("contacts");
+    }
+
     /**
      * Removes what a run must not find that weaves every class itself.
      *
@@ -27,12 +32,13 @@ record RunFiles(Path counts, Path woven) {
     }
 
     /**
-     * Removes what was counted.
+     * Removes what was counted and logged.
      *
      * @throws LaunchException when the file cannot be removed
      */
     void deleteCounts() throws LaunchException {
         delete(counts);
+        delete(contacts());
     }
 
     private static void delete(Path file) throws LaunchException {

@@ -20,7 +20,17 @@ record ScenarioEnd(Optional<Messaging> messaging, Duration limit) {
      * @throws LaunchException when it fails or does not end in time
      */
     void require(ScenarioPlan plan, long deliveries, Child child) throws LaunchException, InterruptedException {
-        Child.Ending ending = child.await(limit);
+        require(plan, deliveries, child, child.await(limit), RunObservations.NONE);
+    }
+
+    /**
+     * Checks that a program that has ended has ended well.
+     *
+     * @param observed may explain a failure
+     * @throws LaunchException if it failed or did not end in time
+     */
+    void require(ScenarioPlan plan, long deliveries, Child child, Child.Ending ending, RunObservations observed)
+            throws LaunchException, InterruptedException {
         if (ending instanceof Child.Ending.Exited exited && exited.code() == 0) {
             return;
         }
@@ -31,8 +41,8 @@ record ScenarioEnd(Optional<Messaging> messaging, Duration limit) {
         throw new LaunchException(
                 subject(plan, deliveries)
                         + fate(ending, lastLines)
-                        + ClockHint.of(plan, lastLines)
-                                .or(() -> MainHint.of(plan.program(), lastLines))
+                        + observed.hints(lastLines)
+                        + MainHint.of(plan.program(), lastLines)
                                 .orElseGet(() -> InputHint.of(child.command(), lastLines)),
                 lastLines);
     }

@@ -131,6 +131,24 @@ public final class ScenarioRunner {
         }
     }
 
+    /**
+     * Makes runs that are compared with each other, and so need the same date. If one of them shows that the scenario needs the
+     * real date after others have read the fixed one, all are made again.
+     *
+     * @throws E if the runs throw it
+     */
+    public <R, E extends Exception> R withOneDate(ScenarioPlan plan, Runs<R, E> runs) throws E, InterruptedException {
+        boolean known = base.dates().isReal(plan);
+        R result = runs.make();
+        return !known && base.dates().isMixed(plan) ? runs.make() : result;
+    }
+
+    /** Several runs of one scenario, and what is made of them. */
+    @FunctionalInterface
+    public interface Runs<R, E extends Exception> {
+        R make() throws E, InterruptedException;
+    }
+
     /** What a run begins with. It moves the counts of the start, which therefore have to begin alike to be compared. */
     public enum Start {
         /** Nothing of this measurement: the run weaves the classes that no earlier command has kept, however often it is made. */
@@ -145,12 +163,34 @@ public final class ScenarioRunner {
         if (plan.needsBroker()) {
             values.put(ScenarioPlan.BROKER, broker(plan).uri());
         }
-        RunFiles files = RunFiles.in(folder);
         Program program = plan.program().filled(values);
-        Command command = jvm.measured(plan, program, deliveries, files, base.get(plan.clock()));
+        Optional<Run> run = Optional.empty();
+        // at most twice: the second attempt has the real date from its start
+        while (run.isEmpty()) {
+            run = attempt(plan, program, deliveries);
+        }
+        return run.get();
+    }
+
+    /** Empty if the program had the fixed date and turned out to need the real one. */
+    private Optional<Run> attempt(ScenarioPlan plan, Program program, long deliveries)
+            throws LaunchException, InterruptedException {
+        RunFiles files = RunFiles.in(folder);
+        PinnedBase pinned = base.get(plan.clock());
+        boolean fixable = plan.clock() == Clock.WORK && !pinned.words(program).isEmpty();
+        boolean real = !fixable || base.dates().startsReal(plan, program, jvm.environment());
+        Command command = jvm.measured(plan, program, deliveries, files, pinned, real);
         try (Child child = Child.start(command, copy, cleanup)) {
-            new ScenarioEnd(messaging, limit).require(plan, deliveries, child);
-            return read(plan, program, deliveries, files.counts(), child);
+            Child.Ending ending = child.await(limit);
+            ContactLog log = ContactLog.read(files.contacts());
+            if (!real && base.dates().mustRepeat(plan, program, log)) {
+                return Optional.empty();
+            }
+            RunObservations observed = new RunObservations(
+                    base.dates().observed(plan, fixable, real, log), log.classesSharingRandomNumbers());
+            new ScenarioEnd(messaging, limit).require(plan, deliveries, child, ending, observed);
+            return Optional.of(
+                    read(plan, program, deliveries, files.counts(), child).withFingerprint(observed.entries()));
         } finally {
             files.deleteCounts();
         }

@@ -11,6 +11,7 @@ final class SharedBase {
     private final Cleanup cleanup;
     private final Map<Clock, PinnedBase> made = new EnumMap<>(Clock.class);
     private final ClassPathDigest digest = new ClassPathDigest();
+    private final DateChoices dates = new DateChoices();
 
     /** @param folder where it is made */
     SharedBase(ChildJvm jvm, Path folder, Cleanup cleanup) {
@@ -22,6 +23,11 @@ final class SharedBase {
     /** Knows the class paths of earlier runs. */
     ClassPathDigest digest() {
         return digest;
+    }
+
+    /** Knows which scenarios need the real date. */
+    DateChoices dates() {
+        return dates;
     }
 
     /**

@@ -72,7 +72,7 @@ public final class Engine implements AutoCloseable {
         begin(List.of(plan), shape.wholeRun() ? 1 : 2, listener);
         try (Cleanup.Held<Cleanup> call = cleanup.hold(Cleanup::new, Cleanup::close)) {
             HeardRuns runs = new HeardRuns(runners.byPath(plan, shape, call.value()), plan, listener);
-            return new TreeMeasurement(runs, shape).of(messages);
+            return runs.runner().withOneDate(plan, () -> new TreeMeasurement(runs, shape).of(messages));
         }
     }
 
@@ -90,7 +90,7 @@ public final class Engine implements AutoCloseable {
         try (Cleanup.Held<Cleanup> call = cleanup.hold(Cleanup::new, Cleanup::close)) {
             HeardRuns one = new HeardRuns(runners.byPath(plan, shape, call.value()), plan, listener);
             HeardRuns other = new HeardRuns(runners.byPath(plan, shape, call.value()), plan, listener);
-            return new TreeMeasurement(one, shape).beside(other, messages);
+            return one.runner().withOneDate(plan, () -> new TreeMeasurement(one, shape).beside(other, messages));
         }
     }
 
@@ -104,7 +104,8 @@ public final class Engine implements AutoCloseable {
             throws LaunchException, InterruptedException {
         begin(List.of(plan), 2, listener);
         try (Cleanup.Held<Cleanup> call = cleanup.hold(Cleanup::new, Cleanup::close)) {
-            return ExactCost.of(new HeardRuns(runners.counting(List.of(plan), call.value()), plan, listener), messages);
+            HeardRuns runs = new HeardRuns(runners.counting(List.of(plan), call.value()), plan, listener);
+            return runs.runner().withOneDate(plan, () -> ExactCost.of(runs, messages));
         }
     }
 

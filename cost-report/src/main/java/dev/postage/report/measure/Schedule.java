@@ -74,8 +74,8 @@ final class Schedule {
             return Optional.empty();
         }
         begin(planned);
-        return new ScenarioMeasurement(runner, request, listener)
-                .ifExact(planned)
+        return runner.withOneDate(
+                        planned.plan(), () -> new ScenarioMeasurement(runner, request, listener).ifExact(planned))
                 .map(finished);
     }
 
@@ -95,7 +95,8 @@ final class Schedule {
     }
 
     private ScenarioResult measured(ScenarioRunner runner, PlannedScenario planned) throws InterruptedException {
-        return finished.apply(new ScenarioMeasurement(runner, request, listener).of(planned));
+        return finished.apply(runner.withOneDate(
+                planned.plan(), () -> new ScenarioMeasurement(runner, request, listener).of(planned)));
     }
 
     private void begin(PlannedScenario planned) {

@@ -55,7 +55,9 @@ final class RunSetChecks {
     }
 
     static void checkConditions(Run earlier, Run later) throws RunException {
-        List<Fingerprint.Difference> differences = earlier.fingerprint().differencesTo(later.fingerprint());
+        List<Fingerprint.Difference> differences = earlier.fingerprint().differencesTo(later.fingerprint()).stream()
+                .filter(difference -> !Observations.isOne(difference.name()))
+                .toList();
         if (!differences.isEmpty()) {
             throw unmatched("the runs of " + earlier.n() + " and " + later.n()
                     + " deliveries were not made under the same conditions, "

@@ -49,7 +49,8 @@ final class ChildFlagsTest {
                 plan.program().filled(Map.of("{n}", "1000")),
                 1_000,
                 new RunFiles(Path.of("/out"), Path.of("/woven")),
-                new PinnedBase(Path.of("/base"), Clock.REAL));
+                new PinnedBase(Path.of("/base"), Clock.REAL),
+                true);
         List<String> lines = new ArrayList<>(command.words());
         command.environment().forEach((name, value) -> lines.add(name + "=" + value));
         Golden.matches("launch/command-line.txt", String.join("\n", lines) + "\n");

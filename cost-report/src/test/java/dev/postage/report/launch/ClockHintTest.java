@@ -2,19 +2,13 @@ package dev.postage.report.launch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.postage.report.runs.ThreadFilter;
-import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 final class ClockHintTest {
-    private static ScenarioPlan plan(Clock clock) {
-        Program program = new Program(List.of("-jar", "app.jar", "{n}"), Path.of(""));
-        return new ScenarioPlan("app", program, List.of(), List.of(), ThreadFilter.standard()).timed(clock);
-    }
-
     @ParameterizedTest
     @ValueSource(
             strings = {
@@ -26,16 +20,16 @@ final class ClockHintTest {
             })
     void namesTheClockWhereADateWasRefused(String line) {
         List<String> lines = List.of("starting", line);
-        assertThat(ClockHint.of(plan(Clock.WORK), lines))
-                .hasValueSatisfying(hint -> assertThat(hint).contains("--clock real"));
-        assertThat(ClockHint.of(plan(Clock.REAL), lines)).isEmpty();
+        assertThat(new RunObservations(Optional.of("fixed"), List.of()).hints(lines))
+                .contains("--clock real");
+        assertThat(new RunObservations(Optional.of("real"), List.of()).hints(lines))
+                .isEmpty();
     }
 
     @Test
     void saysNothingOfOtherFailures() {
-        assertThat(ClockHint.of(plan(Clock.WORK), List.of("java.net.ConnectException: Connection refused")))
+        assertThat(ClockHint.of(List.of("java.net.ConnectException: Connection refused")))
                 .isEmpty();
-        assertThat(ClockHint.of(plan(Clock.WORK), List.of("the lease expired in 3 tokens")))
-                .isEmpty();
+        assertThat(ClockHint.of(List.of("the lease expired in 3 tokens"))).isEmpty();
     }
 }

@@ -119,7 +119,7 @@ final class EntropyRuns {
     private Map<Kind, Counts> fixed(ChildJvm jvm, Program program) throws Exception {
         RunFiles files = RunFiles.in(folder);
         files.forget();
-        return counted(jvm.measured(plan, program, 1, files, base), files.counts());
+        return counted(jvm.measured(plan, program, 1, files, base, false), files.counts());
     }
 
     private Map<Kind, Counts> free(ChildJvm jvm, Program program) throws Exception {

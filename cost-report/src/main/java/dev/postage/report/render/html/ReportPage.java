@@ -3,6 +3,7 @@ package dev.postage.report.render.html;
 import dev.postage.report.document.Measured;
 import dev.postage.report.document.ReportDocument;
 import dev.postage.report.render.text.BuildWords;
+import dev.postage.report.render.text.ClockWords;
 import dev.postage.report.render.text.HandoverWords;
 import dev.postage.report.render.text.MeaningWords;
 import dev.postage.report.render.text.UncheckedLimits;
@@ -49,7 +50,12 @@ public final class ReportPage {
                 section("upgrade", "What differs", UpgradeSection.html(report)),
                 section("result", "Result", VerdictSection.table(report), LimitSection.broken(report)),
                 section("reasons", "Not judged", ReasonSection.html(report)),
-                section("uncounted", "Not counted", notCounted(report)),
+                section("uncounted", "Not counted", paragraphs(HandoverWords.notes(report))),
+                section(
+                        "dates",
+                        "Dates and random numbers",
+                        paragraphs(ClockWords.warnings(report)),
+                        paragraphs(ClockWords.dates(report))),
                 section(
                         "owners",
                         "Who pays",
@@ -96,10 +102,9 @@ public final class ReportPage {
         return report.measured().isEmpty() ? Html.NOTHING : new Html(resource("metrics.html"));
     }
 
-    private static Html notCounted(ReportDocument report) {
-        return Html.of(HandoverWords.notes(report).stream()
-                .map(line -> Html.text(line).in("p").line())
-                .toList());
+    private static Html paragraphs(List<String> lines) {
+        return Html.of(
+                lines.stream().map(line -> Html.text(line).in("p").line()).toList());
     }
 
     private static Html meaning(ReportDocument report) {

@@ -2,6 +2,7 @@ package dev.postage.report.render.markdown;
 
 import dev.postage.report.document.ReportDocument;
 import dev.postage.report.render.text.BuildWords;
+import dev.postage.report.render.text.ClockWords;
 import dev.postage.report.render.text.ColdWords;
 import dev.postage.report.render.text.ExactnessWords;
 import dev.postage.report.render.text.MeaningWords;
@@ -21,6 +22,7 @@ final class Meaning {
                         ExactnessWords.meanings(report),
                         ColdWords.notes(report),
                         UnitWords.notes(report),
+                        ClockWords.dates(report),
                         PlaceWords.notes(report),
                         BuildWords.notes(report))
                 .flatMap(List::stream)

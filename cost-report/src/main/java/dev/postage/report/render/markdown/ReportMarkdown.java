@@ -2,10 +2,12 @@ package dev.postage.report.render.markdown;
 
 import dev.postage.report.document.ReportDocument;
 import dev.postage.report.render.table.ReportTable;
+import dev.postage.report.render.text.ClockWords;
 import dev.postage.report.render.text.HandoverWords;
 import dev.postage.report.render.text.SummaryWords;
 import dev.postage.report.render.text.UncheckedLimits;
 import dev.postage.report.verdict.Report;
+import java.util.List;
 import java.util.stream.Collectors;
 
 /** A report as markdown for a pull request: the verdict, what changed, what broke, and folds for the rest. */
@@ -25,7 +27,8 @@ public final class ReportMarkdown {
         sections.add("the jars that differ", UpgradeText.jars(report));
         sections.add("the changes", CostRows.changes(report));
         sections.add("the reasons", Reasons.text(report));
-        sections.add("the work that is not counted", notCounted(report));
+        sections.add("the work that is not counted", items(HandoverWords.notes(report)));
+        sections.add("the warnings about dates and random numbers", items(ClockWords.warnings(report)));
         sections.add("what to know before you believe it", UpgradeText.notes(report));
         sections.add("the broken limits", LimitRows.broken(report));
         sections.add("the methods that grew", GrownRows.methods(report));
@@ -46,10 +49,8 @@ public final class ReportMarkdown {
         return render(ReportDocument.of(report));
     }
 
-    private static String notCounted(ReportDocument report) {
-        return HandoverWords.notes(report).stream()
-                .map(line -> "- " + Literal.sentence(line) + "\n")
-                .collect(Collectors.joining());
+    private static String items(List<String> lines) {
+        return lines.stream().map(line -> "- " + Literal.sentence(line) + "\n").collect(Collectors.joining());
     }
 
     private static String sign(ReportDocument report) {

@@ -3,6 +3,7 @@ package dev.postage.report.render.table;
 import dev.postage.report.document.Measured;
 import dev.postage.report.document.ReportDocument;
 import dev.postage.report.render.text.BuildWords;
+import dev.postage.report.render.text.ClockWords;
 import dev.postage.report.render.text.ColdWords;
 import dev.postage.report.render.text.ExactnessWords;
 import dev.postage.report.render.text.HandoverWords;
@@ -28,6 +29,8 @@ final class Notes {
         report.measured()
                 .forEach(measured -> SpreadWords.notes(measured).forEach(line -> page.line(Style.DOUBTFUL, line)));
         HandoverWords.notes(report).forEach(line -> page.line(Style.DOUBTFUL, line));
+        ClockWords.dates(report).forEach(line -> page.line(Style.FAINT, line));
+        ClockWords.warnings(report).forEach(line -> page.line(Style.DOUBTFUL, line));
         ColdWords.notes(report).forEach(line -> page.line(Style.DOUBTFUL, line));
         UnitWords.notes(report).forEach(line -> page.line(Style.DOUBTFUL, line));
         PlaceWords.notes(report).forEach(line -> page.line(Style.DOUBTFUL, line));

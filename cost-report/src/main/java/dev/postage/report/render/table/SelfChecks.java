@@ -5,7 +5,6 @@ import dev.postage.report.document.Costs;
 import dev.postage.report.document.Measured;
 import dev.postage.report.document.ReportDocument;
 import dev.postage.report.render.text.AgentWords;
-import dev.postage.report.render.text.ClockWords;
 import dev.postage.report.render.text.CoverageWords;
 import dev.postage.report.render.text.Numbers;
 import java.util.ArrayList;
@@ -27,7 +26,6 @@ final class SelfChecks {
         page.blank();
         CoverageWords.lines(report).forEach(line -> page.line(Style.FAINT, line));
         AgentWords.lines(report).forEach(line -> page.line(Style.DOUBTFUL, line));
-        ClockWords.lines(report).forEach(line -> page.line(Style.DOUBTFUL, line));
     }
 
     private static void headers(Grid grid) {

@@ -7,6 +7,7 @@ import dev.postage.report.document.Measured;
 import dev.postage.report.document.ReportDocument;
 import dev.postage.report.render.text.BreachWords;
 import dev.postage.report.render.text.CheckNumbers;
+import dev.postage.report.render.text.ClockWords;
 import dev.postage.report.render.text.ExactnessWords;
 import dev.postage.report.render.text.HandoverWords;
 import dev.postage.report.render.text.Numbers;
@@ -28,6 +29,8 @@ public final class TestText {
         report.measured().forEach(measured -> notes.addAll(HandoverWords.ofTest(measured)));
         report.measured().forEach(measured -> ExactnessWords.variesIn(measured).ifPresent(notes::add));
         report.measured().forEach(measured -> ExactnessWords.windows(measured).ifPresent(notes::add));
+        notes.addAll(ClockWords.dates(report));
+        notes.addAll(ClockWords.warnings(report, measured -> "-Dpostage.cost=renew"));
         if (report.measured().stream().anyMatch(measured -> measured.verdict() == Word.BREACH)) {
             notes.add(
                     "If it is meant to cost that: -Dpostage.cost=renew records it anew, and a limit that is a number is"
@@ -42,6 +45,8 @@ public final class TestText {
                 report,
                 Stream.of(
                                 HandoverWords.notes(report),
+                                ClockWords.dates(report),
+                                ClockWords.warnings(report),
                                 ExactnessWords.varies(report).stream().toList(),
                                 BreachWords.notes(report))
                         .flatMap(List::stream)

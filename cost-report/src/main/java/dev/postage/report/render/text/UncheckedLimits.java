@@ -2,6 +2,7 @@ package dev.postage.report.render.text;
 
 import dev.postage.report.cost.Metric;
 import dev.postage.report.document.Amounts;
+import dev.postage.report.document.Judgement.Earlier;
 import dev.postage.report.document.Judgement.Word;
 import dev.postage.report.document.Measured;
 import dev.postage.report.document.ReportDocument;
@@ -43,12 +44,16 @@ public final class UncheckedLimits {
         }
         String limits = "was NOT CHECKED against " + LimitWords.counted(unchecked);
         if (measured.judgement().baseline().isEmpty()) {
-            return Optional.of(
-                    limits + " on growth, because there is no baseline to compare with. Save one with --save-baseline"
-                            + " NAME and pass --baseline NAME.");
+            // default limits apply without a named baseline only under upgrade --base, which cannot save one
+            String advice = LimitWords.defaults(unchecked) > 0
+                    ? ""
+                    : " Save one with --save-baseline NAME and pass --baseline NAME.";
+            return Optional.of(limits + " on growth, because there is no baseline to compare with." + advice);
         }
-        // beside a baseline of another build of Java, BuildWords gives the reason
-        boolean lacksSpread = measured.judgement().baseline().get().otherBuild().isEmpty() || nothingChecked(measured);
+        // beside a baseline of another build of Java, or another date, BuildWords or ClockWords gives the reason
+        Earlier baseline = measured.judgement().baseline().get();
+        boolean lacksSpread =
+                (baseline.otherBuild().isEmpty() && !baseline.dateCorrected()) || nothingChecked(measured);
         return measured.before()
                 .filter(before -> lacksSpread)
                 .map(before -> limits + ": it is declared to vary, and its spread in "

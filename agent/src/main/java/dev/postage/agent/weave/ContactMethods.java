@@ -1,0 +1,133 @@
+package dev.postage.agent.weave;
+
+import dev.postage.agent.contact.Event;
+import java.util.ArrayList;
+import java.util.List;
+import net.bytebuddy.jar.asm.MethodVisitor;
+import net.bytebuddy.jar.asm.Opcodes;
+
+/** The methods of the JDK through which every library has to go to reach a socket, a process or a file. */
+final class ContactMethods {
+    private static final int NONE = -1;
+
+    /** The bits of {@code open(2)}'s flags that ask for write access. */
+    private static final int UNIX_WRITE = 3;
+
+    private static final int WINDOWS_WRITE = 0x40000000;
+    private static final int RANDOM_ACCESS_WRITE = 2;
+
+    private static final String NET = "sun/nio/ch/Net";
+    private static final String ADDRESS = "(Ljava/net/ProtocolFamily;Ljava/io/FileDescriptor;Ljava/net/InetAddress;I)";
+    private static final String FILE = "java/io/File";
+    private static final String FILES = "java/nio/file/Files";
+    private static final String PATH_AND_NAME = "(Ljava/nio/file/Path;Ljava/lang/String;";
+    private static final String LOOKUP = "java/lang/invoke/MethodHandles$Lookup";
+
+    private static final List<Entry> ALL = List.of(
+            new Entry(NET, "connect", ADDRESS, Event.CONNECTS, 2, 3, -1),
+            new Entry(NET, "bind", ADDRESS, Event.BINDS, NONE, 3, -1),
+            entry("sun/nio/ch/DatagramChannelImpl", "send", Event.USES_SOCKET, NONE),
+            entry("sun/nio/ch/DatagramChannelImpl", "receive", Event.USES_SOCKET, NONE),
+            entry("sun/nio/ch/UnixDomainSockets", "connect", Event.USES_SOCKET, NONE),
+            entry("sun/nio/ch/UnixDomainSockets", "bind", Event.USES_SOCKET, NONE),
+            entry("java/lang/ProcessImpl", "start", Event.STARTS_PROCESS, NONE),
+            entry("java/lang/Runtime", "load0", Event.LOADS_NATIVE_CODE, 1),
+            entry("java/lang/Runtime", "loadLibrary0", Event.LOADS_NATIVE_CODE, 1),
+            entry("jdk/internal/loader/URLClassPath$FileLoader", "getResource", Event.FINDS_RESOURCE, 1),
+            entry("java/io/FileInputStream", "open", Event.OPENS_FILE, 1),
+            entry("java/io/FileOutputStream", "open", Event.CHANGES_FILE, 1),
+            new Entry(
+                    "java/io/RandomAccessFile",
+                    "open",
+                    "(Ljava/lang/String;I",
+                    Event.OPENS_FILE,
+                    1,
+                    2,
+                    RANDOM_ACCESS_WRITE),
+            new Entry(
+                    "sun/nio/fs/UnixNativeDispatcher",
+                    "open",
+                    "(Lsun/nio/fs/UnixPath;I",
+                    Event.OPENS_FILE,
+                    0,
+                    1,
+                    UNIX_WRITE),
+            new Entry(
+                    "sun/nio/fs/WindowsNativeDispatcher",
+                    "CreateFile",
+                    "(Ljava/lang/String;I",
+                    Event.OPENS_FILE,
+                    0,
+                    1,
+                    WINDOWS_WRITE),
+            entry(FILE, "createNewFile", Event.CHANGES_FILE, 0),
+            entry(FILE, "mkdir", Event.CHANGES_FILE, 0),
+            entry(FILE, "delete", Event.CHANGES_FILE, 0),
+            entry(FILE, "renameTo", Event.CHANGES_FILE, 0),
+            entry(FILE, "renameTo", Event.CHANGES_FILE, 1),
+            entry(FILE, "setLastModified", Event.CHANGES_FILE, 0),
+            entry(FILES, "createDirectory", Event.CHANGES_FILE, 0),
+            entry(FILES, "createLink", Event.CHANGES_FILE, 0),
+            entry(FILES, "createSymbolicLink", Event.CHANGES_FILE, 0),
+            entry(FILES, "delete", Event.CHANGES_FILE, 0),
+            entry(FILES, "deleteIfExists", Event.CHANGES_FILE, 0),
+            entry(FILES, "copy", Event.CHANGES_FILE, 1),
+            entry(FILES, "move", Event.CHANGES_FILE, 0),
+            entry(FILES, "move", Event.CHANGES_FILE, 1),
+            entry(FILES, "setAttribute", Event.CHANGES_FILE, 0),
+            entry(FILES, "setLastModifiedTime", Event.CHANGES_FILE, 0),
+            entry(FILE, "lastModified", Event.READS_FILE_TIME, 0),
+            entry(FILES, "getLastModifiedTime", Event.READS_FILE_TIME, 0),
+            new Entry(FILES, "readAttributes", PATH_AND_NAME, Event.READS_FILE_TIME, 0, NONE, 0),
+            entry("java/lang/Class", "getMethod", Event.LOOKS_UP_METHOD, 1),
+            entry("java/lang/Class", "getDeclaredMethod", Event.LOOKS_UP_METHOD, 1),
+            entry(LOOKUP, "findStatic", Event.LOOKS_UP_METHOD, 2),
+            entry(LOOKUP, "unreflect", Event.LOOKS_UP_METHOD, 1));
+
+    private ContactMethods() {}
+
+    /** The entries for the methods of a class, by its internal name. */
+    static List<Entry> of(String className) {
+        List<Entry> entries = new ArrayList<>();
+        for (Entry entry : ALL) {
+            if (entry.className().equals(className)) {
+                entries.add(entry);
+            }
+        }
+        return entries;
+    }
+
+    private static Entry entry(String className, String method, int event, int subject) {
+        return new Entry(className, method, "(", event, subject, NONE, 0);
+    }
+
+    /**
+     * An event that is reported when a method is entered.
+     *
+     * @param parameters how the method's descriptor starts
+     * @param subject the local variable that holds the event's subject; negative if it has none
+     * @param number the local variable that holds the event's number; negative if it has none
+     * @param mask the bits of that variable that matter
+     */
+    record Entry(String className, String method, String parameters, int event, int subject, int number, int mask) {
+        boolean is(String name, String descriptor) {
+            return method.equals(name) && descriptor.startsWith(parameters);
+        }
+
+        /** Stack: ... -> ..., subject, number. */
+        void pushArguments(MethodVisitor mv) {
+            if (subject == NONE) {
+                mv.visitInsn(Opcodes.ACONST_NULL); // null
+            } else {
+                mv.visitVarInsn(Opcodes.ALOAD, subject); // subject
+            }
+            if (number == NONE) {
+                mv.visitInsn(Opcodes.ICONST_0); // subject, 0
+            } else {
+                mv.visitVarInsn(Opcodes.ILOAD, number); // subject, bits
+                mv.visitLdcInsn(mask); // subject, bits, mask
+                mv.visitInsn(Opcodes.IAND); // subject, number
+            }
+        }
+    }
+}

@@ -1,0 +1,53 @@
+package dev.postage.report.runs;
+
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * The entries of a {@link Fingerprint} that record what a program was seen to do with dates and random numbers. Unlike
+ * conditions, they may differ between the runs of one measurement: a short run may never reach the code in question.
+ */
+public final class Observations {
+    /**
+     * The date that the program read: {@link #FIXED}, {@link #REAL} with or without a reason after it, or {@link #UNREAD}. Absent
+     * in older files, and if the program had the machine's clock and did not read it.
+     */
+    public static final String DATE = Fingerprint.PROGRAM + "date";
+
+    /** The program read the fixed date. */
+    public static final String FIXED = "fixed";
+
+    /** The program read the real date. */
+    public static final String REAL = "real";
+
+    /** The program did not read the date. */
+    public static final String UNREAD = "unread";
+
+    /**
+     * The classes that drew random numbers from fixed seeds in a program whose output others may store, separated by spaces.
+     * Absent if there were none.
+     */
+    public static final String RANDOM = Fingerprint.PROGRAM + "random";
+
+    private static final Set<String> NAMES = Set.of(DATE, RANDOM);
+
+    private Observations() {}
+
+    /** Whether the entry with this name is one of these. */
+    public static boolean isOne(String name) {
+        return NAMES.contains(name);
+    }
+
+    /**
+     * Whether a baseline comes from a release of Postage that gave every program the fixed date, and the program now reads the
+     * real one. Its numbers may then have moved although its code has not changed.
+     */
+    public static boolean dateWasCorrected(Fingerprint baseline, Fingerprint now) {
+        return "work".equals(baseline.entries().get(Fingerprint.CLOCK))
+                && !baseline.entries().containsKey(DATE)
+                && now.entries().containsKey(Fingerprint.CLOCK)
+                && Optional.ofNullable(now.entries().get(DATE))
+                        .filter(date -> date.startsWith(REAL))
+                        .isPresent();
+    }
+}

@@ -1,0 +1,89 @@
+package dev.postage.report.it;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.postage.report.launch.programs.Stamps;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The fixed date never leaves a measured JVM, and the report says which date a program had. */
+final class DateIT {
+    private static final String PROGRAM = Stamps.class.getName();
+    private static final String CLASSES =
+            Path.of("target", "test-classes").toAbsolutePath().toString();
+
+    @TempDir
+    private Path folder;
+
+    /** The runs of 1 and 3 messages keep to themselves, and are made again when that of 6 does not. */
+    @Test
+    void aContactLateInOneRunGivesAllRunsTheRealDate() throws Exception {
+        long beforeMs = System.currentTimeMillis();
+        String out = count("store-late", "--exact").ends(0).out();
+        assertThat(objects()).isEqualTo(2);
+        assertThat(Files.readAllLines(folder.resolve("stamps.txt")))
+                .isNotEmpty()
+                .allSatisfy(line -> assertThat(Long.parseLong(line.split(" ", -1)[0]))
+                        .isBetween(beforeMs, System.currentTimeMillis()));
+        assertThat(out)
+                .contains(PROGRAM + ": read the real date, because it writes to stamps.txt.\n")
+                .contains(PROGRAM + ": draws the same random numbers in every run, in " + PROGRAM + ".");
+    }
+
+    @Tag("ci")
+    @Test
+    void aFileWithARecentDateNeedsTheRealOne() throws Exception {
+        Files.writeString(
+                folder.resolve("lease.txt"), "expires=" + Instant.now().plusSeconds(60));
+        assertThat(count("read").ends(0).out())
+                .contains("read the real date, because it reads a recent date from lease.txt.");
+        assertThat(objects()).isEqualTo(2);
+    }
+
+    @Test
+    void anOlderBaselineSaysWhyItsNumbersMovedAndHowToRenewIt() throws Exception {
+        Files.writeString(folder.resolve("lease.txt"), "expires=2020-01-01");
+        assertThat(count("read", "--save-baseline", "main").ends(0).out())
+                .contains(PROGRAM + ": read a fixed date, 2026-10-20 10:10:10 UTC");
+        assertThat(objects()).isEqualTo(1);
+        // earlier releases wrote the same file without this line
+        Path baseline = folder.resolve("baselines").resolve("main.txt");
+        Files.writeString(baseline, Files.readString(baseline).replace("  condition program.date fixed\n", ""));
+
+        String out = count("store", "--baseline", "main", "--limit", "*:cold.objects<=+0%")
+                .ends(3)
+                .out();
+        assertThat(out).contains("recorded when Postage gave every program a fixed date", "--save-baseline main");
+        assertThat(result().at("/scenarios/0/baseline/dateCorrected").asBoolean())
+                .isTrue();
+        assertThat(result().at("/scenarios/0/limits/0/outcome").asText()).isEqualTo("unchecked");
+
+        count("store", "--save-baseline", "main").ends(0);
+        assertThat(Files.readString(baseline)).containsPattern("condition program.date .?real");
+    }
+
+    private CommandLineRun count(String way, String... options) throws IOException {
+        List<String> words = new ArrayList<>(List.of("count", "--at", "1,3,6", "--json", "result.json"));
+        words.addAll(List.of("--delivery", PROGRAM + "#handle", "--inside", PROGRAM + "#handle"));
+        words.addAll(List.of(options));
+        words.addAll(List.of("--", "-cp", CLASSES, PROGRAM, way, "{n}"));
+        return CommandLineRun.start(folder, words.toArray(String[]::new));
+    }
+
+    private long objects() throws IOException {
+        return result().at("/scenarios/0/steady/blocks/difference").asLong() / 3;
+    }
+
+    private JsonNode result() throws IOException {
+        return new ObjectMapper().readTree(folder.resolve("result.json").toFile());
+    }
+}
