@@ -4,6 +4,7 @@ import dev.postage.report.cost.Spread;
 import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.Fingerprint;
 import dev.postage.report.runs.MethodKey;
+import dev.postage.report.runs.Observations;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -124,6 +125,7 @@ final class OutlineWriter {
         own.keySet()
                 .removeIf(name -> name.startsWith(Fingerprint.PROGRAM)
                         && !name.equals(Fingerprint.PACKAGES)
+                        && !name.equals(Observations.DATE)
                         && !name.equals(Fingerprint.EXPECT));
         conditions(own);
     }

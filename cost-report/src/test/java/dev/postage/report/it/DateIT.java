@@ -57,6 +57,7 @@ final class DateIT {
         assertThat(objects()).isEqualTo(1);
         // earlier releases wrote the same file without this line
         Path baseline = folder.resolve("baselines").resolve("main.txt");
+        assertThat(Files.readString(baseline)).contains("  condition program.date fixed\n");
         Files.writeString(baseline, Files.readString(baseline).replace("  condition program.date fixed\n", ""));
 
         String out = count("store", "--baseline", "main", "--limit", "*:cold.objects<=+0%")
@@ -68,7 +69,7 @@ final class DateIT {
         assertThat(result().at("/scenarios/0/limits/0/outcome").asText()).isEqualTo("unchecked");
 
         count("store", "--save-baseline", "main").ends(0);
-        assertThat(Files.readString(baseline)).containsPattern("condition program.date .?real");
+        assertThat(Files.readString(baseline)).contains("condition program.date real");
     }
 
     private CommandLineRun count(String way, String... options) throws IOException {
