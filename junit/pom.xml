@@ -35,6 +35,13 @@
       <artifactId>junit-platform-console</artifactId>
       <scope>test</scope>
     </dependency>
+    <!-- an agent that changes what tests do -->
+    <dependency>
+      <groupId>org.aspectj</groupId>
+      <artifactId>aspectjweaver</artifactId>
+      <version>1.9.25</version>
+      <scope>test</scope>
+    </dependency>
     <!-- becomes a file in the jar -->
     <dependency>
       <groupId>dev.postage</groupId>

@@ -54,12 +54,15 @@ record Measurement(MessageCost wanted, ExtensionContext context) {
     void require() throws IOException, InterruptedException {
         Path folder = Files.createTempDirectory("postage-junit");
         try {
-            Answer answer = asked(request(folder), folder.resolve("answer"));
+            TestProgram program =
+                    TestProgram.of(context.getRequiredTestClass(), context.getRequiredTestMethod(), folder);
+            Answer answer = asked(request(program), folder.resolve("answer"));
+            String text = answer.text() + program.note();
             if (answer.exitCode() != 0) {
-                throw failure(answer.text());
+                throw failure(text);
             }
-            System.out.println(answer.text());
-            context.publishReportEntry("cost", answer.text());
+            System.out.println(text);
+            context.publishReportEntry("cost", text);
         } finally {
             try (Stream<Path> files = Files.list(folder)) {
                 for (Path file : files.toList()) {
@@ -98,7 +101,7 @@ record Measurement(MessageCost wanted, ExtensionContext context) {
         return failure;
     }
 
-    private Properties request(Path folder) throws IOException {
+    private Properties request(TestProgram program) {
         Class<?> test = context.getRequiredTestClass();
         Method method = context.getRequiredTestMethod();
         String body = method.getDeclaringClass().getName() + "#" + method.getName();
@@ -109,7 +112,8 @@ record Measurement(MessageCost wanted, ExtensionContext context) {
         request.setProperty("follow", Boolean.toString(wanted.follow()));
         request.setProperty("real.clock", Boolean.toString(wanted.realClock()));
         request.setProperty("messages", Integer.toString(messages()));
-        putAll(request, "word", TestProgram.words(test, method, folder));
+        putAll(request, "word", program.words());
+        request.setProperty("inherited", Integer.toString(program.inherited()));
         for (String inside : wanted.inside()) {
             requireMethod(inside, test.getClassLoader());
         }

@@ -24,8 +24,14 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The words behind {@code java} that run a test as this JVM runs it, for another JVM. */
-final class TestProgram {
+/**
+ * The command line that runs a test in another JVM the way this JVM runs it.
+ *
+ * @param words the arguments of {@code java}
+ * @param inherited how many of the first words are {@linkplain JvmOptions#inherited inherited options}
+ * @param dropped what this JVM has and the other one lacks, as far as it may change what the test does
+ */
+record TestProgram(List<String> words, int inherited, List<String> dropped) {
     /** Stands for the number of messages. */
     private static final String MESSAGES = "{n}";
 
@@ -37,49 +43,26 @@ final class TestProgram {
                     + "|(file|path|line)\\.separator|file\\.encoding|native\\.encoding|std(in|out|err)\\.encoding"
                     + "|surefire\\..*|idea\\..*|org\\.gradle\\..*");
 
-    /** What only the start of a JVM can take; modules of the project are on the class path there. */
-    private static final List<String> PASSED_OPTIONS = List.of(
-            "--add-opens",
-            "--add-exports",
-            "--enable-",
-            "-ea",
-            "-esa",
-            "-da",
-            "-dsa",
-            "-Djava.library.path=",
-            "-Djdk.",
-            "-Dfile.encoding=",
-            "-Duser.language=",
-            "-Duser.country=",
-            "-Duser.timezone=");
-
-    private TestProgram() {}
-
     /**
-     * The words.
+     * The command line for one test.
      *
-     * @param folder where the files are written that they need
-     * @throws IOException when these cannot be written
+     * @param folder where the files that it needs are written
+     * @throws IOException if they cannot be written
      */
-    static List<String> words(Class<?> test, Method method, Path folder) throws IOException {
+    static TestProgram of(Class<?> test, Method method, Path folder) throws IOException {
         List<String> classPath = classPath(test);
         Path properties = folder.resolve("properties");
         try (OutputStream out = Files.newOutputStream(properties)) {
             given().store(out, null);
         }
-        List<String> words = new ArrayList<>();
-        ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
-                .filter(option -> PASSED_OPTIONS.stream().anyMatch(option::startsWith))
-                .forEach(words::add);
-        for (String entry : classPath) {
-            if (Path.of(entry).getFileName().toString().startsWith("byte-buddy-agent")) {
-                // no JVM that is measured can be attached to, which is how libraries for mocks load this; its name is a
-                // condition
-                // of what is recorded, and its version is none
-                Path agent = Files.copy(Path.of(entry), folder.resolve("byte-buddy-agent.jar"));
-                words.add("-javaagent:" + agent);
-                break;
-            }
+        Optional<Path> mockingAgent = mockingAgent(classPath);
+        JvmOptions options =
+                JvmOptions.of(ManagementFactory.getRuntimeMXBean().getInputArguments(), mockingAgent.isPresent());
+        List<String> words = new ArrayList<>(options.inherited());
+        words.addAll(options.conditions());
+        if (mockingAgent.isPresent()) {
+            // a baseline has to match the agent's file name, and should not have to match its version
+            words.add("-javaagent:" + Files.copy(mockingAgent.get(), folder.resolve("byte-buddy-agent.jar")));
         }
         words.addAll(List.of(
                 "-cp",
@@ -88,7 +71,27 @@ final class TestProgram {
                 selector(test, method),
                 MESSAGES,
                 properties.toString()));
-        return words;
+        List<String> dropped = new ArrayList<>(options.dropped());
+        if (test.getModule().isNamed() && !inBootLayer(test)) {
+            dropped.add("the module layer of " + test.getModule().getName());
+        }
+        return new TestProgram(words, options.inherited().size(), dropped);
+    }
+
+    /** A line to print below the result that names what was dropped; empty if nothing was. */
+    String note() {
+        return dropped.isEmpty()
+                ? ""
+                : "\n  Measured without " + String.join(", ", dropped)
+                        + ". If the test depends on that, its cost may differ from these numbers.";
+    }
+
+    /** Mocking libraries attach ByteBuddy's agent at run time, which a measured JVM does not allow. */
+    private static Optional<Path> mockingAgent(List<String> classPath) {
+        return Stream.concat(classPath.stream(), entries("jdk.module.path"))
+                .map(Path::of)
+                .filter(entry -> String.valueOf(entry.getFileName()).startsWith("byte-buddy-agent"))
+                .findFirst();
     }
 
     /** The method as JUnit finds it. */
@@ -111,15 +114,10 @@ final class TestProgram {
 
     /**
      * What this JVM has, and the places that JUnit itself comes from: builds load it beside the class path of the tests, which often
-     * lacks launcher and engine.
+     * lacks launcher and engine. Modules stay on the module path, which is an inherited option.
      */
     private static List<String> classPath(Class<?> test) {
-        Set<String> entries = new LinkedHashSet<>();
-        for (String path : List.of("java.class.path", "jdk.module.path")) {
-            Stream.of(System.getProperty(path, "").split(File.pathSeparator, -1))
-                    .filter(entry -> !entry.isEmpty())
-                    .forEach(entries::add);
-        }
+        Set<String> entries = new LinkedHashSet<>(entries("java.class.path").toList());
         for (ClassLoader loader = test.getClassLoader(); loader != null; loader = loader.getParent()) {
             if (loader instanceof URLClassLoader urls) {
                 Arrays.stream(urls.getURLs()).flatMap(url -> file(url).stream()).forEach(entries::add);
@@ -137,7 +135,19 @@ final class TestProgram {
                 .toList();
     }
 
+    private static Stream<String> entries(String pathProperty) {
+        return Stream.of(System.getProperty(pathProperty, "").split(File.pathSeparator, -1))
+                .filter(entry -> !entry.isEmpty());
+    }
+
+    private static boolean inBootLayer(Class<?> type) {
+        return ModuleLayer.boot().equals(type.getModule().getLayer());
+    }
+
     private static Optional<String> place(Class<?> type) {
+        if (inBootLayer(type)) {
+            return Optional.empty();
+        }
         CodeSource source = type.getProtectionDomain().getCodeSource();
         return source == null || source.getLocation() == null ? Optional.empty() : file(source.getLocation());
     }

@@ -51,7 +51,8 @@ final class TestRequest {
                 List.of(),
                 ThreadFilter.standard(),
                 is("real.clock") ? Clock.REAL : Clock.WORK,
-                is("follow"));
+                is("follow"),
+                Integer.parseInt(properties.getProperty("inherited", "0")));
     }
 
     /** In the order they were given. */

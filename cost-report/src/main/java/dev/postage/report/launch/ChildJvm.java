@@ -51,15 +51,20 @@ public record ChildJvm(JavaHome java, Mode mode, AgentOptions agent, HugePages p
         words.add(java.executable().toString());
         List<String> options =
                 new ArrayList<>(HiddenOptions.inVariables(program.inputs().environment(environment)));
-        options.addAll(HiddenOptions.expanded(new JavaWords(program.words()).options(), program.directory()));
+        // inherited options override Postage's flags without changing them, because a baseline has to match those
+        List<String> own =
+                program.words().subList(plan.inherited(), program.words().size());
+        options.addAll(HiddenOptions.expanded(new JavaWords(own).options(), program.directory()));
         ChildFlags.of(mode.flags(java), options).forEach(flag -> words.add(flag.word()));
         words.addAll(pages.words());
         if (plan.clock() == Clock.WORK) {
             StartFlags.all().forEach(flag -> words.add(flag.word()));
         }
         words.addAll(base.words(program));
+        // other agents come first, so that the code they add is counted
+        words.addAll(plan.inheritedOptions());
         words.add(agent.flag(plan, deliveries, files, base, realDate));
-        words.addAll(program.words());
+        words.addAll(own);
         return Command.of(words, program, Command.measured(environment), environment);
     }
 

@@ -69,14 +69,18 @@ final class RunConditions {
                     base.words(filled).isEmpty() ? OWN_BASE : plan.clock().word());
         }
         entries.put("counted.without", patterns(plan.excluded().stream()));
+        InheritedOptions inherited = new InheritedOptions(plan.inheritedOptions());
+        entries.putAll(inherited.entries(run.fingerprint()));
         String flags = run.fingerprint().entries().get(FLAGS);
         if (flags != null) {
-            String same = HugePages.without(flags).replace(base.folder().toString(), "pinned");
+            String same = HugePages.without(inherited.removedFromFlags(flags))
+                    .replace(base.folder().toString(), "pinned");
             entries.put(FLAGS, shortened(unfilled(same, plan.program().words(), filled.words())));
         }
         String agents = run.fingerprint().entries().get(AGENTS);
         if (agents != null) {
-            String same = unfilled(agents, plan.program().words(), filled.words());
+            String same =
+                    unfilled(inherited.removedFromAgents(agents), plan.program().words(), filled.words());
             entries.put(AGENTS, FOLDERS.matcher(same).replaceAll(""));
         }
         return run.withFingerprint(entries);

@@ -14,6 +14,8 @@ import java.util.List;
  * @param threads the threads that do the work
  * @param clock what its time goes by
  * @param follows whether tasks count too that the methods of {@code inside} hand to other threads
+ * @param inherited how many of the program's first words are options inherited from the JVM that runs the tests; they come before
+ *     Postage's agent, and a baseline need not match them
  */
 public record ScenarioPlan(
         String name,
@@ -23,7 +25,8 @@ public record ScenarioPlan(
         List<String> excluded,
         ThreadFilter threads,
         Clock clock,
-        boolean follows) {
+        boolean follows,
+        int inherited) {
     /** Stands for the number of deliveries. */
     public static final String DELIVERIES = "{n}";
 
@@ -37,6 +40,19 @@ public record ScenarioPlan(
         deliveryPoints = List.copyOf(deliveryPoints);
         inside = List.copyOf(inside);
         excluded = List.copyOf(excluded);
+    }
+
+    /** A scenario that inherits no options. */
+    public ScenarioPlan(
+            String name,
+            Program program,
+            List<String> deliveryPoints,
+            List<String> inside,
+            List<String> excluded,
+            ThreadFilter threads,
+            Clock clock,
+            boolean follows) {
+        this(name, program, deliveryPoints, inside, excluded, threads, clock, follows, 0);
     }
 
     /** A scenario whose time is the machine's. */
@@ -58,22 +74,27 @@ public record ScenarioPlan(
 
     /** The same with other threads. */
     public ScenarioPlan counting(ThreadFilter others) {
-        return new ScenarioPlan(name, program, deliveryPoints, inside, excluded, others, clock, follows);
+        return new ScenarioPlan(name, program, deliveryPoints, inside, excluded, others, clock, follows, inherited);
     }
 
     /** The same of another program. */
     public ScenarioPlan running(Program other) {
-        return new ScenarioPlan(name, other, deliveryPoints, inside, excluded, threads, clock, follows);
+        return new ScenarioPlan(name, other, deliveryPoints, inside, excluded, threads, clock, follows, inherited);
     }
 
     /** The same by another name. */
     public ScenarioPlan called(String other) {
-        return new ScenarioPlan(other, program, deliveryPoints, inside, excluded, threads, clock, follows);
+        return new ScenarioPlan(other, program, deliveryPoints, inside, excluded, threads, clock, follows, inherited);
     }
 
     /** The same by another clock. */
     public ScenarioPlan timed(Clock other) {
-        return new ScenarioPlan(name, program, deliveryPoints, inside, excluded, threads, other, follows);
+        return new ScenarioPlan(name, program, deliveryPoints, inside, excluded, threads, other, follows, inherited);
+    }
+
+    /** The options inherited from the JVM that runs the tests. */
+    List<String> inheritedOptions() {
+        return program.words().subList(0, inherited);
     }
 
     /** Whether deliveries are told apart. */

@@ -71,6 +71,9 @@ public record Fingerprint(SortedMap<String, String> entries) {
     /** Name of the entry for the other agents of the JVM, each with its place. */
     public static final String OTHER_AGENTS = "other.agents";
 
+    /** Name of the entry for the options that a test inherited from the JVM that runs the tests; absent if there are none. */
+    public static final String INHERITED_OPTIONS = PROGRAM + "options";
+
     public Fingerprint {
         entries = Collections.unmodifiableSortedMap(new TreeMap<>(entries));
     }

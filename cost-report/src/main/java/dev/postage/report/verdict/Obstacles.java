@@ -93,7 +93,11 @@ final class Obstacles {
         }
         CoverageSize then = before.coverage();
         CoverageSize now = CoverageSize.of(cost.runs());
-        addLower(Kind.HIDDEN, then.hidden(), now.hidden(), obstacles);
+        // a module path and other agents create hidden classes while the JVM starts, before Postage's agent can see
+        // them
+        if (!cost.runs().fingerprint().entries().containsKey(Fingerprint.INHERITED_OPTIONS)) {
+            addLower(Kind.HIDDEN, then.hidden(), now.hidden(), obstacles);
+        }
         addLower(Kind.EXCLUDED, excluded(before), now.excluded(), obstacles);
         long messages = cost.figures().messages();
         if (messages != before.figures().messages()) {

@@ -1,0 +1,122 @@
+package dev.postage.junit.it;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.spi.ToolProvider;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The measured JVM runs a test the way the test JVM does, and the result names what is missing from it. */
+class TestJvmIT {
+    private static final String SAMPLES = "dev.postage.junit.samples.";
+    private static final String GROWTH = "--select-method=" + SAMPLES + "FrameCosts#growth";
+
+    @TempDir
+    private Path project;
+
+    @BeforeEach
+    void makeProject() throws IOException {
+        Files.createDirectories(project.resolve("src/test"));
+        Files.createDirectories(project.resolve("target"));
+    }
+
+    @Test
+    void namesTasksThatAreHandedToOtherThreads() throws IOException, InterruptedException {
+        assertThat(run(List.of(), "--select-class=" + SAMPLES + "HandoverCosts").out())
+                .contains("2.0 tasks per message were handed over to other threads, where they are not counted."
+                        + " To count them, set follow = true in @MessageCost.");
+        assertThat(project.resolve("target/postage/" + SAMPLES + "HandoverCosts.twoTasks.json"))
+                .content()
+                .contains("\"tasks\" : 20");
+    }
+
+    @Test
+    void countsTheProviderOfAModule() throws IOException, InterruptedException {
+        compile(
+                "classes",
+                List.of(),
+                write("main/module-info.java", "module shop { uses Runnable; provides Runnable with shop.Tax; }"),
+                write("main/shop/Tax.java", """
+                        package shop;
+                        public class Tax implements Runnable {
+                            static final Runnable[] ALL = java.util.ServiceLoader.load(Runnable.class).stream()
+                                    .map(provider -> provider.get()).toArray(Runnable[]::new);
+                            Object kept;
+                            public void run() { kept = new int[4]; }
+                        }"""));
+        List<String> options = new ArrayList<>(List.of(
+                "--module-path=" + project.resolve("classes"),
+                "--patch-module=shop=" + project.resolve("test"),
+                "--add-reads=shop=ALL-UNNAMED",
+                "--add-modules=shop"));
+        compile("test", options, write("test/shop/TaxTest.java", """
+                package shop;
+                class TaxTest {
+                    @dev.postage.junit.MessageCost(objects = "1", messages = 10)
+                    void adds() { for (Runnable tax : Tax.ALL) tax.run(); }
+                }"""));
+        options.add("--add-opens=shop/shop=ALL-UNNAMED");
+        Console.Ended ended = run(options, "--select-class=shop.TaxTest");
+        assertThat(ended.exitCode()).as(ended.out()).isZero();
+        assertThat(ended.out()).contains("1.0 objects, 32.0 bytes per message");
+    }
+
+    @Test
+    void countsWhatAWeaverAddsAgainstABaselineRecordedWithoutIt() throws IOException, InterruptedException {
+        assertThat(run(List.of(), GROWTH).exitCode()).isZero();
+        Path configuration = write("aop.xml", """
+                <aspectj>
+                  <aspects><aspect name="dev.postage.junit.samples.Audit"/></aspects>
+                  <weaver><include within="dev.postage.junit.samples.*"/></weaver>
+                </aspectj>""");
+        List<String> options = List.of(
+                "-javaagent:" + weaver(),
+                "-Dorg.aspectj.weaver.loadtime.configuration=" + configuration.toUri(),
+                "-Dshop.name=Caf\u00e9 Noir",
+                "-Xmx2500m",
+                "-XX:ActiveProcessorCount=1");
+        Console.Ended ended = run(options, GROWTH);
+        assertThat(ended.exitCode()).as(ended.out()).isEqualTo(1);
+        // 80 bytes of the test, and 2,000 in a heap of two whole gigabytes with their header
+        assertThat(ended.out())
+                .contains("2.0 objects, 2,096.0 bytes per message", "1.0 recorded", "Audit.log()")
+                .contains("Measured without -XX:ActiveProcessorCount=1.");
+    }
+
+    private static String weaver() {
+        return Stream.of(System.getProperty("java.class.path").split(File.pathSeparator, -1))
+                .filter(entry -> entry.contains("aspectjweaver"))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    private Path write(String name, String text) throws IOException {
+        Path file = project.resolve(name);
+        Files.createDirectories(file.getParent());
+        return Files.writeString(file, text);
+    }
+
+    private void compile(String target, List<String> options, Path... sources) {
+        List<String> arguments = new ArrayList<>(options);
+        arguments.addAll(List.of("-cp", System.getProperty("java.class.path"), "-proc:none", "--release", "17"));
+        arguments.addAll(List.of("-d", project.resolve(target).toString()));
+        List.of(sources).forEach(source -> arguments.add(source.toString()));
+        assertThat(ToolProvider.findFirst("javac")
+                        .orElseThrow()
+                        .run(System.out, System.err, arguments.toArray(String[]::new)))
+                .isZero();
+    }
+
+    private Console.Ended run(List<String> options, String selected) throws IOException, InterruptedException {
+        return new Console(project, Map.of()).run(options, selected);
+    }
+}
