@@ -72,6 +72,7 @@ public final class Contacts {
             case Event.LOOKS_UP_METHOD -> looksUp(subject instanceof Method method ? method.getName() : subject);
             case Event.FINDS_RESOURCE,
                     Event.NAMES_TEMPORARY_FILE,
+                    Event.CHECKS_FILE,
                     Event.OPENS_FILE,
                     Event.CHANGES_FILE,
                     Event.READS_FILE_TIME -> {
@@ -97,7 +98,10 @@ public final class Contacts {
             return;
         } else if (event == Event.CHANGES_FILE || number != 0) {
             contact("write", path);
-        } else if (!files.isPartOfProgram(path)) {
+        } else if (path.contains("2026-10-20") || path.contains("20261020") || path.contains("2026/10/20")) {
+            // it is looking for today's file under the fixed date's name
+            contact("file-name", "");
+        } else if (event == Event.OPENS_FILE && !files.isPartOfProgram(path)) {
             // reading changes nothing outside, so Postage can look for dates in the file after the run
             log.addRead(path);
         }

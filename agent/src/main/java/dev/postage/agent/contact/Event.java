@@ -40,7 +40,7 @@ public final class Event {
     /** Has picked a name for a temporary file or directory. Subject: the file. */
     public static final int NAMES_TEMPORARY_FILE = 10;
 
-    /** Opens a file. Subject: the file. Number: not 0 if it is opened for writing. */
+    /** Opens a file or lists a directory. Subject: the file. Number: not 0 if it is opened for writing. */
     public static final int OPENS_FILE = 11;
 
     /** Creates, renames or deletes a file, or sets its times. Subject: the file. */
@@ -60,6 +60,9 @@ public final class Event {
 
     /** Looks up a method by reflection. Subject: the method or its name. */
     public static final int LOOKS_UP_METHOD = 17;
+
+    /** Checks whether a file exists. Subject: the file. */
+    public static final int CHECKS_FILE = 18;
 
     private Event() {}
 }

@@ -58,12 +58,16 @@ class ContactIT {
 
     @Test
     void aProgramThatKeepsToItselfHasTheFixedDateInEveryClass() throws IOException {
-        ChildJvm.Ended ended = run(List.of(), true, "date own-socket own-files read random");
+        ChildJvm.Ended ended = run(List.of(), true, "date own-socket own-files read list random");
         assertThat(ended.exitCode()).as(ended.err()).isZero();
         assertThat(ended.out())
                 .startsWith(FIXED_MS + " " + FIXED_MS + " " + FIXED_MS + "\nreceived 7\nresource true\n");
         assertThat(log())
-                .containsExactly("date ", "read " + folder.resolve("input"), "random " + PROGRAM.replace('.', '/'));
+                .containsExactly(
+                        "date ",
+                        "read " + folder.resolve("input"),
+                        "read " + folder,
+                        "random " + PROGRAM.replace('.', '/'));
     }
 
     @ParameterizedTest
@@ -72,7 +76,7 @@ class ContactIT {
         "channel nio file-time signature validity start-instant handle, connect write file-time token certificate start-time reflection",
         "async random-access attributes base64 process, connect write file-time token process",
         "datagram directories attribute port library, connect write file-time listen native",
-        "unix move, connect write"
+        "unix move name, connect write file-name"
     })
     void eachContactIsLoggedAndGivesEveryClassTheRealDate(String steps, String contacts) throws IOException {
         long beforeMs = System.currentTimeMillis();

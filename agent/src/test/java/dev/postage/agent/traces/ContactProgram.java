@@ -60,6 +60,7 @@ public final class ContactProgram {
             case "own-socket" -> talkToItself();
             case "own-files" -> useOwnFiles();
             case "read" -> Files.readString(INPUT);
+            case "list" -> System.out.println(FOLDER.toFile().list() != null);
             default -> System.out.println(step + " " + (contact(step) != null));
         }
     }
@@ -107,6 +108,7 @@ public final class ContactProgram {
             case "attributes" ->
                 Files.readAttributes(INPUT, BasicFileAttributes.class).creationTime();
             case "attribute" -> Files.getAttribute(INPUT, "lastModifiedTime");
+            case "name" -> Files.exists(FOLDER.resolve("orders-2026-10-20.csv"));
             case "mac" -> Mac.getInstance("HmacSHA256");
             case "signature" -> Signature.getInstance("SHA256withRSA");
             case "base64" -> Base64.getUrlDecoder();

@@ -81,12 +81,10 @@ final class DateChoices {
         try {
             Path file = directory.resolve(name);
             // these describe the machine rather than the messages, and reading a device may block
-            if (Stream.of("/proc", "/sys", "/dev", "/etc").anyMatch(file::startsWith)
-                    || !Files.exists(file)
-                    || Files.isDirectory(file)) {
+            if (Stream.of("/proc", "/sys", "/dev", "/etc").anyMatch(file::startsWith) || !Files.exists(file)) {
                 return Optional.empty();
             }
-            if (!Files.isRegularFile(file)) {
+            if (!Files.isRegularFile(file) && !Files.isDirectory(file)) {
                 return Optional.of("reads from the pipe " + ContactLog.lastName(name));
             }
             return recent.in(file)

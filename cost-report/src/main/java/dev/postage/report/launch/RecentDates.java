@@ -46,8 +46,15 @@ record RecentDates(Instant now) {
         return inPlain(text) || ENCODED_JSON.matcher(text).results().anyMatch(json -> inPlain(decoded(json.group())));
     }
 
-    /** Whether the name, the start or the end of a regular file holds such a date; false if the file cannot be read. */
+    /**
+     * Whether the name, the start or the end of a regular file holds such a date, or a name in a directory does; false if it
+     * cannot be read.
+     */
     boolean in(Path file) {
+        String[] names = file.toFile().list();
+        if (names != null) {
+            return in(String.join("/", names));
+        }
         try (RandomAccessFile open = new RandomAccessFile(file.toFile(), "r")) {
             return in(String.valueOf(file.getFileName()))
                     || in(text(open, 0))

@@ -66,6 +66,14 @@ final class RecentDatesTest {
                 .isTrue();
     }
 
+    @Test
+    void searchesTheNamesInADirectory(@TempDir Path folder) throws IOException {
+        Files.createFile(folder.resolve("orders-2020-01-01.csv"));
+        assertThat(recent.in(folder)).isFalse();
+        Files.createFile(folder.resolve("orders-2027-01-14.csv"));
+        assertThat(recent.in(folder)).isTrue();
+    }
+
     private static String token(long expiry) {
         byte[] claims = ("{\"exp\":" + expiry + "}").getBytes(StandardCharsets.UTF_8);
         return "eyJhbGciOiJub25lIn0." + Base64.getUrlEncoder().withoutPadding().encodeToString(claims) + ".";
