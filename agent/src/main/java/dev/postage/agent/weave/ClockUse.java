@@ -10,8 +10,8 @@ enum ClockUse {
     DATE("", "currentTimeMillis"),
     /** The JDK, to see whether something is due: time that really passes. */
     PASSING("", "passingMillis"),
-    /** The JDK, for seeds and TLS sessions, and where the VM itself waits until a date. The program never sees these. */
-    REAL_JDK("", "");
+    /** Real dates that the program never sees: seeds, TLS sessions, the deadlines of the VM itself, test summaries. */
+    INTERNAL("", "");
 
     private static final String[] JDK = {"java/", "javax/", "jdk/", "sun/", "com/sun/"};
 
@@ -41,6 +41,9 @@ enum ClockUse {
         "/netty/util/concurrent/", "/netty/util/HashedWheelTimer", "/netty/handler/timeout/"
     };
 
+    /** Notes when a run of tests begins and ends, which would make every test look as if it read the date. */
+    private static final String TEST_SUMMARY = "org/junit/platform/launcher/listeners/";
+
     private final String nanoseconds;
     private final String millis;
 
@@ -65,7 +68,10 @@ enum ClockUse {
             if (startsWith(className, DATES)) {
                 return DATE;
             }
-            return startsWith(className, REAL_DATES) ? REAL_JDK : PASSING;
+            return startsWith(className, REAL_DATES) ? INTERNAL : PASSING;
+        }
+        if (className.startsWith(TEST_SUMMARY)) {
+            return INTERNAL;
         }
         for (String timer : TIMERS) {
             if (className.contains(timer)) {
@@ -75,9 +81,9 @@ enum ClockUse {
         return WORK;
     }
 
-    /** Whether it is a class of the JDK. */
+    /** Whether it is a class of the JDK or the test runner, rather than of the program. */
     boolean ofJdk() {
-        return this == DATE || this == PASSING || this == REAL_JDK;
+        return this == DATE || this == PASSING || this == INTERNAL;
     }
 
     /** Whether it needs time that really passes, rather than the current thread's own. */

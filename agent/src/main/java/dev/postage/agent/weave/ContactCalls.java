@@ -88,7 +88,7 @@ final class ContactCalls extends MethodVisitor {
                         && (!use.ofJdk() || use == ClockUse.DATE))
                 || (name.equals("getNanoTimeAdjustment") && owner.equals("jdk/internal/misc/VM"))) {
             call("readsDate", "()V");
-        } else if (use == ClockUse.REAL_JDK
+        } else if (use == ClockUse.INTERNAL
                 && className.contains("/security/")
                 && ClockUse.tellsDate(owner, name, descriptor)) {
             reportAlone(Event.USES_CERTIFICATE);
