@@ -65,6 +65,9 @@ public final class PostageTasks {
     public static void rejected() {
         PostageThread state = inside();
         if (state != null && state.handing > 0 && --state.handing == 0) {
+            if (follows && state.handedTask != null) {
+                take(state.handedTask);
+            }
             reset(state);
         }
     }
@@ -102,6 +105,11 @@ public final class PostageTasks {
         if (state.taskDepth > 0 && --state.taskDepth == 0) {
             PostageInside.ends();
         }
+    }
+
+    /** How many followed tasks have not started to run. */
+    public static int pending() {
+        return number;
     }
 
     /** Forgets the handover that the thread is in, if any. */

@@ -1,6 +1,7 @@
 package dev.postage.agent.collect;
 
 import dev.postage.agent.boot.PostageCounters;
+import dev.postage.agent.boot.PostageTasks;
 import java.lang.instrument.Instrumentation;
 import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
@@ -42,6 +43,9 @@ public final class Fingerprint {
         entries.put("reference.size", String.valueOf(1 << PostageCounters.arrayShift[1]));
         entries.put("pinned", pinned);
         entries.put("unit.counted", unit);
+        if (PostageTasks.pending() > 0) {
+            entries.put("program.pendingTasks", String.valueOf(PostageTasks.pending()));
+        }
         execution.describe(entries);
         arguments(entries);
         return entries;

@@ -68,6 +68,7 @@ public final class Contacts {
             case Event.LOADS_NATIVE_CODE -> contactIf(!isOfJdk(subject), "native");
             case Event.USES_CERTIFICATE -> contact("certificate", "");
             case Event.USES_TOKEN -> contact("token", "");
+            case Event.DECODES_BASE64 -> contactIf(subject instanceof byte[] text && isEncodedJson(text), "token");
             case Event.READS_START_TIME -> contact("start-time", "");
             case Event.LOOKS_UP_METHOD -> looksUp(subject instanceof Method method ? method.getName() : subject);
             case Event.FINDS_RESOURCE,
@@ -93,7 +94,7 @@ public final class Contacts {
         } else if (event == Event.NAMES_TEMPORARY_FILE) {
             files.addTemporary(path);
         } else if (event == Event.READS_FILE_TIME) {
-            contactIf(!files.isPartOfProgram(path), "file-time");
+            contactIf(!files.isPartOfProgram(path) || files.isForeignJar(path), "file-time");
         } else if (files.isPrivate(path)) {
             return;
         } else if (event == Event.CHANGES_FILE || number != 0) {
@@ -126,6 +127,11 @@ public final class Contacts {
             }
             contact("reflection", "");
         }
+    }
+
+    /** Whether it starts as each part of a JSON Web Token does: with a brace and a quote, in Base64. */
+    private static boolean isEncodedJson(byte[] text) {
+        return text.length > 2 && text[0] == 'e' && text[1] == 'y' && text[2] == 'J';
     }
 
     private boolean isOfJdk(Object caller) {

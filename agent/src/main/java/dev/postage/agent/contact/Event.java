@@ -52,7 +52,7 @@ public final class Event {
     /** Checks or reads the validity period of a certificate, or uses TLS. */
     public static final int USES_CERTIFICATE = 14;
 
-    /** Signs, verifies or decodes something that may be a token with an expiry date. */
+    /** Signs or verifies something that may be a token with an expiry date. */
     public static final int USES_TOKEN = 15;
 
     /** Asks when a process started. */
@@ -63,6 +63,9 @@ public final class Event {
 
     /** Checks whether a file exists. Subject: the file. */
     public static final int CHECKS_FILE = 18;
+
+    /** Decodes Base64. Subject: the encoded bytes. */
+    public static final int DECODES_BASE64 = 19;
 
     private Event() {}
 }

@@ -13,6 +13,8 @@ final class OwnFiles {
     private final Path dot = Path.of(".");
     private final String jdk = directory("java.home");
     private final String temporaryDirectory = directory("java.io.tmpdir");
+    private final String codePath =
+            System.getProperty("java.class.path", "") + System.getProperty("jdk.module.path", "");
     private final Set<String> resources = new HashSet<>();
 
     /** Only the last name of each: it is random, and survives when the program makes the path absolute or canonical. */
@@ -82,6 +84,13 @@ final class OwnFiles {
             }
         }
         return isCode(path) || path.startsWith(jdk);
+    }
+
+    /** Whether the file is a jar that the JVM was not started with, such as a plug-in that the program watches. */
+    boolean isForeignJar(String path) {
+        return path.endsWith(".jar")
+                && !path.startsWith(jdk)
+                && !codePath.contains(path.substring(path.lastIndexOf('/') + 1));
     }
 
     private static boolean isCode(String path) {

@@ -17,11 +17,17 @@ enum ClockUse {
 
     private static final String[] DATES = {
         "java/time/",
+        "java/net/HttpCookie",
+        "java/text/",
+        "java/util/Calendar",
         "java/util/Date",
         "java/util/GregorianCalendar",
         "java/util/JapaneseImperialCalendar",
         "java/util/logging/",
+        "java/util/zip/",
+        "sun/util/BuddhistCalendar",
         "sun/util/calendar/",
+        "sun/util/locale/provider/Calendar",
         "jdk/internal/logger/"
     };
 

@@ -18,6 +18,9 @@ final class ContactCalls extends MethodVisitor {
     /** Subject, number and event, or a mask in the place of the event. */
     private static final int STACK = 3;
 
+    /** Reads the times of the program's own jar, as the JDK's class loaders do. */
+    private static final String FAT_JAR_LOADER = "org/springframework/boot/loader/";
+
     private static final int NONE = -1;
 
     private final String className;
@@ -95,7 +98,7 @@ final class ContactCalls extends MethodVisitor {
         } else if (!use.ofJdk() && drawsRandom(owner, name, descriptor)) {
             mv.visitLdcInsn(className); // class name
             call("drawsRandom", "(Ljava/lang/String;)V"); // (empty)
-        } else if (!use.ofJdk()) {
+        } else if (!use.ofJdk() && !className.startsWith(FAT_JAR_LOADER)) {
             int event = calledByProgram(owner, name);
             if (event != NONE) {
                 reportAlone(event);
@@ -109,8 +112,10 @@ final class ContactCalls extends MethodVisitor {
                 descriptor.equals("()V")
                         && (owner.equals("java/util/Random") || owner.equals("java/util/SplittableRandom"));
             case "random" -> owner.equals("java/lang/Math") || owner.equals("java/lang/StrictMath");
+            case "shuffle" -> owner.equals("java/util/Collections") && descriptor.equals("(Ljava/util/List;)V");
+            case "create" -> owner.equals("java/util/random/RandomGeneratorFactory") && descriptor.startsWith("()");
             case "current" -> owner.equals("java/util/concurrent/ThreadLocalRandom");
-            case "getDefault", "of" -> owner.startsWith("java/util/random/");
+            case "getDefault", "of" -> owner.startsWith("java/util/random/") && !owner.endsWith("Factory");
             default -> false;
         };
     }
@@ -124,7 +129,10 @@ final class ContactCalls extends MethodVisitor {
             case "createSSLEngine" -> eventIf(owner.equals("javax/net/ssl/SSLContext"), Event.USES_CERTIFICATE);
             case "getInstance" ->
                 eventIf(owner.equals("javax/crypto/Mac") || owner.equals("java/security/Signature"), Event.USES_TOKEN);
-            case "getUrlDecoder" -> eventIf(owner.equals("java/util/Base64"), Event.USES_TOKEN);
+            case "getTime", "getTimeLocal", "getLastModifiedTime", "getCreationTime", "getLastAccessTime" ->
+                eventIf(
+                        owner.equals("java/util/zip/ZipEntry") || owner.equals("java/util/jar/JarEntry"),
+                        Event.READS_FILE_TIME);
             case "getStartTime" -> eventIf(owner.equals("java/lang/management/RuntimeMXBean"), Event.READS_START_TIME);
             case "startInstant" -> eventIf(owner.equals("java/lang/ProcessHandle$Info"), Event.READS_START_TIME);
             case "nativeLinker" -> eventIf(owner.equals("java/lang/foreign/Linker"), Event.LOADS_NATIVE_CODE);

@@ -87,6 +87,7 @@ final class ContactMethods {
             entry(FILE, "lastModified", Event.READS_FILE_TIME, 0),
             entry(FILES, "getLastModifiedTime", Event.READS_FILE_TIME, 0),
             new Entry(FILES, "readAttributes", PATH_AND_NAME, Event.READS_FILE_TIME, 0, NONE, 0),
+            new Entry("java/util/Base64$Decoder", "decode", "([B)", Event.DECODES_BASE64, 1, NONE, 0),
             entry("java/lang/Class", "getMethod", Event.LOOKS_UP_METHOD, 1),
             entry("java/lang/Class", "getDeclaredMethod", Event.LOOKS_UP_METHOD, 1),
             entry(LOOKUP, "findStatic", Event.LOOKS_UP_METHOD, 2),

@@ -58,10 +58,9 @@ class ContactIT {
 
     @Test
     void aProgramThatKeepsToItselfHasTheFixedDateInEveryClass() throws IOException {
-        ChildJvm.Ended ended = run(List.of(), true, "date own-socket own-files read list random");
+        ChildJvm.Ended ended = run(List.of(), true, "date own-socket own-files text read list random");
         assertThat(ended.exitCode()).as(ended.err()).isZero();
-        assertThat(ended.out())
-                .startsWith(FIXED_MS + " " + FIXED_MS + " " + FIXED_MS + "\nreceived 7\nresource true\n");
+        assertThat(ended.out()).startsWith((FIXED_MS + " ").repeat(3) + FIXED_MS + "\nreceived 7\nresource true\n");
         assertThat(log())
                 .containsExactly(
                         "date ",
@@ -76,7 +75,8 @@ class ContactIT {
         "channel nio file-time signature validity start-instant handle, connect write file-time token certificate start-time reflection",
         "async random-access attributes base64 process, connect write file-time token process",
         "datagram directories attribute port library, connect write file-time listen native",
-        "unix move name, connect write file-name"
+        "unix move name jar, connect write file-name file-time",
+        "zip, file-time"
     })
     void eachContactIsLoggedAndGivesEveryClassTheRealDate(String steps, String contacts) throws IOException {
         long beforeMs = System.currentTimeMillis();
@@ -126,7 +126,7 @@ class ContactIT {
     private static void assertRealDates(ChildJvm.Ended ended, long beforeMs) {
         List<String> lines = ended.out().lines().toList();
         assertThat(Stream.of(lines.get(lines.size() - 1).split(" ", -1)).map(Long::valueOf))
-                .hasSize(3)
+                .hasSize(4)
                 .isSorted()
                 .allSatisfy(dateMs -> assertThat(dateMs).isBetween(beforeMs, System.currentTimeMillis()));
     }

@@ -30,14 +30,19 @@ class HandoverIT {
     @ParameterizedTest
     @ValueSource(strings = {"execute", "cold", "submit", "schedule", "fork", "future", "thread", "twice"})
     void countsWhatTheMethodHandsOver(String way) throws IOException {
-        assertThat(work(counts(List.of(way), "follow=on"))).isEqualTo(WORK);
+        RawCounts counts = counts(List.of(way), "follow=on");
+        assertThat(work(counts)).isEqualTo(WORK);
+        assertThat(counts.fingerprint()).doesNotContainKey("program.pendingTasks");
     }
 
     @Test
     void followsPoolsTimersAndVirtualThreads() throws IOException {
         List<String> ways = furtherWays();
+        long worked = ways.size() * WORK;
+        ways.addAll(List.of("never", "never"));
         RawCounts counts = counts(ways, "follow=on");
-        assertThat(work(counts)).isEqualTo(ways.size() * WORK);
+        assertThat(work(counts)).isEqualTo(worked);
+        assertThat(counts.fingerprint()).containsEntry("program.pendingTasks", "2");
         assertThat(handovers(counts)).isEqualTo(Handovers.NONE);
     }
 

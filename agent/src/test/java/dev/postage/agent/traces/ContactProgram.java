@@ -25,10 +25,12 @@ import java.security.Signature;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.Base64;
+import java.util.Calendar;
 import java.util.Random;
 import java.util.SplittableRandom;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.zip.CRC32;
+import java.util.zip.ZipEntry;
 import javax.crypto.Mac;
 import javax.net.ssl.SSLContext;
 
@@ -51,14 +53,16 @@ public final class ContactProgram {
     private static void deliver(String step) throws Exception {
         switch (step) {
             case "date" ->
-                System.out.println(System.currentTimeMillis() + " "
-                        + Instant.now().toEpochMilli() + " " + NamesCertificates.now(null));
+                System.out.println(
+                        System.currentTimeMillis() + " " + Instant.now().toEpochMilli() + " "
+                                + Calendar.getInstance().getTimeInMillis() + " " + NamesCertificates.now(null));
             case "random" ->
                 System.out.println(new Random().nextLong() + " "
                         + ThreadLocalRandom.current().nextLong() + " " + new SplittableRandom().nextLong() + " "
                         + Math.random());
             case "own-socket" -> talkToItself();
             case "own-files" -> useOwnFiles();
+            case "text" -> System.out.println(Base64.getUrlDecoder().decode("aGVsbG8").length);
             case "read" -> Files.readString(INPUT);
             case "list" -> System.out.println(FOLDER.toFile().list() != null);
             default -> System.out.println(step + " " + (contact(step) != null));
@@ -111,7 +115,9 @@ public final class ContactProgram {
             case "name" -> Files.exists(FOLDER.resolve("orders-2026-10-20.csv"));
             case "mac" -> Mac.getInstance("HmacSHA256");
             case "signature" -> Signature.getInstance("SHA256withRSA");
-            case "base64" -> Base64.getUrlDecoder();
+            case "base64" -> Base64.getUrlDecoder().decode("eyJleHAiOjF9");
+            case "jar" -> FOLDER.resolve("plugin.jar").toFile().lastModified();
+            case "zip" -> new ZipEntry("entry").getTime();
             case "tls" -> SSLContext.getDefault().createSSLEngine();
             case "validity" -> trustedCertificate().getNotAfter();
             case "start-time" -> ManagementFactory.getRuntimeMXBean().getStartTime();

@@ -86,6 +86,10 @@ public final class HandoverProgram {
                 CompletableFuture.delayedExecutor(1, TimeUnit.MILLISECONDS, POOL)
                         .execute(HandoverProgram::work);
             case "timer" -> OLD_TIMER.schedule(new Work(), 1);
+            case "never" -> {
+                OLD_TIMER.schedule(new Work(), TimeUnit.DAYS.toMillis(1));
+                done.countDown();
+            }
             case "direct" -> DIRECT.execute(HandoverProgram::work);
             case "direct-then-pool" -> DIRECT.execute(() -> POOL.execute(HandoverProgram::work));
             case "rejected" -> retry();

@@ -5,6 +5,7 @@ import dev.postage.report.launch.LaunchException;
 import dev.postage.report.launch.ScenarioRunner.Start;
 import dev.postage.report.runs.CallPaths;
 import dev.postage.report.runs.CallTree;
+import dev.postage.report.runs.Observations;
 import dev.postage.report.runs.Run;
 import java.util.List;
 
@@ -78,11 +79,30 @@ record TreeMeasurement(HeardRuns runs, TreeShape shape) {
                             "There were too many call paths, or too long ones: what was called beyond the limit is counted by"
                                     + " method alone.");
         }
+        noteWhatTheTreeCannotShow(run);
         return new RecordedTree(
                 runs.plan().name(),
                 messages,
                 run.fingerprint().unit().label(),
                 "JDK " + run.fingerprint().entries().getOrDefault(JDK, "unknown"),
                 shown);
+    }
+
+    private void noteWhatTheTreeCannotShow(Run run) {
+        String date = run.fingerprint().entries().getOrDefault(Observations.DATE, Observations.UNREAD);
+        if (date.equals(Observations.FIXED)) {
+            runs.listener().note("The program read a fixed date, " + Observations.FIXED_DATE + ".");
+        } else if (date.startsWith(Observations.REAL)) {
+            runs.listener().note("The program read the real date.");
+        }
+        if (run.fingerprint().entries().containsKey(Observations.RANDOM)) {
+            runs.listener()
+                    .note("It draws the same random numbers in every run. If it stores them as IDs, they collide.");
+        }
+        if (run.lacksHandedOverWork()) {
+            runs.listener()
+                    .note(
+                            "Work that was handed to other threads is missing: add --follow, and wait for it before the program ends.");
+        }
     }
 }

@@ -4,7 +4,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The entries of a {@link Fingerprint} that record what a program was seen to do with dates and random numbers. Unlike
+ * The entries of a {@link Fingerprint} that record what a program was seen to do with dates, random numbers and tasks. Unlike
  * conditions, they may differ between the runs of one measurement: a short run may never reach the code in question.
  */
 public final class Observations {
@@ -16,6 +16,9 @@ public final class Observations {
 
     /** The program read the fixed date. */
     public static final String FIXED = "fixed";
+
+    /** The date at which a program with the fixed date starts, as people read it. */
+    public static final String FIXED_DATE = "2026-10-20 10:10:10 UTC";
 
     /** The program read the real date. */
     public static final String REAL = "real";
@@ -29,7 +32,10 @@ public final class Observations {
      */
     public static final String RANDOM = Fingerprint.PROGRAM + "random";
 
-    private static final Set<String> NAMES = Set.of(DATE, RANDOM);
+    /** How many followed tasks had not run when the program ended. Absent if there were none. */
+    public static final String PENDING_TASKS = Fingerprint.PROGRAM + "pendingTasks";
+
+    private static final Set<String> NAMES = Set.of(DATE, RANDOM, PENDING_TASKS);
 
     private Observations() {}
 

@@ -168,6 +168,11 @@ public record Run(
                         handovers));
     }
 
+    /** Whether it handed work to other threads that is missing from its counts. */
+    public boolean lacksHandedOverWork() {
+        return !handedOver().equals(Handovers.NONE) || fingerprint.entries().containsKey(Observations.PENDING_TASKS);
+    }
+
     /** The work that all of its deliveries handed to other threads without being followed. */
     Handovers handedOver() {
         return handovers.getOrDefault(n, Handovers.NONE);

@@ -17,6 +17,7 @@ import dev.postage.report.render.html.ReportPage;
 import dev.postage.report.render.markdown.ReportMarkdown;
 import dev.postage.report.render.table.ReportTable;
 import dev.postage.report.render.table.TestText;
+import dev.postage.report.runs.Observations;
 import dev.postage.report.runs.Run;
 import dev.postage.report.runs.RunSet;
 import dev.postage.report.runs.ThreadFilter;
@@ -25,6 +26,7 @@ import dev.postage.report.verdict.Judge;
 import dev.postage.report.verdict.Report;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -48,6 +50,13 @@ final class HandedOverTest {
         assertThat(formats(report)).allSatisfy(text -> assertThat(text).doesNotContain("handed over"));
     }
 
+    @Test
+    void everyFormatNamesFollowedTasksThatNeverRan() throws Exception {
+        assertThat(formats(report(0, 0, Map.of(Observations.PENDING_TASKS, "17"))))
+                .allSatisfy(text ->
+                        assertThat(text).contains("17 of the tasks that the largest run handed over never ran"));
+    }
+
     private static List<String> formats(ReportDocument report) {
         return List.of(
                 ReportTable.render(report, false),
@@ -58,6 +67,10 @@ final class HandedOverTest {
 
     /** A program that starts three threads, and then hands over this much for each message. */
     private static ReportDocument report(long tasks, long dispatches) throws Exception {
+        return report(tasks, dispatches, Map.of());
+    }
+
+    private static ReportDocument report(long tasks, long dispatches, Map<String, String> observed) throws Exception {
         SampleProgram program =
                 new SampleProgram().method("com.acme.Till", "add", "()V", counts(0, 0, 0), counts(10, 1, 16));
         List<Run> runs = new ArrayList<>();
@@ -70,7 +83,8 @@ final class HandedOverTest {
                 snapshots.add(new Snapshot(
                         snapshot.mark(), snapshot.threads(), new Handovers(3 + handled * tasks, handled * dispatches)));
             }
-            runs.add(Run.withDeliveryPoint(n, program.raw(n, snapshots), ThreadFilter.standard()));
+            runs.add(Run.withDeliveryPoint(n, program.raw(n, snapshots), ThreadFilter.standard())
+                    .withFingerprint(observed));
         }
         Cost cost = Cost.of(Scenario.of("till", Expectation.EXACT), List.of(RunSet.of(runs)), Owners.standard());
         return ReportDocument.of(

@@ -50,17 +50,17 @@ public final class JUnitXml {
         xml.writeAttribute("failures", number(outcomes, Outcome.FAILURE));
         xml.writeAttribute("errors", number(outcomes, Outcome.ERROR));
         for (Entry entry : report.scenarios()) {
-            test(entry, xml);
+            test(entry, report.fingerprint(), xml);
         }
         xml.writeEndElement();
     }
 
-    private static void test(Entry entry, XMLStreamWriter xml) throws XMLStreamException {
+    private static void test(Entry entry, Map<String, String> common, XMLStreamWriter xml) throws XMLStreamException {
         Outcome outcome = outcome(entry);
         xml.writeStartElement("testcase");
         xml.writeAttribute("classname", SUITE);
         xml.writeAttribute("name", Words.printable(entry.name()));
-        String told = told(entry);
+        String told = told(entry, common);
         if (outcome != Outcome.PASS) {
             xml.writeStartElement(outcome.element);
             xml.writeAttribute("message", message(entry));
@@ -81,8 +81,8 @@ public final class JUnitXml {
     }
 
     /** What a person reads who looks at the one test. */
-    private static String told(Entry entry) {
-        return TestText.ofScenario(new ReportDocument(ReportDocument.SCHEMA, 0, Map.of(), List.of(entry), List.of()));
+    private static String told(Entry entry, Map<String, String> common) {
+        return TestText.ofScenario(new ReportDocument(ReportDocument.SCHEMA, 0, common, List.of(entry), List.of()));
     }
 
     private static String number(List<Outcome> outcomes, Outcome wanted) {

@@ -26,7 +26,7 @@ public final class TestText {
     /** Each broken limit in a sentence, what a message costs, then what is behind it; ends with a line feed. */
     public static String render(ReportDocument report) {
         List<String> notes = new ArrayList<>();
-        report.measured().forEach(measured -> notes.addAll(HandoverWords.ofTest(measured)));
+        report.measured().forEach(measured -> notes.addAll(HandoverWords.ofTest(report, measured)));
         report.measured().forEach(measured -> ExactnessWords.variesIn(measured).ifPresent(notes::add));
         report.measured().forEach(measured -> ExactnessWords.windows(measured).ifPresent(notes::add));
         notes.addAll(ClockWords.dates(report));

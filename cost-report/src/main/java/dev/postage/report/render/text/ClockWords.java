@@ -30,7 +30,8 @@ public final class ClockWords {
                         report.condition(measured, Observations.DATE).filter(date -> !date.equals(Observations.UNREAD)),
                 (names, date) -> names + ": read "
                         + (date.equals(Observations.FIXED)
-                                ? "a fixed date, 2026-10-20 10:10:10 UTC, because it has no contact with the outside world."
+                                ? "a fixed date, " + Observations.FIXED_DATE
+                                        + ", because Postage saw no contact with the outside world."
                                 : "the real date" + Words.printable(date.replaceFirst(Observations.REAL, "")) + "."));
     }
 

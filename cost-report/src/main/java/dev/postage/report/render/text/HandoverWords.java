@@ -4,6 +4,7 @@ import dev.postage.report.cost.Amount;
 import dev.postage.report.document.Costs;
 import dev.postage.report.document.Measured;
 import dev.postage.report.document.ReportDocument;
+import dev.postage.report.runs.Observations;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -17,14 +18,14 @@ public final class HandoverWords {
     /** One line for each scenario and kind of work, starting with the scenario's name; empty if nothing was handed over. */
     public static List<String> notes(ReportDocument report) {
         return report.measured().stream()
-                .flatMap(measured -> lines(measured, isTest(measured) ? IN_A_TEST : IN_A_COMMAND).stream()
+                .flatMap(measured -> lines(report, measured, isTest(measured) ? IN_A_TEST : IN_A_COMMAND).stream()
                         .map(line -> Words.printable(measured.name()) + ": " + line))
                 .toList();
     }
 
     /** The same without the name, for the output of a test with {@code @MessageCost}. */
-    public static List<String> ofTest(Measured measured) {
-        return lines(measured, IN_A_TEST);
+    public static List<String> ofTest(ReportDocument report, Measured measured) {
+        return lines(report, measured, IN_A_TEST);
     }
 
     /** Results of tests also appear in merged reports, under the name {@code Class#method}. */
@@ -32,7 +33,7 @@ public final class HandoverWords {
         return measured.name().contains("#");
     }
 
-    private static List<String> lines(Measured measured, String remedy) {
+    private static List<String> lines(ReportDocument report, Measured measured, String remedy) {
         Costs.HandedOver handedOver = measured.costs().handedOver().orElse(new Costs.HandedOver(0, 0));
         List<String> lines = new ArrayList<>();
         if (handedOver.tasks() > 0) {
@@ -45,6 +46,10 @@ public final class HandoverWords {
                     + " coroutines per message were handed over to other threads. Their own code is counted, but the"
                     + " dispatcher's work there is not. To count it, " + remedy + ".");
         }
+        report.condition(measured, Observations.PENDING_TASKS)
+                .ifPresent(tasks -> lines.add(Words.printable(tasks)
+                        + " of the tasks that the largest run handed over never ran, so they are not counted. Unless they"
+                        + " were cancelled, wait for them before the program ends."));
         return lines;
     }
 
