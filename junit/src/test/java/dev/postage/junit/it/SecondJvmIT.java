@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The measured JVM runs a test the way the test JVM does, and the result names what is missing from it. */
-class TestJvmIT {
+class SecondJvmIT {
     private static final String SAMPLES = "dev.postage.junit.samples.";
     private static final String GROWTH = "--select-method=" + SAMPLES + "FrameCosts#growth";
 
