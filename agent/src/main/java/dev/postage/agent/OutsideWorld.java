@@ -49,7 +49,8 @@ final class OutsideWorld implements Contacts.Calendar {
     /** To be called just before the program starts. */
     static void begin(AgentOptions options) {
         PostageDate.begin(options.realDate() || !options.timed());
-        PostageContacts.begin();
+        // even if nothing is tracked: the class has to be linked before the exit, when the heap may be full
+        PostageContacts.begin(options.tracksContacts());
     }
 
     @Override

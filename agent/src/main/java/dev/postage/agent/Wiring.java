@@ -112,9 +112,7 @@ final class Wiring {
         if (options.timed()) {
             PostageClock.begin();
         }
-        if (options.tracksContacts()) {
-            OutsideWorld.begin(options);
-        }
+        OutsideWorld.begin(options);
         PostageThreads.begin(threads, allocated.of(threads));
     }
 

@@ -16,9 +16,9 @@ public final class PostageContacts {
 
     private PostageContacts() {}
 
-    /** The program is about to start. */
-    public static void begin() {
-        on = true;
+    /** The program is about to start; its events are passed on only if they are tracked. */
+    public static void begin(boolean tracked) {
+        on = tracked;
     }
 
     /** The program has ended. */
