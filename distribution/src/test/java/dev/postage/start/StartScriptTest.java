@@ -115,7 +115,9 @@ final class StartScriptTest {
     }
 
     @Test
-    void twoCallsAtOnceBuildOnce() throws Exception {
+    void twoCallsAtOnceBuildOnceEvenWithoutSymbolicLinks() throws Exception {
+        // as in Git Bash
+        script("ln", "#!/bin/sh\nshift\nexec cp \"$@\"\n");
         List<Process> processes = new ArrayList<>();
         for (int i = 0; i < 3; i++) {
             processes.add(start(root.resolve("postage"), Map.of()));
@@ -131,10 +133,23 @@ final class StartScriptTest {
     void takesOverTheLockOfACallThatWasKilled() throws Exception {
         Files.createDirectories(root.resolve("distribution/target"));
         // no process has this number: the largest one is 4194304
-        Files.createSymbolicLink(root.resolve("distribution/target/builds"), Path.of("4194305"));
+        Path lock = Files.writeString(root.resolve("distribution/target/builds"), "4194305\n");
         run(3, Map.of());
-        assertThat(Files.isSymbolicLink(root.resolve("distribution/target/builds")))
-                .isFalse();
+        assertThat(lock).doesNotExist();
+    }
+
+    @Test
+    void takesOverTheLinkThatAnOlderScriptLeftAsItsLock() throws Exception {
+        Files.createDirectories(root.resolve("distribution/target"));
+        Path lock = Files.createSymbolicLink(root.resolve("distribution/target/builds"), Path.of("4194305"));
+        run(3, Map.of());
+        assertThat(Files.isSymbolicLink(lock)).isFalse();
+    }
+
+    @Test
+    void givesUpWhenTheLockCannotBeWritten() throws Exception {
+        Files.createDirectories(root.resolve("distribution/target/builds"));
+        assertThat(run(1, Map.of())).contains("postage: cannot write to " + root.resolve("distribution/target"));
     }
 
     @Test
