@@ -2,7 +2,7 @@ name: Postage
 description: Measures what one message costs a JVM program, in instructions, objects and bytes, and fails when it costs more.
 inputs:
   run:
-    description: What to measure, one word a line, as it is typed behind "postage". Results are written besides.
+    description: What to measure, one word a line, as you would type it after "postage". The action adds the options for its result files.
     default: bench-code
   working-directory:
     description: Where it runs.
@@ -45,7 +45,8 @@ runs:
         code=0
         "$CHECKOUT/postage" "${words[0]}" --json "$results/result.json" --markdown "$results/comment.md" "${words[@]:1}" || code=$?
         if [ -f "$results/result.json" ]; then
-          "$CHECKOUT/postage" merge "$results/result.json" --quiet -o "$results/report.html" --junit-xml "$results/tests.xml" || true
+          # the command above has already written the job summary
+          GITHUB_STEP_SUMMARY='' "$CHECKOUT/postage" merge "$results/result.json" --quiet -o "$results/report.html" --junit-xml "$results/tests.xml" || true
         fi
         printf 'exit-code=%s\nresults=%s\n' "$code" "$results" >>"$GITHUB_OUTPUT"
     - name: Keep the report
@@ -65,10 +66,12 @@ runs:
         NAME: ${{ inputs.name }}
       run: |
         [ -f "$RESULTS/comment.md" ] || exit 0
-        marker="<!-- $NAME -->"
-        { printf '%s\n' "$marker"; cat "$RESULTS/comment.md"; } >"$RESULTS/body.md"
+        export MARKER="<!-- $NAME -->"
+        { printf '%s\n' "$MARKER"; cat "$RESULTS/comment.md"; } >"$RESULTS/body.md"
         comments=repos/$REPOSITORY/issues/$PULL_REQUEST/comments
-        earlier=$(gh api --paginate "$comments" --jq ".[] | select(.body | startswith(\"$marker\")) | .id" | head -n 1) || true
+        # anyone can write the marker, so the author has to be the account of the job's token
+        own='.[] | select(.user.login == "github-actions[bot]" and (.body // "" | startswith(env.MARKER))) | .id'
+        earlier=$(gh api --paginate "$comments" --jq "$own" | head -n 1) || true
         target=${earlier:+repos/$REPOSITORY/issues/comments/$earlier}
         # the token of a pull request from a fork may only read
         gh api --method "$([ -n "$earlier" ] && echo PATCH || echo POST)" "${target:-$comments}" -F "body=@$RESULTS/body.md" --silent ||

@@ -2,7 +2,8 @@
 name: release
 on:
   push:
-    tags: ["v*"]
+    # not v1 or v1.2, which users of the action follow and which move with each release
+    tags: ["v[0-9]+.[0-9]+.[0-9]+", "v[0-9]+.[0-9]+.[0-9]+-*"]
 permissions:
   contents: write
 jobs:

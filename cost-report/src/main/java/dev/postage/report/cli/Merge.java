@@ -115,7 +115,9 @@ final class Merge implements Callable<Integer> {
         }
         write(page, ReportPage.render(report, List.of()));
         write(json, report.json());
-        write(markdown, ReportMarkdown.render(report));
+        String comment = ReportMarkdown.render(report);
+        write(markdown, comment);
+        new JobSummary(console).add(comment);
         write(chart, CostChart.svg("What one message costs, in instructions", reports));
         write(junitXml, JUnitXml.render(report));
         write(benchmarkJson, BenchmarkJson.render(report));

@@ -47,6 +47,15 @@ final class MergeTest {
     }
 
     @Test
+    void addsItsMarkdownToTheJobSummary() throws Exception {
+        TestConsole job = new TestConsole(folder, Map.of("GITHUB_STEP_SUMMARY", "summary.md"));
+        job.execute("merge", "loops.json", "breaches.json", "--markdown", "comment.md", "--quiet");
+        assertThat(folder.resolve("summary.md"))
+                .content()
+                .isEqualTo("\n" + Files.readString(folder.resolve("comment.md")));
+    }
+
+    @Test
     void keepsEveryScenarioWithItsConditions() throws Exception {
         console.execute(
                 "merge", "17=loops.json", "21=breaches.json", "--json", "all.json", "-o", "all.html", "--quiet");

@@ -1,0 +1,118 @@
+package dev.postage.start;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Runs the shell steps of {@code action.yml} against scripts that stand in for {@code gh} and {@code postage}. */
+final class ActionTest {
+    private static final String BOT = "github-actions[bot]";
+
+    private static final String GH = """
+            #!/bin/sh
+            case $2 in
+                --paginate) jq -r "$5" comments.json ;;
+                *) echo "$3 $4" >>calls ;;
+            esac
+            """;
+
+    private static final String POSTAGE = """
+            #!/bin/sh
+            echo "$1" >>calls
+            [ -z "$GITHUB_STEP_SUMMARY" ] || echo "$1" >>"$GITHUB_STEP_SUMMARY"
+            [ "$2" != --json ] || touch "$3"
+            """;
+
+    @TempDir
+    private Path folder;
+
+    @Test
+    void editsItsOwnCommentAndNotAnEarlierOneWithTheSameMarker() throws Exception {
+        String name = "jdk \"17\"";
+        String marked = "<!-- " + name + " -->\nan earlier result";
+        assertThat(commentCalls(name, List.of(comment(1, "ann", marked), comment(2, BOT, marked))))
+                .containsExactly("PATCH repos/shop/till/issues/comments/2");
+        assertThat(folder.resolve("body.md")).hasContent("<!-- " + name + " -->\nthe result");
+    }
+
+    @Test
+    void postsANewCommentWhenNoneIsItsOwn() throws Exception {
+        List<Object> others = List.of(
+                comment(1, "ann", "<!-- postage -->\ncopied"),
+                comment(2, "other[bot]", "<!-- postage -->\nof another app"),
+                comment(3, BOT, "<!-- postage-21 -->\nof another job"),
+                comment(4, BOT, "quotes <!-- postage -->"));
+        assertThat(commentCalls("postage", others)).containsExactly("POST repos/shop/till/issues/7/comments");
+    }
+
+    @Test
+    void writesTheJobSummaryOnce() throws Exception {
+        script("postage", POSTAGE);
+        runStep(
+                "Measure",
+                Map.of(
+                        "CHECKOUT", ".",
+                        "RUN", "bench-code",
+                        "NAME", "results",
+                        "RUNNER_TEMP", ".",
+                        "GITHUB_OUTPUT", "output",
+                        "GITHUB_STEP_SUMMARY", "summary"));
+        assertThat(folder.resolve("calls")).hasContent("bench-code\nmerge");
+        assertThat(folder.resolve("summary")).hasContent("bench-code");
+    }
+
+    private static Object comment(int id, String author, String body) {
+        return Map.of("id", id, "user", Map.of("login", author), "body", body);
+    }
+
+    private List<String> commentCalls(String name, List<Object> comments) throws Exception {
+        boolean hasJq = new ProcessBuilder("sh", "-c", "command -v jq").start().waitFor() == 0;
+        assumeTrue(hasJq || Boolean.parseBoolean(System.getenv("CI")), "the stand-in for gh needs jq: install it");
+        script("gh", GH);
+        new JsonMapper().writeValue(folder.resolve("comments.json").toFile(), comments);
+        Files.writeString(folder.resolve("comment.md"), "the result\n");
+        runStep("Comment", Map.of("REPOSITORY", "shop/till", "PULL_REQUEST", "7", "RESULTS", ".", "NAME", name));
+        return Files.readAllLines(folder.resolve("calls"));
+    }
+
+    private void script(String name, String text) throws IOException {
+        Path file = Files.writeString(folder.resolve(name), text);
+        Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rwxr-xr-x"));
+    }
+
+    private void runStep(String name, Map<String, String> environment) throws Exception {
+        // the options with which GitHub starts "shell: bash"
+        ProcessBuilder builder = new ProcessBuilder(
+                        "bash", "--noprofile", "--norc", "-eo", "pipefail", "-c", step(name))
+                .directory(folder.toFile())
+                .redirectErrorStream(true);
+        builder.environment().putAll(environment);
+        builder.environment().put("PATH", folder + ":" + System.getenv("PATH"));
+        Process process = builder.start();
+        assertThat(new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8))
+                .isEmpty();
+        assertThat(process.waitFor()).isZero();
+    }
+
+    private static String step(String name) throws IOException {
+        for (JsonNode step :
+                new YAMLMapper().readTree(Path.of("..", "action.yml").toFile()).at("/runs/steps")) {
+            if (step.get("name").asText().equals(name)) {
+                return step.get("run").asText();
+            }
+        }
+        throw new AssertionError("action.yml has no step " + name);
+    }
+}
