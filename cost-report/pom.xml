@@ -12,6 +12,7 @@
 
   <properties>
     <module.name>dev.postage.report</module.name>
+    <maven-artifact.version>3.9.11</maven-artifact.version>
   </properties>
 
   <dependencies>
@@ -30,6 +31,18 @@
       <groupId>org.ow2.asm</groupId>
       <artifactId>asm</artifactId>
       <version>${asm.version}</version>
+    </dependency>
+    <!-- only for ComparableVersion, which needs no other library -->
+    <dependency>
+      <groupId>org.apache.maven</groupId>
+      <artifactId>maven-artifact</artifactId>
+      <version>${maven-artifact.version}</version>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
     <dependency>
       <groupId>info.picocli</groupId>

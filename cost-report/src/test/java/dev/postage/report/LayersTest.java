@@ -67,14 +67,23 @@ final class LayersTest {
 
     @Test
     void releasesAreFoundByProgramsThatLaunchEnds() {
-        onlyUses("releases", packages("launch"));
+        onlyUses(
+                "releases",
+                ROOT + "launch",
+                "org.apache.maven.artifact.versioning",
+                "javax.xml..",
+                "org.w3c.dom",
+                "org.xml.sax..");
     }
 
     // Whoever compares releases measures as everybody does, and prints nothing.
     @Test
     void upgradesAreReleasesThatTheEngineHasMeasured() {
         onlyUses(
-                "upgrade", packages("releases", "config", "launch", "verdict", "baseline", "cost", "runs", "document"));
+                "upgrade",
+                with(
+                        packages("releases", "config", "launch", "verdict", "baseline", "cost", "runs", "document"),
+                        "org.objectweb.asm"));
     }
 
     @Test

@@ -65,7 +65,9 @@ class JarContentIT {
         }
         assertThat(names(PostageJar.BUILT))
                 .contains(INSIDE + "licenses/jline.txt", INSIDE + "licenses/progressbar.txt")
-                .anyMatch(name -> name.matches(INSIDE + "jackson-core-.*/META-INF/NOTICE"));
+                .anyMatch(name -> name.matches(INSIDE + "jackson-core-.*/META-INF/NOTICE"))
+                .anyMatch(name -> name.matches(INSIDE + "maven-artifact-.*/META-INF/LICENSE"))
+                .anyMatch(name -> name.matches(INSIDE + "maven-artifact-.*/META-INF/NOTICE"));
     }
 
     private static List<String> names(Path file) throws IOException {

@@ -4,6 +4,7 @@ import dev.postage.report.launch.Cleanup;
 import dev.postage.report.launch.LaunchException;
 import dev.postage.report.launch.RunFolder;
 import dev.postage.report.launch.ScenarioPlan;
+import dev.postage.report.releases.Dependency;
 import dev.postage.report.releases.Library;
 import dev.postage.report.releases.Maven;
 import dev.postage.report.releases.Repositories;
@@ -13,6 +14,7 @@ import dev.postage.report.upgrade.Releases;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
@@ -25,10 +27,10 @@ final class LibraryOptions {
 
     @Option(
             names = "--with",
-            paramLabel = "GROUP:ARTIFACT[:VERSION]",
+            paramLabel = "GROUP:ARTIFACT[:VERSION[:CLASSIFIER]]",
             description =
-                    "A library that the program needs besides; may be given several times. Without a version it has"
-                            + " that of others of its group which the release brings.")
+                    "Another library or BOM that the program needs; may be given several times. Without a version, it gets"
+                            + " the one that a BOM sets, or that of its group among the release's dependencies.")
     private List<String> others = new ArrayList<>();
 
     @Option(
@@ -45,26 +47,29 @@ final class LibraryOptions {
                             + " for the release, here as in --sources and in the program's words.")
     private Optional<String> preparation = Optional.empty();
 
-    /** What measures the program with releases of a library. */
-    Releases releases(String library, ScenarioPlan plan, Meter meter, Console console, Cleanup cleanup)
+    /**
+     * What measures the program with releases of a library.
+     *
+     * @param named the releases that the user has named, which are checked here
+     */
+    Releases releases(String name, List<String> named, ScenarioPlan plan, Meter meter, Console console, Cleanup cleanup)
             throws LaunchException {
-        for (String other : others) {
-            if (!other.matches("[^:]+:[^:]+(:[^:]+)?")) {
-                throw wrong("--with " + other + " found, expected GROUP:ARTIFACT or GROUP:ARTIFACT:VERSION");
-            }
-        }
-        Maven maven = new Maven(console.environment(), console.directory());
+        Library library = parsed(name, Library::parse);
+        named.forEach(release -> parsed(release, text -> Dependency.release(library, text)));
+        List<Dependency> dependencies =
+                others.stream().map(other -> parsed(other, Dependency::parse)).toList();
+        Maven maven = Maven.installed(console.environment(), console.directory());
         return new Releases(
-                new LibraryUser(named(library), plan, sources, preparation),
-                new Repositories(maven, RunFolder.make(cleanup), others),
+                new LibraryUser(library, plan, sources, preparation),
+                new Repositories(library, dependencies, maven, RunFolder.make(cleanup), cleanup),
                 meter,
                 RunFolder.make(cleanup),
                 cleanup);
     }
 
-    private Library named(String text) {
+    private <T> T parsed(String text, Function<String, T> parser) {
         try {
-            return Library.parse(text);
+            return parser.apply(text);
         } catch (IllegalArgumentException e) {
             throw wrong(e.getMessage());
         }

@@ -138,7 +138,8 @@ final class ProgramOptions {
 
     /** What may be typed to measure a program with this command. */
     String example() {
-        return command.qualifiedName() + " -- -cp app.jar com.example.Main {n}";
+        String releases = command.name().equals("upgrade") ? " org.yaml:snakeyaml 2.1 2.3" : "";
+        return command.qualifiedName() + releases + " -- -cp app.jar com.example.Main {n}";
     }
 
     private ThreadFilter chosenThreads() {

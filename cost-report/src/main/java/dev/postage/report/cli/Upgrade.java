@@ -8,15 +8,14 @@ import dev.postage.report.launch.LaunchException;
 import dev.postage.report.launch.RunFolder;
 import dev.postage.report.launch.ScenarioPlan;
 import dev.postage.report.measure.RunSeries;
-import dev.postage.report.releases.Git;
+import dev.postage.report.releases.WorkingCopy;
 import dev.postage.report.render.markdown.ReportMarkdown;
 import dev.postage.report.render.table.ReportTable;
-import dev.postage.report.render.text.Numbers;
 import dev.postage.report.upgrade.Bisection;
 import dev.postage.report.upgrade.ProjectBill;
-import dev.postage.report.upgrade.Release;
 import dev.postage.report.upgrade.Releases;
 import dev.postage.report.upgrade.UpgradeBill;
+import dev.postage.report.verdict.ExitCode;
 import dev.postage.report.verdict.LimitException;
 import dev.postage.report.verdict.ScopedLimit;
 import java.io.IOException;
@@ -25,6 +24,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -41,7 +41,9 @@ import picocli.CommandLine.Spec;
             "Measures a program with two releases of a library, each with all that it brings, and shows what a message costs"
                     + " more or less, and why. Maven finds the releases, as in your builds.",
             "With two dots between the releases it finds the one that changed most. With --base it builds and measures a"
-                    + " project at another commit and as it stands."
+                    + " Maven or Gradle project at another commit and as it stands.",
+            "Add :CLASSIFIER to the library to choose another of its jars. Write a release as GROUP:ARTIFACT:VERSION if"
+                    + " the library had another name then."
         },
         customSynopsis = {
             "postage upgrade [OPTIONS] GROUP:ARTIFACT OLD NEW -- -cp CLASSES MAIN {n}",
@@ -60,8 +62,6 @@ import picocli.CommandLine.Spec;
             "  postage upgrade --base origin/main --markdown comment.md"
         })
 final class Upgrade implements Callable<Integer> {
-    private static final String BETWEEN = "..";
-
     private final Console console;
     private final Cleanup cleanup;
 
@@ -86,8 +86,9 @@ final class Upgrade implements Callable<Integer> {
     @Option(
             names = "--base",
             paramLabel = "COMMIT",
-            description = "Compare the Maven project in this folder with this commit of it: the scenarios of its"
-                    + " postage.yaml and its tests with @MessageCost.")
+            description =
+                    "Compare the Maven or Gradle project in this folder with this commit of it: the scenarios of its"
+                            + " postage.yaml and its tests with @MessageCost.")
     private Optional<String> base = Optional.empty();
 
     @Option(
@@ -132,9 +133,17 @@ final class Upgrade implements Callable<Integer> {
             return new UpgradeHistory(library, output, console, cleanup, spec.commandLine())
                     .shown(Typed.of(spec.commandLine(), words), program, jvmOptions);
         }
-        ReportDocument document = base.isPresent() ? ofProject(base.get()) : ofLibrary();
-        console.summary()
-                .printAllButLastLine(console.out(), ReportTable.render(document, console.coloured(console.out())));
+        return base.isPresent() ? report(ofProject(base.get()), Optional.empty()) : compareReleases();
+    }
+
+    /** @param flameCommand draws what has changed; suggested if a limit is broken */
+    private int report(ReportDocument document, Optional<Invocation> flameCommand) throws IOException {
+        String table = ReportTable.render(document, console.coloured(console.out()));
+        console.summary().printAllButLastLine(console.out(), table);
+        if (document.outcome() == ExitCode.LIMIT_BREACHED) {
+            flameCommand.ifPresent(
+                    command -> console.out().println("\nDraw a flame graph of the change with: " + command));
+        }
         output.write(document, ReportMarkdown.render(document), console);
         return document.exitCode();
     }
@@ -159,10 +168,10 @@ final class Upgrade implements Callable<Integer> {
         }
     }
 
-    private ReportDocument ofLibrary() throws LaunchException, IOException, InterruptedException {
+    private int compareReleases() throws LaunchException, IOException, InterruptedException {
         Typed typed = Typed.of(spec.commandLine(), words);
         List<String> names = typed.names();
-        boolean range = names.size() == 2 && names.get(1).contains(BETWEEN);
+        boolean range = names.size() == 2 && names.get(1).contains(UpgradeRange.DOTS);
         if (typed.program().isEmpty() || (bisected.isPresent() && !range) || (!range && names.size() != 3)) {
             throw wrong(names.size() + " words found before '--', expected "
                     + (bisected.isPresent() ? "GROUP:ARTIFACT FIRST..LAST" : "GROUP:ARTIFACT OLD NEW")
@@ -176,54 +185,50 @@ final class Upgrade implements Callable<Integer> {
             FlameOutput.of(console.directory().resolve(flame.get()), spec.commandLine());
             program.middle();
         }
-        Releases releases = library.releases(names.get(0), plan, meter(), console, cleanup);
-        Metric metric = bisected.orElse(Metric.INSTRUCTIONS);
-        String before = names.get(1);
-        String after = names.get(names.size() - 1);
+        List<String> ends = range ? ends(names.get(1)) : names.subList(1, 3);
+        Releases releases = library.releases(names.get(0), ends, plan, meter(), console, cleanup);
+        Bisection.Found pair = new Bisection.Found(ends.get(0), ends.get(1), Metric.INSTRUCTIONS);
+        Invocation command = invocation();
         if (range) {
-            Bisection.Found found = bisected(releases, names.get(1));
-            metric = found.metric();
-            before = found.before();
-            after = found.after();
-            console.err().println(names.get(0) + " " + after + " did it.");
+            UpgradeRange search = new UpgradeRange(ends.get(0), ends.get(1), command, console);
+            pair = search.search(releases, bisected);
+            command = search.comparing(pair.before(), pair.after());
+            console.err().println((pair.after().contains(":") ? "" : names.get(0) + " ") + pair.after() + " did it.");
         }
-        UpgradeBill bill = UpgradeBill.of(releases, before, after, parsed);
-        if (flame.isPresent()) {
-            new UpgradeFlame(releases, jvmOptions, console, cleanup, spec.commandLine())
-                    .draw(bill, flame.get(), metric, program.middle());
+        UpgradeBill bill = UpgradeBill.of(releases, pair.before(), pair.after(), parsed);
+        if (flame.isEmpty()) {
+            return report(bill.document(), Optional.of(withFlame(command)));
         }
-        return bill.document();
+        new UpgradeFlame(releases, jvmOptions, console, cleanup, spec.commandLine())
+                .draw(bill, flame.get(), pair.metric(), program.middle());
+        return report(bill.document(), Optional.empty());
     }
 
-    private Bisection.Found bisected(Releases releases, String range) throws LaunchException, InterruptedException {
-        int dots = range.indexOf(BETWEEN);
-        if (dots <= 0 || dots + BETWEEN.length() == range.length()) {
-            throw wrong(
-                    "'" + range + "' found, expected two releases with two dots between them, such as 1.5.1..1.9.0");
+    private List<String> ends(String range) {
+        int dots = range.indexOf(UpgradeRange.DOTS);
+        int last = dots + UpgradeRange.DOTS.length();
+        if (dots == 0 || last == range.length()) {
+            throw wrong("'" + range + "' lacks a release: write one on each side of the dots, such as 1.5.1..1.9.0");
         }
-        return new Bisection(releases, steps())
-                .between(range.substring(0, dots), range.substring(dots + BETWEEN.length()), bisected);
+        return List.of(range.substring(0, dots), range.substring(last));
     }
 
-    private Bisection.Steps steps() {
-        return new Bisection.Steps() {
-            @Override
-            public void measured(Release release, Metric metric) {
-                console.err()
-                        .println(release.version() + ": "
-                                + Numbers.perMessage(release.cost().steady(metric)) + " " + metric.label()
-                                + " per message");
-            }
+    /** A flame graph needs runs of N and 2N messages. */
+    private Invocation withFlame(Invocation command) {
+        List<Long> at = program.at();
+        long smaller = Math.max(2, at.get(at.size() - 2));
+        boolean doubles = at.get(at.size() - 1) == 2 * at.get(at.size() - 2);
+        return (doubles ? command : command.with("--at", "1," + smaller + "," + 2 * smaller))
+                .with("--flame", "upgrade-flame.html");
+    }
 
-            @Override
-            public void failed(String version, String reason) {
-                console.err().println(version + ": left out, " + reason);
-            }
-        };
+    private Invocation invocation() {
+        CommandLine line = spec.root().commandLine();
+        return Invocation.of(console.environment(), line.getParseResult().expandedArgs());
     }
 
     private ReportDocument ofProject(String commit)
-            throws ConfigurationException, LaunchException, InterruptedException {
+            throws ConfigurationException, LaunchException, IOException, InterruptedException {
         if (!words.isEmpty() || flame.isPresent() || bisected.isPresent()) {
             throw wrong(
                     "--base found beside a library, a program, --flame or --bisect, expected it alone: the project's"
@@ -232,8 +237,13 @@ final class Upgrade implements Callable<Integer> {
         program.requireNone();
         List<ScopedLimit> parsed = limits(Optional.empty());
         console.err().println("Building and measuring the project at " + commit + " and as it stands");
-        return new ProjectBill(new Git(console.directory()), RunFolder.make(cleanup), cleanup)
-                .since(commit, meter(), parsed);
+        Path folder = RunFolder.make(cleanup).toRealPath();
+        return new ProjectBill(new WorkingCopy(console.directory(), folder, cleanup), folder, cleanup)
+                .since(
+                        commit,
+                        meter(),
+                        parsed,
+                        invocation().running("init", "--help").toString());
     }
 
     private UpgradeMeter meter() {

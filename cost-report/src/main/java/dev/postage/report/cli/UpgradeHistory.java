@@ -37,15 +37,17 @@ record UpgradeHistory(
         }
         ScenarioPlan asked = program.plan(typed.program().get(), console).called(LibraryUser.VERSION);
         ScenarioPlan plan = jvm.clock().map(asked::timed).orElse(asked);
+        List<String> named = names.size() == 2 ? List.of(names.get(1).split(",", -1)) : List.of();
         Releases releases = library.releases(
                 names.get(0),
+                named,
                 plan,
                 new UpgradeMeter(line, jvm, series(plan, program.at()), console, cleanup),
                 console,
                 cleanup);
-        List<String> versions = names.size() == 2 ? List.of(names.get(1).split(",", -1)) : releases.minors(MINORS);
+        List<String> versions = named.isEmpty() ? releases.minors(MINORS) : named;
         ReportDocument document = History.of(releases, versions);
-        String name = names.get(0).replaceFirst(".*:", "");
+        String name = names.get(0).replaceFirst("[^:]*:", "");
         console.out().print(HistoryTable.render(name, document, console.coloured(console.out())));
         console.out().flush();
         output.write(document, HistoryMarkdown.render(name, document), console);

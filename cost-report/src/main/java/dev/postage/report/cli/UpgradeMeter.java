@@ -14,11 +14,14 @@ import dev.postage.report.measure.Engine;
 import dev.postage.report.measure.PlannedScenario;
 import dev.postage.report.measure.Request;
 import dev.postage.report.measure.RunSeries;
+import dev.postage.report.render.text.ObstacleWords;
 import dev.postage.report.upgrade.Meter;
 import dev.postage.report.upgrade.ScenarioMeter;
 import dev.postage.report.verdict.Judge;
+import dev.postage.report.verdict.Judged;
 import dev.postage.report.verdict.Report;
 import dev.postage.report.verdict.ScenarioResult;
+import dev.postage.report.verdict.Verdict;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.List;
@@ -63,6 +66,15 @@ record UpgradeMeter(CommandLine line, JvmOptions jvm, RunSeries series, Console 
         Request request =
                 request(planned, new RunSeries(deliveries, false, 1), configuration.jobs(), configuration.owners());
         return measured(engine, Jobs.byDefault(request, configuration));
+    }
+
+    @Override
+    public List<String> obstacles(Judged result) {
+        return result.verdict() instanceof Verdict.NotComparable verdict
+                ? verdict.obstacles().stream()
+                        .flatMap(obstacle -> ObstacleWords.lines(obstacle, "").stream())
+                        .toList()
+                : List.of();
     }
 
     @Override

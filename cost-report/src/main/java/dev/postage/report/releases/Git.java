@@ -4,88 +4,80 @@ import dev.postage.report.launch.Cleanup;
 import dev.postage.report.launch.LaunchException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /**
- * The repository that a folder belongs to. Nothing in it is changed, but for folders that are checked out elsewhere and given up
- * again.
+ * Runs Git in a folder.
  *
- * @param directory the folder
+ * @param variables added to its environment
  */
-public record Git(Path directory) {
-    /** Hooks are for people, and an unfinished change needs somebody who has made it. */
-    private static final List<String> OURS = List.of(
-            "git", "-c", "core.hooksPath=/dev/null", "-c", "user.name=Postage", "-c", "user.email=postage@localhost");
+record Git(Path directory, Map<String, String> variables, Cleanup cleanup) {
+    /** No hooks, an author for temporary commits, and no side effects on the user's submodules. */
+    private static final List<String> SETTINGS = List.of(
+            "core.hooksPath=/dev/null", "user.name=Postage", "user.email=postage@localhost", "submodule.recurse=false");
 
-    /**
-     * The commit that a name stands for.
-     *
-     * @throws LaunchException when there is none, or no repository
-     */
-    public String commit(String revision, Cleanup cleanup) throws LaunchException, InterruptedException {
-        Tool.Result result =
-                said(List.of("rev-parse", "--verify", "--quiet", "--end-of-options", revision + "^{commit}"), cleanup);
-        Optional<String> hash = hash(result.text());
-        if (result.exitCode() != 0 || hash.isEmpty()) {
-            throw new LaunchException("no commit '" + revision + "' found in the repository of " + directory
-                    + (result.text().isBlank() ? "" : " (" + firstLine(result) + ")")
-                    + ", expected one: a server's checkout may hold the last commit alone, fetch the others first");
-        }
-        return hash.get();
+    /** A submodule in the output of {@code ls-tree -z}. */
+    private static final Pattern GITLINK = Pattern.compile("(?:^|\0)160000 commit ([0-9a-f]+)\t([^\0]+)");
+
+    Git(Path directory, Cleanup cleanup) {
+        this(directory, Map.of(), cleanup);
     }
 
-    /** The project as it stands: with changes that are not committed, without files that Git does not know. */
-    public String current(Cleanup cleanup) throws LaunchException, InterruptedException {
-        Optional<String> unfinished = hash(required(List.of("stash", "create"), cleanup));
-        return unfinished.isPresent() ? unfinished.get() : commit("HEAD", cleanup);
+    Git with(String variable, Path value) {
+        Map<String, String> all = new HashMap<>(variables);
+        all.put(variable, value.toString());
+        return new Git(directory, all, cleanup);
     }
 
-    /** Warnings may stand around it. */
+    /** The hash of the commit that a revision names; empty if the repository lacks it. */
+    Optional<String> commit(String revision) throws LaunchException, InterruptedException {
+        Tool.Result result = run("rev-parse", "--verify", "--quiet", "--end-of-options", revision + "^{commit}");
+        return result.exitCode() == 0 ? hash(result.text()) : Optional.empty();
+    }
+
+    /** Runs a command that prints a hash. */
+    String created(String... words) throws LaunchException, InterruptedException {
+        String text = required(words);
+        return hash(text).orElseThrow(() -> new LaunchException("git " + words[0] + " printed no hash: " + text));
+    }
+
+    /** Warnings may surround it. */
     private static Optional<String> hash(String text) {
         return text.lines().filter(line -> line.matches("[0-9a-f]{40,64}")).findFirst();
     }
 
-    /** The folder within its repository; empty for the repository's own. */
-    public String prefix(Cleanup cleanup) throws LaunchException, InterruptedException {
-        return required(List.of("rev-parse", "--show-prefix"), cleanup);
+    /** The commits of the submodules in a tree or commit, by their paths. */
+    Map<String, String> submodules(String tree) throws LaunchException, InterruptedException {
+        Map<String, String> commits = new LinkedHashMap<>();
+        GITLINK.matcher(required("ls-tree", "-r", "-z", "--full-tree", tree))
+                .results()
+                .forEach(link -> commits.put(link.group(2), link.group(1)));
+        return commits;
     }
 
-    /** Puts the files of a commit into a folder that is not there yet, until it is given up. */
-    public Cleanup.Held<Path> checkOut(String commit, Path folder, Cleanup cleanup)
-            throws LaunchException, InterruptedException {
-        Cleanup.Held<Path> held = cleanup.hold(() -> folder, this::giveUp);
-        required(List.of("worktree", "add", "--quiet", "--detach", folder.toString(), commit), cleanup);
-        return held;
-    }
-
-    private void giveUp(Path folder) {
-        try (Cleanup own = new Cleanup()) {
-            said(List.of("worktree", "remove", "--force", folder.toString()), own);
-        } catch (LaunchException gone) {
-            // its files are removed with the command's other ones, and Git forgets folders that are gone
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
-    }
-
-    private String required(List<String> words, Cleanup cleanup) throws LaunchException, InterruptedException {
-        Tool.Result result = said(words, cleanup);
+    /**
+     * What a command prints.
+     *
+     * @throws LaunchException if it fails
+     */
+    String required(String... words) throws LaunchException, InterruptedException {
+        Tool.Result result = run(words);
         if (result.exitCode() != 0) {
-            throw new LaunchException("git " + String.join(" ", words) + " ended with exit code " + result.exitCode()
-                    + ": " + firstLine(result));
+            throw new LaunchException("git " + words[0] + " failed in " + directory + ": "
+                    + result.text().lines().findFirst().orElse("exit code " + result.exitCode()));
         }
         return result.text().strip();
     }
 
-    private static String firstLine(Tool.Result result) {
-        return result.text().lines().findFirst().orElse("");
-    }
-
-    private Tool.Result said(List<String> words, Cleanup cleanup) throws LaunchException, InterruptedException {
-        List<String> command = new ArrayList<>(OURS);
-        command.addAll(words);
-        return new Tool(directory, Map.of(), "no git found, expected it on the PATH").run(command, cleanup);
+    Tool.Result run(String... words) throws LaunchException, InterruptedException {
+        List<String> command = new ArrayList<>(List.of("git"));
+        SETTINGS.forEach(setting -> command.addAll(List.of("-c", setting)));
+        command.addAll(List.of(words));
+        return new Tool(directory, variables, "git cannot be started: put it on the PATH").run(command, cleanup);
     }
 }

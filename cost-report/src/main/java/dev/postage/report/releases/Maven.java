@@ -2,83 +2,106 @@ package dev.postage.report.releases;
 
 import dev.postage.report.launch.Cleanup;
 import dev.postage.report.launch.LaunchException;
+import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * The Maven that a person's builds use, with its settings, mirrors and local repository.
  *
- * @param environment names it: {@code MAVEN_HOME}, else {@code PATH}
+ * @param command starts it
  * @param directory where it runs
  */
-public record Maven(Map<String, String> environment, Path directory) {
-    private static final Pattern MISSING = Pattern.compile(
-            "(?s).*(Could not find artifact|Failure to find|No versions available for|was not found in) .*");
-    private static final Pattern UNREACHED = Pattern.compile(
-            "(?s).*Could not transfer (?:artifact|metadata) \\S+ from/to (\\S+) \\(([^)]*)\\): ([^\\n]*).*");
+public record Maven(List<String> command, Path directory) {
+    /** Lists the jars of a project, in the order of its class path. */
+    static final String CLASS_PATH_GOAL = "org.apache.maven.plugins:maven-dependency-plugin:3.8.1:build-classpath";
+
+    static final String WRAPPER = Wrapper.WINDOWS ? "mvnw.cmd" : "mvnw";
+
+    private static final String EXECUTABLE = Wrapper.WINDOWS ? "mvn.cmd" : "mvn";
+    private static final String ERROR = "[ERROR] ";
+    private static final Pattern MISSING = Pattern.compile("Could not find (artifact|metadata) |Failure to find "
+            + "|No versions available for |was not found in |Failed to resolve version for ");
+    private static final Pattern UNREACHED =
+            Pattern.compile("Could not transfer (?:artifact|metadata) \\S+ from/to (\\S+) \\(([^)]*)\\): ([^\\n]*)");
 
     public Maven {
-        environment = Map.copyOf(environment);
+        command = List.copyOf(command);
+    }
+
+    /** The Maven in {@code MAVEN_HOME} or on the {@code PATH}; if there is none, the directory's {@code mvnw}. */
+    public static Maven installed(Map<String, String> environment, Path directory) {
+        Stream<Path> home = Stream.ofNullable(environment.get("MAVEN_HOME"))
+                .filter(folder -> !folder.isEmpty())
+                .map(folder -> Path.of(folder, "bin"));
+        Stream<Path> path = Stream.of(environment.getOrDefault("PATH", "").split(File.pathSeparator, -1))
+                .map(Path::of);
+        Optional<List<String>> found = Stream.concat(home, path)
+                .map(folder -> folder.resolve(EXECUTABLE).toAbsolutePath())
+                .filter(Files::isExecutable)
+                .findFirst()
+                .map(file -> List.of(file.toString()));
+        return new Maven(
+                found.or(() -> Wrapper.find(directory, WRAPPER).map(Wrapper::command))
+                        .orElse(List.of(EXECUTABLE)),
+                directory);
     }
 
     /**
-     * Runs it to its end.
+     * Runs it to its end, whether or not it succeeds.
      *
-     * @param wanted what is asked for, for error messages
-     * @throws LaunchException when it fails, or cannot be started
+     * @throws LaunchException if it cannot be started
      */
-    void run(List<String> words, String wanted, Cleanup cleanup) throws LaunchException, InterruptedException {
-        Tool.Result result = said(words, cleanup);
-        if (result.exitCode() != 0) {
-            throw new LaunchException(reason(wanted, result.text()));
-        }
-    }
-
-    /**
-     * Runs it to its end, however that is.
-     *
-     * @throws LaunchException when it cannot be started
-     */
-    public Tool.Result said(List<String> words, Cleanup cleanup) throws LaunchException, InterruptedException {
-        List<String> command = new ArrayList<>(List.of(executable(), "-q", "-B", "-ntp"));
-        command.addAll(words);
+    Tool.Result run(List<String> words, Cleanup cleanup) throws LaunchException, InterruptedException {
+        List<String> all = new ArrayList<>(command);
+        all.addAll(List.of("-q", "-B", "-ntp"));
+        all.addAll(words);
         return new Tool(
                         directory,
                         Map.of(),
-                        "no Maven found, expected mvn on the PATH or in MAVEN_HOME: it knows where your releases come from")
-                .run(command, cleanup);
+                        command.get(0) + " cannot be started. Put Maven on the PATH or set MAVEN_HOME, or add a working"
+                                + " mvnw to the project")
+                .run(all, cleanup);
     }
 
-    private String executable() {
-        boolean windows =
-                System.getProperty("os.name", "").toLowerCase(Locale.ROOT).startsWith("windows");
-        String name = windows ? "mvn.cmd" : "mvn";
-        String home = environment.getOrDefault("MAVEN_HOME", "");
-        Path ofHome = Path.of(home, "bin", name);
-        return !home.isEmpty() && Files.isExecutable(ofHome) ? ofHome.toString() : name;
+    /** Whether the output says that the repositories answered, but lack a file. */
+    static boolean lacksFile(String said) {
+        return MISSING.matcher(said).find() && !UNREACHED.matcher(said).find();
     }
 
     /** One sentence of the many that Maven says. */
     static String reason(String wanted, String said) {
         Matcher unreached = UNREACHED.matcher(said);
-        if (unreached.matches()) {
+        if (unreached.find()) {
             return wanted + " cannot be had, because the repository '" + unreached.group(1) + "' (" + unreached.group(2)
                     + ") does not answer: " + unreached.group(3).replaceAll(" -> \\[Help.*", "");
         }
-        if (MISSING.matcher(said).matches()) {
-            return "no " + wanted + " found in the repositories of your Maven, expected a release that is there: look"
-                    + " up its number";
+        if (lacksFile(said)) {
+            return "no " + wanted + " found in the repositories of your Maven. Check the version; if the library has"
+                    + " moved, write the release as GROUP:ARTIFACT:VERSION";
         }
-        String first = said.lines()
-                .filter(line -> line.startsWith("[ERROR] ") && line.length() > "[ERROR] ".length())
-                .findFirst()
-                .orElse(said.strip());
-        return wanted + " cannot be had: " + first.replace("[ERROR] ", "");
+        return wanted + " cannot be had: " + firstError(said);
+    }
+
+    static String firstError(String said) {
+        return errors(said).findFirst().orElse(said.strip());
+    }
+
+    /** The error lines of its output, without their prefix. */
+    static Stream<String> errors(String said) {
+        return said.lines()
+                .map(line -> line.replaceAll("\u001b\\[[0-9;]*m", ""))
+                .filter(line -> line.startsWith(ERROR))
+                .map(line -> line.substring(ERROR.length())
+                        .replaceAll(" -> \\[Help.*", "")
+                        .strip())
+                .filter(line -> !line.isEmpty());
     }
 }

@@ -1,16 +1,16 @@
 package dev.postage.report.releases;
 
 import java.io.IOException;
-import java.lang.module.ModuleDescriptor.Version;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -20,23 +20,13 @@ import java.util.stream.Stream;
  * @param versions in no order
  */
 record ReleaseList(Set<String> versions) {
-    /** Releases that nobody is meant to stay with. */
-    private static final Pattern EARLY =
-            Pattern.compile("(?i).*[.-](alpha|beta|b|m|cr|rc|snapshot|pre|preview|ea)[.-]?[0-9]*([.-].*)?");
-
     private static final Pattern LISTED = Pattern.compile("<version>([0-9][^<]*)</version>");
-
-    /** Words that say no more than a number alone. */
-    private static final Set<String> FINISHED = Set.of("RELEASE", "FINAL", "GA");
-
-    /** The part of a version that stays the same until there is a new minor release. */
-    private static final Pattern MINOR = Pattern.compile("^([0-9]+(\\.[0-9]+)?).*");
 
     ReleaseList {
         versions = Set.copyOf(versions);
     }
 
-    /** What Maven has noted beside the releases in the local repository. */
+    /** Reads the metadata that Maven has stored in a library's folder of the local repository. */
     static ReleaseList in(Path folder) throws IOException {
         Set<String> versions = new TreeSet<>();
         try (Stream<Path> files = Files.list(folder)) {
@@ -49,66 +39,70 @@ record ReleaseList(Set<String> versions) {
         return new ReleaseList(versions);
     }
 
-    /** The releases from one to another, both included, in ascending order; early ones only where one of these is such. */
+    /**
+     * The releases from one to another, both included, in ascending order. Pre-releases and dates are included only if
+     * one of the two is such a version.
+     */
     List<String> between(String first, String last) {
-        boolean early = isEarly(first) || isEarly(last);
-        Set<String> flavours = new TreeSet<>(List.of(flavour(first), flavour(last)));
+        Version from = new Version(first);
+        Version to = new Version(last);
         List<String> between = new ArrayList<>(List.of(first));
-        ascending(versions).stream()
-                .filter(version -> early || !isEarly(version))
-                .filter(version -> isEarly(version) || flavours.contains(flavour(version)))
-                .filter(version -> order(version).compareTo(order(first)) > 0
-                        && order(version).compareTo(order(last)) < 0)
-                .forEach(between::add);
+        leadingTo(to, from.variant())
+                .filter(version -> from.isPreRelease() || to.isPreRelease() || !version.isPreRelease())
+                .filter(version -> version.isDate() == from.isDate() || version.isDate() == to.isDate())
+                .filter(version -> version.compareTo(from) > 0 && version.compareTo(to) < 0)
+                .forEach(version -> between.add(version.text()));
         between.add(last);
         return between;
     }
 
-    /** The newest release of each of the last minor ones up to one, in ascending order. */
+    /** The newest patch of each of the last minor releases up to {@code last}, in ascending order. */
     List<String> minors(String last, int most) {
+        Version to = new Version(last);
         TreeMap<Version, String> newest = new TreeMap<>();
-        List<String> all = new ArrayList<>(ascending(versions));
-        all.add(last);
-        all.stream()
-                .filter(version -> version.equals(last) || !isEarly(version))
-                .filter(version -> flavour(version).equals(flavour(last)))
-                .filter(version -> order(version).compareTo(order(last)) <= 0)
-                .forEach(version ->
-                        newest.put(Version.parse(MINOR.matcher(version).replaceFirst("$1")), version));
+        leadingTo(to, "")
+                .filter(version -> !version.isPreRelease() && version.isDate() == to.isDate())
+                .filter(version -> version.compareTo(to) < 0)
+                .forEach(version -> newest.put(version.minor(), version.text()));
+        newest.put(to.minor(), last);
         List<String> minors = List.copyOf(newest.values());
         return minors.subList(Math.max(0, minors.size() - most), minors.size());
     }
 
-    /** The highest that is no early one; the highest of all where there is none. */
-    String newest() {
-        List<String> all = ascending(versions);
-        List<String> meant = all.stream().filter(version -> !isEarly(version)).toList();
-        return meant.isEmpty() ? all.get(all.size() - 1) : meant.get(meant.size() - 1);
+    /**
+     * The releases of one variant, preceded by those of an earlier variant from the time before it existed: Guava's
+     * {@code 23.1-jre} follows {@code 23.0}.
+     */
+    private Stream<Version> leadingTo(Version last, String earlierVariant) {
+        Version introduced = ascending()
+                .filter(version -> version.variant().equals(last.variant()) && !version.isPreRelease())
+                .findFirst()
+                .orElse(last)
+                .numbers();
+        return ascending()
+                .filter(version -> version.variant().equals(last.variant())
+                        || (version.variant().equals(earlierVariant)
+                                && version.numbers().compareTo(introduced) < 0));
     }
 
-    /** Whether one release has a lower number than another. */
-    static boolean isBefore(String first, String last) {
-        return order(first).compareTo(order(last)) < 0;
+    /**
+     * The newest release: no pre-release if there is another, a date only if most versions are dates, and the plain
+     * variant if there is one. Empty if nothing is listed.
+     */
+    Optional<String> newest() {
+        boolean dated = 2 * ascending().filter(Version::isDate).count() > versions.size();
+        Predicate<Version> usual = version -> version.isDate() == dated;
+        return ascending()
+                .filter(usual)
+                .max(Comparator.comparing((Version version) -> !version.isPreRelease())
+                        .thenComparing(Version::numbers)
+                        .thenComparing(version -> version.variant().isEmpty())
+                        .thenComparing(Comparator.naturalOrder()))
+                .map(Version::text);
     }
 
-    private static List<String> ascending(Collection<String> versions) {
-        return versions.stream()
-                .sorted((one, other) -> order(one).compareTo(order(other)))
-                .toList();
-    }
-
-    private static Version order(String version) {
-        return Version.parse(version);
-    }
-
-    /** What stands behind the numbers, such as {@code jre} and {@code android}: one is no successor of the other. */
-    private static String flavour(String version) {
-        String behind =
-                isEarly(version) ? "" : version.replaceAll("^[0-9.]+", "").replaceAll("[0-9]", "");
-        return FINISHED.contains(behind.toUpperCase(Locale.ROOT)) ? "" : behind;
-    }
-
-    private static boolean isEarly(String version) {
-        return EARLY.matcher(version).matches();
+    private Stream<Version> ascending() {
+        // sorted by text first, since Maven takes 1.0 and 1.0.0 for the same version
+        return versions.stream().sorted().map(Version::new).sorted();
     }
 }

@@ -2,173 +2,168 @@ package dev.postage.report.releases;
 
 import dev.postage.report.launch.Cleanup;
 import dev.postage.report.launch.LaunchException;
-import java.io.File;
-import java.io.IOException;
-import java.nio.file.Files;
+import dev.postage.report.releases.Resolver.Resolution;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * What the user's Maven finds in the repositories that its settings name. Threads: one.
+ * The releases of one library that the user's Maven finds in its repositories. A release is named as {@link
+ * Dependency#release} reads it. Not thread-safe.
  */
 public final class Repositories {
-    /** Lists the jars of a project, in the order of its class path. */
-    public static final String CLASS_PATH_GOAL =
-            "org.apache.maven.plugins:maven-dependency-plugin:3.8.1:build-classpath";
+    private final Library library;
+    private final List<Dependency> others;
+    private final Resolver resolver;
+    private final ReleaseIndex index;
 
-    /** Maven's word for the release that a repository calls its newest. */
-    private static final String NEWEST = "RELEASE";
-
-    private final Maven maven;
-    private final Path folder;
-    private final List<String> others;
+    /** Every name that the library has had: another dependency must not bring in a second copy under an old one. */
+    private final Set<Library> names = new LinkedHashSet<>();
 
     /**
-     * @param folder for what Maven is asked and says
-     * @param others further libraries that each release stands beside, as {@code GROUP:ARTIFACT:VERSION}, or as
-     *     {@code GROUP:ARTIFACT} for the version that the release brings of others of that group
+     * @param others further dependencies of the program
+     * @param folder for temporary files
      */
-    public Repositories(Maven maven, Path folder, List<String> others) {
-        this.maven = maven;
-        this.folder = folder;
+    public Repositories(Library library, List<Dependency> others, Maven maven, Path folder, Cleanup cleanup) {
+        this.library = library;
         this.others = List.copyOf(others);
+        this.resolver = new Resolver(maven, folder, cleanup);
+        this.index = new ReleaseIndex(resolver);
+        names.add(library);
     }
 
     /**
-     * The jars of a release, with all that they need at run time.
+     * The jars of a release and of the other dependencies, with all that they need at run time; never empty.
      *
-     * @throws LaunchException when there is no such release, when a repository cannot be reached, or when there is no Maven
+     * @throws LaunchException if there is no such release, a repository cannot be reached, or there is no Maven
      */
-    public List<Jar> jars(Library library, String version, Cleanup cleanup)
-            throws LaunchException, InterruptedException {
-        String wanted = library + ":" + version;
-        List<String> fixed = others.stream()
-                .filter(other -> other.split(":", -1).length == 3)
+    public List<Jar> jars(String release) throws LaunchException, InterruptedException {
+        Dependency wanted = located(release);
+        names.add(wanted.library());
+        List<Dependency> versioned = Stream.concat(
+                        Stream.of(wanted),
+                        others.stream().filter(other -> !other.version().isEmpty()))
                 .toList();
-        List<Jar> jars = resolved(with(wanted, fixed), library + " " + version, cleanup);
-        if (fixed.size() == others.size()) {
-            return jars;
+        Resolution plain = resolver.jars(versioned, List.of(), names);
+        if (!plain.lacksFile()) {
+            return completed(wanted, versioned, List.of(), plain);
         }
-        List<String> all = new ArrayList<>(fixed);
-        for (String other : others) {
-            if (!fixed.contains(other)) {
-                all.add(other + ":" + versionOfGroup(Library.parse(other), jars));
+        Resolution poms = resolver.poms(versioned);
+        if (poms.lacks(wanted) && !release.contains(":")) {
+            index.add(library, Optional.empty());
+            if (!located(release).equals(wanted)) {
+                return jars(release);
             }
         }
-        return resolved(with(wanted, all), library + " " + version, cleanup);
+        poms.required(versioned.stream().filter(poms::lacks).findFirst().orElse(wanted));
+        return withBoms(wanted, versioned, poms.files(), plain);
     }
 
-    /**
-     * The releases from one to another, both included, in ascending order; early ones only where one of these is such.
-     *
-     * @throws LaunchException as {@link #jars}
-     */
-    public List<String> between(Library library, String first, String last, Cleanup cleanup)
+    private Dependency located(String release) {
+        return index.publisher(release)
+                .map(publisher -> new Dependency(publisher, release))
+                .orElseGet(() -> Dependency.release(library, release));
+    }
+
+    /** All releases exist, but a jar is missing. That is in order for those that are packaged as a POM. */
+    private List<Jar> withBoms(Dependency wanted, List<Dependency> versioned, List<Jar> poms, Resolution plain)
             throws LaunchException, InterruptedException {
-        ReleaseList list = list(library, "[" + last + "," + last + ".1)", cleanup);
-        if (!list.versions().containsAll(List.of(first, last))) {
-            throw new LaunchException("no list of releases of " + library + " with " + first + " and " + last
-                    + " found in your repositories, expected one to look between them: compare two with"
-                    + " 'postage upgrade'");
+        List<Dependency> boms = poms.stream()
+                .filter(pom -> XmlFile.root(pom.file())
+                        .flatMap(project -> XmlFile.text(project, "packaging"))
+                        .equals(Optional.of("pom")))
+                .map(pom -> new Dependency(pom.library(), pom.version()))
+                .filter(versioned::contains)
+                .toList();
+        if (boms.isEmpty()) {
+            throw new LaunchException(wanted + " exists, but a jar is missing; check the classifier. Maven says: "
+                    + Maven.firstError(plain.result().text()));
         }
-        if (!ReleaseList.isBefore(first, last)) {
-            throw new LaunchException(
-                    first + ".." + last + " found, expected the earlier release first: " + last + ".." + first);
-        }
-        return list.between(first, last);
+        List<Dependency> jars =
+                versioned.stream().filter(each -> !boms.contains(each)).toList();
+        return completed(wanted, jars, boms, resolver.jars(jars, boms, names));
     }
 
-    /**
-     * The newest release of each of the last minor ones, in ascending order.
-     *
-     * @param most how many at most
-     * @throws LaunchException as {@link #jars}
-     */
-    public List<String> minors(Library library, int most, Cleanup cleanup)
+    /** Adds the dependencies without a version, which they get from a BOM or else from their group. */
+    private List<Jar> completed(Dependency wanted, List<Dependency> jars, List<Dependency> boms, Resolution versioned)
             throws LaunchException, InterruptedException {
-        ReleaseList list = list(library, NEWEST, cleanup);
-        return list.minors(list.newest(), most);
-    }
-
-    /**
-     * Asking for a range lets Maven fetch the list, which then lies beside the releases. It has to hold one release alone: Maven looks
-     * up what each of a range brings.
-     */
-    private ReleaseList list(Library library, String range, Cleanup cleanup)
-            throws LaunchException, InterruptedException {
-        Path releases = resolved(List.of(library + ":" + range), library + " " + range, cleanup).stream()
-                .filter(jar -> jar.artifact().equals(library.artifact()))
-                .map(jar -> jar.file().getParent().getParent())
-                .findFirst()
-                .orElseThrow(
-                        () -> new LaunchException("no jar of " + library + " found: it may be only a list of others"));
-        try {
-            return ReleaseList.in(releases);
-        } catch (IOException e) {
-            throw new LaunchException("the list of releases in " + releases + " cannot be read: " + e.getMessage());
+        List<Jar> found = versioned.required(wanted);
+        List<Dependency> open =
+                others.stream().filter(other -> other.version().isEmpty()).toList();
+        if (open.isEmpty()) {
+            return withoutPoms(wanted, found);
         }
+        Optional<Resolution> managed = boms.isEmpty()
+                ? Optional.empty()
+                : Optional.of(resolver.jars(
+                        Stream.concat(jars.stream(), open.stream()).toList(), boms, names));
+        if (managed.filter(Resolution::succeeded).isPresent()) {
+            return withoutPoms(wanted, managed.get().files());
+        }
+        List<Dependency> all = new ArrayList<>(jars);
+        for (Dependency other : open) {
+            boolean unmanaged = managed.isEmpty() || managed.get().lacksVersion(other);
+            all.add(unmanaged ? new Dependency(other.library(), versionOfGroup(other.library(), found)) : other);
+        }
+        return withoutPoms(wanted, resolver.jars(all, boms, names).required(wanted + " with " + open));
     }
 
-    private static List<String> with(String wanted, List<String> others) {
-        return Stream.concat(Stream.of(wanted), others.stream()).toList();
+    private static List<Jar> withoutPoms(Dependency wanted, List<Jar> files) throws LaunchException {
+        List<Jar> jars = files.stream().filter(file -> !file.isPom()).toList();
+        if (jars.isEmpty()) {
+            throw new LaunchException(wanted + " is a BOM and has no jar. Name each library that the program uses"
+                    + " with --with, without a version: the BOM sets it");
+        }
+        return jars;
     }
 
     /** Libraries of one group are made to be used together. */
     private static String versionOfGroup(Library other, List<Jar> jars) throws LaunchException {
-        Path group = Path.of(other.group().replace('.', '/'));
-        return jars.stream()
-                .filter(jar -> jar.file()
-                        .toAbsolutePath()
-                        .getParent()
-                        .getParent()
-                        .getParent()
-                        .endsWith(group))
+        List<Jar> group = jars.stream()
+                .filter(jar -> jar.library().group().equals(other.group()))
+                .toList();
+        return Stream.concat(group.stream().filter(jar -> jar.artifact().equals(other.artifact())), group.stream())
                 .map(Jar::version)
                 .findFirst()
-                .orElseThrow(() -> new LaunchException("nothing of " + other.group() + " found among what the release"
-                        + " brings, expected it to tell the version: write --with " + other + ":VERSION"));
+                .orElseThrow(() -> new LaunchException("--with " + other + " needs a version, because the release"
+                        + " neither manages it nor brings another library of " + other.group()));
     }
 
-    private List<Jar> resolved(List<String> libraries, String wanted, Cleanup cleanup)
-            throws LaunchException, InterruptedException {
-        try {
-            Path pom = Files.writeString(folder.resolve("pom.xml"), pom(libraries));
-            Path classPath = folder.resolve("class-path");
-            Files.deleteIfExists(classPath);
-            maven.run(
-                    List.of(
-                            "-f",
-                            pom.toString(),
-                            CLASS_PATH_GOAL,
-                            "-DincludeScope=runtime",
-                            "-Dmdep.outputFile=" + classPath),
-                    wanted,
-                    cleanup);
-            return jars(classPath);
-        } catch (IOException e) {
-            throw new LaunchException("the jars of " + wanted + " cannot be listed: " + e.getMessage());
+    /**
+     * The releases from one to another, both included, in ascending order; empty if the repositories do not list both.
+     *
+     * @throws LaunchException if a repository cannot be reached
+     */
+    public List<String> between(String first, String last) throws LaunchException, InterruptedException {
+        Dependency from = located(first);
+        Dependency to = located(last);
+        index.add(from.library(), Optional.of(from.version()));
+        index.add(to.library(), Optional.of(to.version()));
+        if (!index.releases().versions().containsAll(List.of(from.version(), to.version()))) {
+            return List.of();
         }
+        List<String> between = new ArrayList<>(index.releases().between(from.version(), to.version()));
+        between.set(0, first);
+        between.set(between.size() - 1, last);
+        return between;
     }
 
-    /** The jars in a file that {@link #CLASS_PATH_GOAL} has written. */
-    public static List<Jar> jars(Path classPath) throws IOException {
-        return Stream.of(Files.readString(classPath).strip().split(File.pathSeparator, -1))
-                .filter(entry -> !entry.isEmpty())
-                .map(jar -> Jar.of(Path.of(jar)))
-                .toList();
-    }
-
-    private static String pom(List<String> libraries) {
-        StringBuilder dependencies = new StringBuilder();
-        for (String library : libraries) {
-            String[] words = library.split(":", 3);
-            dependencies.append("<dependency><groupId>" + words[0] + "</groupId><artifactId>" + words[1]
-                    + "</artifactId><version>" + words[2].replace("&", "&amp;").replace("<", "&lt;")
-                    + "</version></dependency>");
-        }
-        return "<project><modelVersion>4.0.0</modelVersion><groupId>x</groupId><artifactId>x</artifactId><version>1</version>"
-                + "<dependencies>" + dependencies + "</dependencies></project>";
+    /**
+     * The newest patch of each of the last minor releases, in ascending order.
+     *
+     * @param most how many at most
+     * @throws LaunchException if a repository cannot be reached, or lists no release
+     */
+    public List<String> minors(int most) throws LaunchException, InterruptedException {
+        index.add(library, Optional.empty());
+        ReleaseList list = index.releases();
+        String newest = list.newest()
+                .orElseThrow(() -> new LaunchException("your Maven repositories list no releases of " + library
+                        + ": check its name, or give the versions after it, separated by commas"));
+        return list.minors(newest, most);
     }
 }

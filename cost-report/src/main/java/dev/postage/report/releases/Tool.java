@@ -7,9 +7,10 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 
 /**
- * A program of the user's that helps to build another: Maven, Git, a compiler, a shell.
+ * A program of the user's that helps to build another: Maven, Gradle, Git, a compiler, a shell.
  *
  * @param directory where it runs
  * @param variables of its environment, beside those that the command has
@@ -27,7 +28,19 @@ public record Tool(Path directory, Map<String, String> variables, String missing
      * @param exitCode 0 when all went well
      * @param text all that it printed
      */
-    public record Result(int exitCode, String text) {}
+    public record Result(int exitCode, String text) {
+        private static final int SUMMARY_LINES = 3;
+
+        /** The exit code and the first lines of output, on one line. */
+        String summary() {
+            return "exit code " + exitCode
+                    + text.lines()
+                            .filter(line -> !line.isBlank())
+                            .limit(SUMMARY_LINES)
+                            .map(line -> ": " + line.strip())
+                            .collect(Collectors.joining());
+        }
+    }
 
     /**
      * Runs it to its end, without input.

@@ -1,2 +1,2 @@
-/** Releases of libraries, as the user's own Maven finds them. */
+/** Drives the user's own tools: Maven finds releases of libraries, Git checks out commits, Maven or Gradle builds them. */
 package dev.postage.report.releases;

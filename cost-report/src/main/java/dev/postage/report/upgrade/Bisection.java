@@ -41,14 +41,13 @@ public final class Bisection {
      * The release by which a metric went more than half of the way between two others: smaller steps, and differences between
      * neighbours, are not taken for it.
      *
+     * @param all the releases to search, in ascending order
      * @param asked the metric; without it the one that moved most between the two
      * @throws LaunchException also where the two cost the same
      */
-    public Found between(String first, String last, Optional<Metric> asked)
-            throws LaunchException, InterruptedException {
-        List<String> all = releases.between(first, last);
-        Release lowest = releases.release(first);
-        Release highest = releases.release(last);
+    public Found among(List<String> all, Optional<Metric> asked) throws LaunchException, InterruptedException {
+        Release lowest = releases.release(all.get(0));
+        Release highest = releases.release(all.get(all.size() - 1));
         Metric metric = asked.orElseGet(() -> most(lowest, highest));
         steps.measured(lowest, metric);
         steps.measured(highest, metric);

@@ -36,8 +36,9 @@ final class Doubts {
         thrown(after, before).ifSome(all);
         thrown(before, after).ifSome(all);
         if (!grew(before.cost(), after.cost())) {
-            all.add("No count has grown. Where the new release is slower all the same, its threads wait or are in each"
-                    + " other's way, which no count shows: 'postage profile' does.");
+            all.add(
+                    "No count has grown. If the new release is slower anyway, its threads probably wait or contend, which"
+                            + " only a sampling profiler shows.");
         }
         return all;
     }

@@ -33,12 +33,12 @@ final class FileTree {
         }
     }
 
-    /** Files of a folder whose names end so, by name; none where there is no folder. */
+    /** The files in and below a folder that have this ending, sorted; none if there is no such folder. */
     static List<Path> files(Path folder, String ending) throws IOException {
         if (!Files.isDirectory(folder)) {
             return List.of();
         }
-        try (Stream<Path> files = Files.list(folder)) {
+        try (Stream<Path> files = Files.walk(folder)) {
             return files.filter(file -> file.toString().endsWith(ending))
                     .sorted()
                     .toList();

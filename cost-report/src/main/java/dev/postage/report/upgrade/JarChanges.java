@@ -2,43 +2,85 @@ package dev.postage.report.upgrade;
 
 import dev.postage.report.document.JarChange;
 import dev.postage.report.releases.Jar;
-import java.util.ArrayList;
+import dev.postage.report.releases.Library;
+import dev.postage.report.releases.Version;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/** Finds the jars that differ. */
-final class JarChanges {
-    private JarChanges() {}
+/** Finds the jars that differ between two class paths. */
+record JarChanges(List<Jar> before, List<Jar> after) {
 
     /**
-     * All that differ, those first that were asked for, then by name.
+     * All that differ: first those that were asked for, then by name.
      *
-     * @param named whether a jar of this name was asked for
+     * @param named whether an artifact ID was asked for
      */
-    static List<JarChange> between(List<Jar> before, List<Jar> after, Predicate<String> named) {
-        Map<String, String> old = versions(before);
-        Map<String, String> present = versions(after);
-        TreeSet<String> artifacts = new TreeSet<>(old.keySet());
-        artifacts.addAll(present.keySet());
-        List<JarChange> changes = new ArrayList<>();
-        for (String artifact : artifacts) {
-            Optional<String> was = Optional.ofNullable(old.get(artifact));
-            Optional<String> is = Optional.ofNullable(present.get(artifact));
-            if (!was.equals(is)) {
-                changes.add(new JarChange(artifact, was, is, named.test(artifact)));
-            }
-        }
-        changes.sort(Comparator.comparing(change -> !change.named()));
-        return changes;
+    List<JarChange> list(Predicate<String> named) {
+        return libraries()
+                .filter(library -> moved(library) || !versions(before, library).equals(versions(after, library)))
+                .map(library -> new JarChange(
+                        label(library),
+                        versions(before, library),
+                        versions(after, library),
+                        named.test(library.artifact())))
+                .distinct()
+                .sorted(Comparator.comparing((JarChange change) -> !change.named())
+                        .thenComparing(JarChange::artifact))
+                .toList();
     }
 
-    private static Map<String, String> versions(List<Jar> jars) {
-        return jars.stream().collect(Collectors.toMap(Jar::artifact, Jar::version, (one, other) -> one, TreeMap::new));
+    /** A sentence for each library that has changed its group. */
+    List<String> notes() {
+        return libraries()
+                .filter(this::moved)
+                .map(library -> library.artifact() + " has moved from the group "
+                        + groups(before, library).get(0) + " to "
+                        + groups(after, library).get(0) + ".")
+                .distinct()
+                .toList();
+    }
+
+    private Stream<Library> libraries() {
+        return Stream.concat(before.stream(), after.stream()).map(Jar::library).distinct();
+    }
+
+    private boolean moved(Library library) {
+        List<String> was = groups(before, library);
+        List<String> is = groups(after, library);
+        return was.size() == 1 && is.size() == 1 && !was.equals(is) && !was.contains("") && !is.contains("");
+    }
+
+    /** The group is shown only if it is needed to tell two jars of one class path apart. */
+    private String label(Library library) {
+        boolean ambiguous =
+                groups(before, library).size() > 1 || groups(after, library).size() > 1;
+        return ambiguous ? library.toString() : library.jarName();
+    }
+
+    private static List<String> groups(List<Jar> jars, Library library) {
+        return jars.stream()
+                .map(Jar::library)
+                .filter(other -> other.jarName().equals(library.jarName()))
+                .map(Library::group)
+                .distinct()
+                .toList();
+    }
+
+    /** Modules of one project may use several. */
+    private Optional<String> versions(List<Jar> jars, Library library) {
+        String label = label(library);
+        return Optional.of(jars.stream()
+                        .filter(jar -> label.equals(jar.library().jarName())
+                                || label.equals(jar.library().toString()))
+                        .map(jar -> new Version(jar.version()))
+                        .distinct()
+                        .sorted()
+                        .map(Version::text)
+                        .collect(Collectors.joining(", ")))
+                .filter(versions -> !versions.isEmpty());
     }
 }

@@ -6,33 +6,34 @@ import dev.postage.report.document.ReportDocument;
 import dev.postage.report.document.Upgrade;
 import dev.postage.report.launch.Cleanup;
 import dev.postage.report.launch.LaunchException;
-import dev.postage.report.releases.Git;
+import dev.postage.report.releases.Build;
+import dev.postage.report.releases.BuiltModule;
 import dev.postage.report.releases.Jar;
+import dev.postage.report.releases.WorkingCopy;
 import dev.postage.report.verdict.ScopedLimit;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What a Maven project's messages cost as it stands, held against one of its commits. Both are built and measured in one folder after
- * the other, so that not even its name differs; the user's own files are left alone.
+ * Compares what a project's messages cost now with what they cost at one of its commits. Both are built and measured in
+ * the same folder, one after the other, so that not even its name differs; the user's own files are left alone.
  */
 public final class ProjectBill {
-    private final Git git;
+    private static final String NOW = "the project as it stands";
+
+    private final WorkingCopy repository;
     private final Path folder;
     private final Cleanup cleanup;
 
-    /**
-     * @param git the repository, in the project's folder
-     * @param folder for files of this measurement alone
-     */
-    public ProjectBill(Git git, Path folder, Cleanup cleanup) {
-        this.git = git;
+    /** @param folder for files of this measurement alone; a real path, as build tools report it */
+    public ProjectBill(WorkingCopy repository, Path folder, Cleanup cleanup) {
+        this.repository = repository;
         this.folder = folder;
         this.cleanup = cleanup;
     }
@@ -42,79 +43,90 @@ public final class ProjectBill {
      *
      * @param base names the commit
      * @param limits besides those of the scenarios
-     * @throws LaunchException when one of them does not build, and when there is nothing to measure
-     * @throws ConfigurationException when scenarios are not understood
+     * @param setupHelp a command that explains how to write a first scenario
+     * @throws LaunchException if one of them does not build, or if there is nothing to measure
+     * @throws ConfigurationException if a {@code postage.yaml} is invalid
      */
-    public ReportDocument since(String base, ScenarioMeter meter, List<ScopedLimit> limits)
+    public ReportDocument since(String base, ScenarioMeter meter, List<ScopedLimit> limits, String setupHelp)
             throws LaunchException, ConfigurationException, InterruptedException {
-        String before = git.commit(base, cleanup);
-        String now = git.current(cleanup);
+        String before = repository.commit(base);
+        String now = repository.snapshot();
         ProjectScenarios scenarios = new ProjectScenarios(base, meter, limits);
-        ProjectTests tests = new ProjectTests(base, folder.resolve("tests"), cleanup);
-        Map<String, ReportDocument> all = new LinkedHashMap<>();
+        ProjectTests tests = new ProjectTests(base, folder.resolve("tests"));
         try {
             List<Jar> jars;
             try (Cleanup.Held<Path> place = checkedOut(before)) {
-                Checkout checkout = checkout(base, place.value());
-                List<Module> modules = checkout.built(cleanup);
+                Build build = build(base, place.value());
+                List<BuiltModule> modules = compiled(build, base);
                 scenarios.record(modules);
-                tests.record(checkout, modules);
-                jars = jars(modules, place.value());
+                tests.record(build, modules);
+                jars = libraries(modules, place.value());
             }
             try (Cleanup.Held<Path> place = checkedOut(now)) {
-                Checkout checkout = checkout("the project as it stands", place.value());
-                List<Module> modules = checkout.built(cleanup);
-                all.putAll(scenarios.compared(modules));
-                all.putAll(tests.compared(checkout, modules));
-                String poms = modules.stream().map(ProjectBill::pom).collect(Collectors.joining());
-                requireSome(all);
+                Build build = build(NOW, place.value());
+                List<BuiltModule> modules = compiled(build, NOW);
+                Map<String, ReportDocument> all = new LinkedHashMap<>(scenarios.compared(modules));
+                all.putAll(tests.compared(build, modules));
+                requireSome(all, tests.notes(), setupHelp);
+                JarChanges changes = new JarChanges(jars, libraries(modules, place.value()));
                 return ReportDocument.merged(all)
                         .of(new Upgrade(
-                                JarChanges.between(
-                                        jars,
-                                        jars(modules, place.value()),
-                                        artifact -> poms.contains("<artifactId>" + artifact + "</artifactId>")),
-                                notes(scenarios, tests)));
+                                changes.list(artifact -> modules.stream()
+                                        .anyMatch(module -> module.declared().contains(artifact))),
+                                Stream.of(changes.notes(), scenarios.notes(), tests.notes())
+                                        .flatMap(List::stream)
+                                        .distinct()
+                                        .toList()));
             }
-        } catch (IOException | DocumentException e) {
-            throw new LaunchException("what tests have measured cannot be read: " + e.getMessage());
+        } catch (IOException | UncheckedIOException | DocumentException e) {
+            throw new LaunchException("a file of the build cannot be read: " + e.getMessage());
         }
     }
 
-    private static List<String> notes(ProjectScenarios scenarios, ProjectTests tests) {
-        return Stream.concat(scenarios.notes().stream(), tests.notes().stream()).toList();
-    }
-
-    private static void requireSome(Map<String, ReportDocument> all) throws LaunchException {
+    private static void requireSome(Map<String, ReportDocument> all, List<String> skipped, String setupHelp)
+            throws LaunchException {
         if (all.isEmpty()) {
             throw new LaunchException(
-                    "neither a postage.yaml nor tests with @MessageCost found in the project, expected"
-                            + " something to measure: 'postage init' writes the first scenario");
+                    skipped.isEmpty()
+                            ? "there is nothing to measure: Git tracks neither a postage.yaml nor tests with"
+                                    + " @MessageCost in this project. To write a first scenario, see: " + setupHelp
+                            : "nothing was measured. " + String.join(" ", skipped));
         }
     }
 
     private Cleanup.Held<Path> checkedOut(String commit) throws LaunchException, InterruptedException {
-        return git.checkOut(commit, folder.resolve("project"), cleanup);
+        return repository.checkOut(commit, folder.resolve("project"));
     }
 
-    private Checkout checkout(String name, Path place) throws LaunchException, InterruptedException {
-        return new Checkout(name, place.resolve(git.prefix(cleanup)));
+    private Build build(String name, Path place) throws LaunchException, IOException, InterruptedException {
+        Path scratch = folder.resolve("build");
+        FileTree.delete(scratch);
+        return Build.in(
+                        place.resolve(repository.prefix()),
+                        repository.directory(),
+                        Files.createDirectory(scratch),
+                        cleanup)
+                .orElseThrow(() -> new LaunchException(name + " has no pom.xml, build.gradle or settings.gradle in this"
+                        + " folder. Run the command in the folder of a Maven or Gradle project that Git tracks"));
     }
 
-    /** Those of libraries: the project's own modules are another version of themselves anyway. */
-    private static List<Jar> jars(List<Module> modules, Path project) {
+    private List<BuiltModule> compiled(Build build, String name)
+            throws LaunchException, IOException, InterruptedException {
+        try {
+            return build.compile(name);
+        } catch (LaunchException e) {
+            throw repository
+                    .submoduleAdvice()
+                    .map(advice -> new LaunchException(e.getMessage() + " " + advice))
+                    .orElse(e);
+        }
+    }
+
+    /** Leaves out the project's own modules, which differ anyway. */
+    private static List<Jar> libraries(List<BuiltModule> modules, Path project) {
         return modules.stream()
-                .flatMap(module -> module.jars().stream())
+                .flatMap(module -> module.classPath().stream())
                 .filter(jar -> !jar.file().startsWith(project))
                 .toList();
-    }
-
-    private static String pom(Module module) {
-        try {
-            return Files.readString(module.folder().resolve("pom.xml"));
-        } catch (IOException unreadable) {
-            // Maven has read it, and all it tells here is which jar comes first
-            return "";
-        }
     }
 }

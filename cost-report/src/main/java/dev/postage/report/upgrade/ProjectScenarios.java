@@ -7,6 +7,7 @@ import dev.postage.report.config.ConfiguredScenario;
 import dev.postage.report.cost.Cost;
 import dev.postage.report.document.ReportDocument;
 import dev.postage.report.launch.LaunchException;
+import dev.postage.report.releases.BuiltModule;
 import dev.postage.report.verdict.Failed;
 import dev.postage.report.verdict.Judge;
 import dev.postage.report.verdict.Judged;
@@ -14,12 +15,15 @@ import dev.postage.report.verdict.Limit;
 import dev.postage.report.verdict.Report;
 import dev.postage.report.verdict.ScenarioResult;
 import dev.postage.report.verdict.ScopedLimit;
+import java.io.File;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** The configured scenarios of a project, held against what they cost at an earlier commit. Threads: one. */
 final class ProjectScenarios {
@@ -45,15 +49,15 @@ final class ProjectScenarios {
     }
 
     /** Measures the earlier commit. */
-    void record(List<Module> modules) throws LaunchException, ConfigurationException, InterruptedException {
-        for (Module module : modules) {
-            if (Files.isRegularFile(module.scenarios())) {
+    void record(List<BuiltModule> modules) throws LaunchException, ConfigurationException, InterruptedException {
+        for (BuiltModule module : modules) {
+            if (Files.isRegularFile(file(module))) {
                 recorded.put(module.name(), BaselineFile.of(before, costs(module)));
             }
         }
     }
 
-    private List<Cost> costs(Module module) throws LaunchException, ConfigurationException, InterruptedException {
+    private List<Cost> costs(BuiltModule module) throws LaunchException, ConfigurationException, InterruptedException {
         List<Cost> costs = new ArrayList<>();
         for (ScenarioResult result : report(configuration(module)).results()) {
             if (result instanceof Judged judged) {
@@ -66,11 +70,11 @@ final class ProjectScenarios {
     }
 
     /** Measures the later commit: one report for each module that has scenarios. */
-    Map<String, ReportDocument> compared(List<Module> modules)
+    Map<String, ReportDocument> compared(List<BuiltModule> modules)
             throws LaunchException, ConfigurationException, InterruptedException {
         Map<String, ReportDocument> all = new LinkedHashMap<>();
-        for (Module module : modules) {
-            if (Files.isRegularFile(module.scenarios())) {
+        for (BuiltModule module : modules) {
+            if (Files.isRegularFile(file(module))) {
                 Configuration configuration = configuration(module);
                 List<ScenarioResult> results = new ArrayList<>();
                 for (ScenarioResult result : report(configuration).results()) {
@@ -96,7 +100,7 @@ final class ProjectScenarios {
         }
     }
 
-    private Judged judged(Cost cost, Module module, Configuration configuration) {
+    private Judged judged(Cost cost, BuiltModule module, Configuration configuration) {
         String name = cost.scenario().name();
         Optional<BaselineFile> baseline = Optional.ofNullable(recorded.get(module.name()))
                 .filter(file -> file.scenarios().containsKey(name));
@@ -119,7 +123,14 @@ final class ProjectScenarios {
                         .toList());
     }
 
-    private static Configuration configuration(Module module) throws ConfigurationException {
-        return Configuration.read(module.scenarios(), Optional.of(module.classPath()), module.label("postage.yaml"));
+    private static Configuration configuration(BuiltModule module) throws ConfigurationException {
+        String classPath = module.classPath().stream()
+                .map(entry -> entry.file().toString())
+                .collect(Collectors.joining(File.pathSeparator));
+        return Configuration.read(file(module), Optional.of(classPath), module.label("postage.yaml"));
+    }
+
+    private static Path file(BuiltModule module) {
+        return module.folder().resolve("postage.yaml");
     }
 }

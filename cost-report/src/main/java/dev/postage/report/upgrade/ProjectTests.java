@@ -3,8 +3,10 @@ package dev.postage.report.upgrade;
 import dev.postage.report.document.DocumentException;
 import dev.postage.report.document.Measured;
 import dev.postage.report.document.ReportDocument;
-import dev.postage.report.launch.Cleanup;
 import dev.postage.report.launch.LaunchException;
+import dev.postage.report.releases.Build;
+import dev.postage.report.releases.BuiltModule;
+import dev.postage.report.releases.TestRun;
 import dev.postage.report.verdict.Failed;
 import dev.postage.report.verdict.Report;
 import java.io.IOException;
@@ -14,123 +16,158 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** The tests with limits of a project, held against what they cost at an earlier commit. Threads: one. */
+/** Compares a project's tests with {@code @MessageCost} with what they cost at an earlier commit. Not thread-safe. */
 final class ProjectTests {
-    private static final String RESULT = ".json";
-
-    /** What a test leaves in the place of a result when its body has failed: a sentence. */
-    private static final String FAILURE = ".failed";
+    /** Starts the last line of a {@code .failed} file; older versions of postage-junit do not write it. */
+    private static final String TEST_NAME = "test: ";
 
     private final String before;
     private final Path kept;
-    private final Cleanup cleanup;
     private final List<String> notes = new ArrayList<>();
 
     /**
      * @param before what the earlier commit is called
-     * @param kept a folder for what is recorded there
+     * @param kept a folder for the baselines that are recorded there
      */
-    ProjectTests(String before, Path kept, Cleanup cleanup) {
+    ProjectTests(String before, Path kept) {
         this.before = before;
         this.kept = kept;
-        this.cleanup = cleanup;
     }
 
-    /** Sentences on tests that cannot be held against anything. */
+    /** Sentences about tests that were skipped or have no baseline. */
     List<String> notes() {
         return notes;
     }
 
-    /** Measures the earlier commit. What was recorded there before may be of any machine and time, and does not count. */
-    void record(Checkout checkout, List<Module> modules) throws IOException, LaunchException, InterruptedException {
-        List<String> tests = annotated(modules);
+    /** Measures the earlier commit. Committed baselines are ignored, since they may be from any machine and time. */
+    void record(Build build, List<BuiltModule> modules) throws IOException, LaunchException, InterruptedException {
+        Map<BuiltModule, List<CostTest>> tests = find(modules);
         if (tests.isEmpty()) {
             return;
         }
-        for (Module module : modules) {
-            FileTree.delete(module.recorded());
+        for (BuiltModule module : tests.keySet()) {
+            FileTree.delete(baselines(module));
         }
-        checkout.tested(tests, "renew", cleanup);
-        for (Module module : modules) {
-            if (Files.isDirectory(module.recorded())) {
-                FileTree.copy(module.recorded(), of(module));
+        build.test(modules, classes(tests), "renew")
+                .breakdown()
+                .ifPresent(why -> notes.add("The tests of " + before + " did not run to their end: " + why));
+        for (BuiltModule module : tests.keySet()) {
+            if (Files.isDirectory(baselines(module))) {
+                FileTree.copy(baselines(module), kept(module));
             }
         }
     }
 
-    /** Measures the later commit: one report for each test; none where no test has a limit. */
-    Map<String, ReportDocument> compared(Checkout checkout, List<Module> modules)
+    /** Measures the later commit: one report for each invocation of a test that was not skipped. */
+    Map<String, ReportDocument> compared(Build build, List<BuiltModule> modules)
             throws IOException, DocumentException, LaunchException, InterruptedException {
-        List<String> tests = annotated(modules);
+        Map<BuiltModule, List<CostTest>> tests = find(modules);
         if (tests.isEmpty()) {
             return Map.of();
         }
-        for (Module module : modules) {
-            FileTree.delete(module.recorded());
-            if (Files.isDirectory(of(module))) {
-                FileTree.copy(of(module), module.recorded());
+        for (BuiltModule module : tests.keySet()) {
+            FileTree.delete(baselines(module));
+            if (Files.isDirectory(kept(module))) {
+                FileTree.copy(kept(module), baselines(module));
             }
+            // tests write no results unless a folder of this name, or target, exists
+            Files.createDirectories(module.folder().resolve("build"));
         }
-        String said = checkout.tested(tests, "compare", cleanup);
-        Map<String, ReportDocument> results = new LinkedHashMap<>();
-        for (Module module : modules) {
-            results.putAll(results(module));
-            for (String test : module.annotatedTests()) {
-                if (results.keySet().stream().noneMatch(label -> label.startsWith(module.label(test)))) {
-                    results.put(module.label(test), failed(test, "it has not run: " + error(said)));
+        TestRun run = build.test(modules, classes(tests), "compare");
+        Map<String, ReportDocument> all = new LinkedHashMap<>();
+        for (Map.Entry<BuiltModule, List<CostTest>> entry : tests.entrySet()) {
+            audited(entry.getKey(), entry.getValue(), run)
+                    .forEach((name, result) -> all.put(entry.getKey().label(name), result));
+        }
+        return all;
+    }
+
+    private Map<String, ReportDocument> audited(BuiltModule module, List<CostTest> tests, TestRun run)
+            throws IOException, DocumentException {
+        Map<String, ReportDocument> results = results(module);
+        results.values().stream()
+                .flatMap(result -> result.measured().stream())
+                .filter(measured -> measured.before().isEmpty()
+                        && measured.judgement().obstacles().isEmpty())
+                .map(Measured::name)
+                .forEach(name -> notes.add(
+                        name + " was not measured with " + before + ": there is nothing to compare it with."));
+        TestAudit audit = new TestAudit(
+                List.copyOf(results.values()),
+                run.outcomes().stream()
+                        .filter(outcome -> outcome.module().equals(module.folder()))
+                        .toList(),
+                run.breakdown());
+        for (CostTest test : tests) {
+            // an overload may have a result under the same name
+            audit.failure(test).ifPresent(failure -> results.put(test.name() + " ", report(failure)));
+            audit.note(test).ifPresent(notes::add);
+        }
+        return results;
+    }
+
+    /** By the names of their scenarios. */
+    private Map<String, ReportDocument> results(BuiltModule module) throws IOException, DocumentException {
+        Map<String, ReportDocument> results = new TreeMap<>();
+        for (Path folder : resultFolders(module)) {
+            for (Path file : FileTree.files(folder, ".json")) {
+                ReportDocument result = ReportDocument.read(Files.readString(file));
+                if (result.scenarios().size() == 1) {
+                    results.put(result.scenarios().get(0).name(), result.against(before));
+                }
+            }
+            for (Path file : FileTree.files(folder, ".failed")) {
+                List<String> lines = Files.readString(file).strip().lines().toList();
+                if (lines.size() > 1 && lines.get(lines.size() - 1).startsWith(TEST_NAME)) {
+                    String name = lines.get(lines.size() - 1).substring(TEST_NAME.length());
+                    results.put(name, report(new Failed(name, lines.get(0))));
                 }
             }
         }
         return results;
     }
 
-    private Path of(Module module) {
+    private static Set<Path> resultFolders(BuiltModule module) {
+        return new TreeSet<>(List.of(
+                module.output().resolve("postage"),
+                module.folder().resolve(Path.of("target", "postage")),
+                module.folder().resolve(Path.of("build", "postage"))));
+    }
+
+    /** Where postage-junit keeps them. */
+    private static Path baselines(BuiltModule module) {
+        Path tests = module.folder().resolve(Path.of("src", "test"));
+        return (Files.isDirectory(tests) ? tests : module.folder()).resolve("postage");
+    }
+
+    private Path kept(BuiltModule module) {
         return kept.resolve(module.name()).resolve("recorded");
     }
 
-    private Map<String, ReportDocument> results(Module module) throws IOException, DocumentException {
-        Map<String, ReportDocument> results = new LinkedHashMap<>();
-        for (Path file : FileTree.files(module.results(), RESULT)) {
-            ReportDocument result = ReportDocument.read(Files.readString(file));
-            for (Measured measured : result.measured()) {
-                if (measured.before().isEmpty()) {
-                    notes.add(measured.name() + " was not measured with " + before
-                            + ": there is nothing to compare it with.");
-                }
-            }
-            results.put(module.label(name(file, RESULT)), result.against(before));
+    private static ReportDocument report(Failed failure) {
+        return ReportDocument.of(new Report(List.of(failure), false));
+    }
+
+    /** Leaves out modules without such tests. */
+    private static Map<BuiltModule, List<CostTest>> find(List<BuiltModule> modules) throws IOException {
+        Map<BuiltModule, List<CostTest>> tests = new LinkedHashMap<>();
+        for (BuiltModule module : modules) {
+            tests.put(module, CostTestFinder.in(module));
         }
-        for (Path file : FileTree.files(module.results(), FAILURE)) {
-            String test = name(file, FAILURE);
-            results.put(module.label(test), failed(test, Files.readString(file).strip()));
-        }
-        return results;
+        tests.values().removeIf(List::isEmpty);
+        return tests;
     }
 
-    private static String name(Path file, String ending) {
-        String name = file.getFileName().toString();
-        return name.substring(0, name.length() - ending.length());
-    }
-
-    private static ReportDocument failed(String test, String reason) {
-        return ReportDocument.of(new Report(List.of(new Failed(test, reason)), false));
-    }
-
-    private static String error(String said) {
-        return said.lines()
-                .filter(line -> line.startsWith("[ERROR] "))
-                .findFirst()
-                .map(line -> line.substring("[ERROR] ".length()))
-                .orElse("the build does not say why");
-    }
-
-    private static List<String> annotated(List<Module> modules) throws IOException {
-        TreeSet<String> tests = new TreeSet<>();
-        for (Module module : modules) {
-            tests.addAll(module.annotatedTests());
-        }
-        return List.copyOf(tests);
+    private static List<String> classes(Map<BuiltModule, List<CostTest>> tests) {
+        return tests.values().stream()
+                .flatMap(List::stream)
+                .map(CostTest::outermostClass)
+                .distinct()
+                .sorted()
+                .toList();
     }
 }

@@ -4,6 +4,7 @@ import dev.postage.report.launch.Cleanup;
 import dev.postage.report.launch.LaunchException;
 import dev.postage.report.launch.ScenarioPlan;
 import dev.postage.report.releases.Compiler;
+import dev.postage.report.releases.Dependency;
 import dev.postage.report.releases.Jar;
 import dev.postage.report.releases.Library;
 import dev.postage.report.releases.Repositories;
@@ -51,14 +52,26 @@ public final class Releases {
         return user;
     }
 
-    /** Releases from one to another, see {@link Repositories#between}. */
-    List<String> between(String first, String last) throws LaunchException, InterruptedException {
-        return repositories.between(library(), first, last, cleanup);
+    /** The version in the name of a release, see {@link Dependency#release}. */
+    public String version(String release) {
+        return Dependency.release(library(), release).version();
+    }
+
+    /**
+     * Releases from one to another, see {@link Repositories#between}.
+     *
+     * @throws LaunchException if one of the two does not exist
+     */
+    public List<String> between(String first, String last) throws LaunchException, InterruptedException {
+        List<String> between = repositories.between(first, last);
+        jars(first);
+        jars(last);
+        return between;
     }
 
     /** The newest of each of the last minor releases, see {@link Repositories#minors}. */
     public List<String> minors(int most) throws LaunchException, InterruptedException {
-        return repositories.minors(library(), most, cleanup);
+        return repositories.minors(most);
     }
 
     /**
@@ -68,7 +81,7 @@ public final class Releases {
      */
     List<Jar> jars(String version) throws LaunchException, InterruptedException {
         if (!resolved.containsKey(version)) {
-            resolved.put(version, repositories.jars(library(), version, cleanup));
+            resolved.put(version, repositories.jars(version));
         }
         return resolved.get(version);
     }
@@ -87,15 +100,15 @@ public final class Releases {
 
     private Release measure(String version) throws LaunchException, InterruptedException {
         List<Jar> jars = jars(version);
-        ScenarioPlan plan = plan(user.with(version), jars, version);
+        ScenarioPlan plan = plan(user.with(version(version)), jars, version);
         ByteArrayOutputStream printed = new ByteArrayOutputStream();
         ScenarioResult result = meter.measure(plan, new PrintStream(printed, true, StandardCharsets.UTF_8));
         if (!(result instanceof Judged judged)) {
             throw new LaunchException("with " + named(version) + " the program fails: " + ((Failed) result).reason());
         }
         if (judged.verdict() instanceof Verdict.NotComparable) {
-            throw new LaunchException("with " + named(version) + " the numbers are those of a part of the work, which"
-                    + " must not be compared: 'postage count' with this release says why, and which options help");
+            throw new LaunchException("with " + named(version) + " only part of the work was counted, so the numbers"
+                    + " cannot be compared:\n" + String.join("\n", meter.obstacles(judged)));
         }
         List<String> lines =
                 printed.toString(StandardCharsets.UTF_8).lines().distinct().toList();
@@ -122,7 +135,7 @@ public final class Releases {
      * has left behind may be in its place.
      */
     public void prepare(String version) throws LaunchException, InterruptedException {
-        Optional<String> asked = user.with(version).preparation();
+        Optional<String> asked = user.with(version(version)).preparation();
         if (asked.isEmpty()) {
             return;
         }
@@ -150,6 +163,6 @@ public final class Releases {
     }
 
     private String named(String version) {
-        return library().artifact() + " " + version;
+        return version.contains(":") ? version : library().artifact() + " " + version;
     }
 }

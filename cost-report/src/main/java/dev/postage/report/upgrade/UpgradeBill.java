@@ -4,6 +4,7 @@ import dev.postage.report.baseline.BaselineFile;
 import dev.postage.report.document.ReportDocument;
 import dev.postage.report.document.Upgrade;
 import dev.postage.report.launch.LaunchException;
+import dev.postage.report.releases.Version;
 import dev.postage.report.verdict.Judge;
 import dev.postage.report.verdict.Judged;
 import dev.postage.report.verdict.Report;
@@ -36,15 +37,26 @@ public record UpgradeBill(Release before, Release after, ReportDocument document
         Release present = releases.release(after);
         Judge judge = new Judge(Optional.of(BaselineFile.of(before, List.of(old.cost()))), limits);
         Judged judged = judge.judge(present.cost(), List.of());
-        List<String> notes = new ArrayList<>(GeneratedCode.notes(releases.user()));
+        JarChanges changes = new JarChanges(old.jars(), present.jars());
+        List<String> notes = new ArrayList<>(changes.notes());
+        variants(new Version(releases.version(before)), new Version(releases.version(after)))
+                .ifPresent(notes::add);
+        notes.addAll(GeneratedCode.notes(releases.user()));
         notes.addAll(new Doubts(old, present).sentences());
-        Upgrade upgrade = new Upgrade(
-                JarChanges.between(
-                        old.jars(), present.jars(), releases.library().artifact()::equals),
-                notes);
+        // the library comes first on the class path, under its new name if it was relocated
+        List<String> named =
+                List.of(old.jars().get(0).artifact(), present.jars().get(0).artifact());
+        Upgrade upgrade = new Upgrade(changes.list(named::contains), notes);
         return new UpgradeBill(
                 old,
                 present,
                 ReportDocument.of(new Report(List.of(judged), false)).of(upgrade));
+    }
+
+    private static Optional<String> variants(Version before, Version after) {
+        return before.variant().equals(after.variant())
+                ? Optional.empty()
+                : Optional.of(before + " and " + after + " are different variants of the library, which may account for"
+                        + " part of the change.");
     }
 }

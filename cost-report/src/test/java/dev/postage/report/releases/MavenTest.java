@@ -11,8 +11,8 @@ final class MavenTest {
     @Test
     void saysInOneSentenceWhatMavenSaysInMany() {
         assertThat(Maven.reason("a:b 9", ERROR + "Could not find artifact a:b:jar:9 in central (https://x.example)\n"))
-                .isEqualTo("no a:b 9 found in the repositories of your Maven, expected a release that is there: look up"
-                        + " its number");
+                .isEqualTo("no a:b 9 found in the repositories of your Maven. Check the version; if the library has"
+                        + " moved, write the release as GROUP:ARTIFACT:VERSION");
         assertThat(Maven.reason(
                         "a:b 9", ERROR + "a:b:jar:9 was not found in https://x.example during a previous attempt."))
                 .startsWith("no a:b 9 found in the repositories of your Maven");

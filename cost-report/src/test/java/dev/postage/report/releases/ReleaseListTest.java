@@ -22,7 +22,7 @@ final class ReleaseListTest {
     void takesTheNewestOfEachMinorRelease() {
         assertThat(LIST.minors("2.0.0", 2)).containsExactly("1.10.2", "2.0.0");
         assertThat(LIST.minors("1.10.0", 9)).containsExactly("1.9.0", "1.10.0");
-        assertThat(LIST.newest()).startsWith("2.1.0-");
+        assertThat(LIST.newest()).contains("2.1.0-jre");
     }
 
     @Test

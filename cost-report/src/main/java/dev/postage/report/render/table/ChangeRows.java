@@ -27,7 +27,7 @@ final class ChangeRows {
         List<Measured> changed = new ArrayList<>();
         for (Measured measured : report.measured()) {
             if (measured.verdict() != Word.BREACH) {
-                changes(measured).ifPresent(changes -> (changes.any() ? changed : same).add(measured));
+                changes(report, measured).ifPresent(changes -> (changes.any() ? changed : same).add(measured));
             }
         }
         if (same.isEmpty() && changed.isEmpty()) {
@@ -35,24 +35,29 @@ final class ChangeRows {
         }
         Measured any = changed.isEmpty() ? same.get(0) : changed.get(0);
         page.section(Style.STRONG, "Since baseline " + any.judgement().baselineName());
-        changed.forEach(measured -> changed(measured, page));
+        changed.forEach(measured -> changed(report, measured, page));
         if (!same.isEmpty()) {
             page.blank();
             page.line(unchanged(same, changed.isEmpty()));
         }
     }
 
-    private static Optional<Changes> changes(Measured measured) {
+    private static Optional<Changes> changes(ReportDocument report, Measured measured) {
+        // the results of tests reach an upgrade as JSON, which keeps only the methods
+        Optional<Changes> stored = report.upgrade()
+                .flatMap(upgrade -> measured.causes().changedMethods())
+                .map(methods -> new Changes(methods.stream().limit(MOST_NAMED).toList(), List.of()));
         return measured.fresh()
-                .flatMap(Fresh::changes)
+                .map(Fresh::changes)
+                .orElse(stored)
                 .filter(changes -> measured.before().isPresent());
     }
 
-    private static void changed(Measured measured, Page page) {
+    private static void changed(ReportDocument report, Measured measured, Page page) {
         page.blank();
         page.line(Style.STRONG, measured.name());
         measured.before().ifPresent(before -> page.line("  Per message: " + totals(measured.steady(), before) + "."));
-        behind(changes(measured).orElseThrow(), measured.messages(), page);
+        behind(changes(report, measured).orElseThrow(), measured.messages(), page);
     }
 
     /** The methods and types that have changed. */

@@ -18,6 +18,7 @@ public final class ReportTable {
         UpgradeRows.jars(report, page);
         CostTable.print(report, page);
         Notes.print(report, page);
+        UpgradeRows.figures(report, page);
         ChangeRows.print(report, page);
         Breaches.print(report, page);
         Doubts.print(report, page);

@@ -1,12 +1,17 @@
 package dev.postage.report.render.table;
 
+import dev.postage.report.cost.Amount;
+import dev.postage.report.cost.Metric;
 import dev.postage.report.document.JarChange;
 import dev.postage.report.document.Judgement.Word;
 import dev.postage.report.document.Measured;
 import dev.postage.report.document.ReportDocument;
 import dev.postage.report.document.Upgrade;
+import dev.postage.report.render.text.Numbers;
+import dev.postage.report.render.text.Words;
 import dev.postage.report.verdict.MethodGrowth;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Which jars differ from those of the baseline, before any number, and what may make the two sides different work. */
 final class UpgradeRows {
@@ -20,6 +25,43 @@ final class UpgradeRows {
         if (!jars.isEmpty()) {
             page.blank();
         }
+    }
+
+    /** Both figures and their difference for each scenario that has a base, whether or not its limits hold. */
+    static void figures(ReportDocument report, Page page) {
+        List<Measured> compared = report.measured().stream()
+                .filter(measured -> measured.before().isPresent())
+                .toList();
+        if (report.upgrade().isEmpty() || compared.isEmpty()) {
+            return;
+        }
+        page.section(Style.STRONG, "Before and after, per message");
+        Grid grid = new Grid("  ");
+        grid.row(
+                Cell.left(""),
+                Cell.right(Words.printable(compared.get(0).judgement().baselineName()))
+                        .styled(Style.FAINT),
+                Cell.right("now").styled(Style.FAINT),
+                Cell.right("change").styled(Style.FAINT));
+        for (Measured measured : compared) {
+            grid.row(Cell.left(Words.printable(measured.name())).over(6));
+            Stream.of(Metric.values()).forEach(metric -> grid.row(figures(measured, metric)));
+        }
+        page.grid(grid);
+    }
+
+    private static Cell[] figures(Measured measured, Metric metric) {
+        Amount before = measured.before().orElseThrow().of(metric);
+        Amount now = measured.steady().of(metric);
+        Amount more = now.minus(before);
+        boolean same = more.difference() == 0;
+        return new Cell[] {
+            Cell.left("  " + (metric == Metric.BLOCKS ? "objects" : metric.label())),
+            Cell.right(Numbers.cost(before)),
+            Cell.right(Numbers.cost(now)),
+            Cell.right(same ? "none" : Numbers.signed(more)),
+            Cell.right(same ? "" : Numbers.growth(more, before))
+        };
     }
 
     /** What a message costs less in, since a broken limit names only what it costs more in. */

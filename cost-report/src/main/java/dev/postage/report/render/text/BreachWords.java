@@ -35,8 +35,8 @@ public final class BreachWords {
 
     private static String callers(ReportDocument report, Measured measured) {
         if (report.upgrade().isPresent()) {
-            return "To see who calls what grew: postage upgrade ... --flame FILE for two releases; for two commits, postage"
-                    + " flame with --save-baseline on the earlier and --baseline on the later.";
+            // the command line prints the command, which only it knows
+            return "A flame graph of the change shows who calls the methods that grew.";
         }
         if (measured.before().isEmpty()) {
             return "To see who calls what: postage flame, with the same scenario or program.";

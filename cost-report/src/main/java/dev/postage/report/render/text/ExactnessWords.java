@@ -108,6 +108,12 @@ public final class ExactnessWords {
         boolean named = report.measured().stream()
                 .filter(measured -> word(measured).equals(VARIES))
                 .allMatch(measured -> measured.verdict() == Word.NOT_EXACT);
+        if (!named && report.upgrade().isPresent()) {
+            // there is no command that would measure the same again
+            return report.measured().stream()
+                    .flatMap(measured -> variesIn(measured).stream())
+                    .findFirst();
+        }
         return Optional.of(VARIES_MEANS + "; "
                 + (named ? "this report" : "postage count --exact, or 'expect: exact' in postage.yaml,")
                 + " names the methods and causes.");
