@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A Maven project in which another release of a library breaks a limit. */
+/** A project in which another release of a library breaks a limit. */
 @Tag("ci")
 final class ProjectUpgradeIT {
     private static final String PARENT = """
@@ -35,6 +35,12 @@ final class ProjectUpgradeIT {
               <artifactId>%s</artifactId>
               <dependencies><dependency><groupId>%s</groupId><artifactId>%s</artifactId><version>%s</version></dependency></dependencies>
             </project>
+            """;
+
+    private static final String GRADLE = """
+            plugins { id 'java' }
+            repositories { mavenLocal(); mavenCentral() }
+            dependencies { implementation %s }
             """;
 
     private static final String TEXT = """
@@ -123,6 +129,23 @@ final class ProjectUpgradeIT {
                 .satisfiesAnyOf(
                         place -> assertThat(place).doesNotExist(),
                         place -> assertThat(place).isEmptyDirectory());
+    }
+
+    @Test
+    void aGradleProjectGetsItsBill() throws Exception {
+        git("rm", "--quiet", "pom.xml", "text/pom.xml", "app/pom.xml");
+        write("settings.gradle", "include 'text', 'app'");
+        write("app/build.gradle", GRADLE.formatted("project(':text')"));
+        write("text/build.gradle", GRADLE.formatted("'org.yaml:snakeyaml:2.2'"));
+        git("add", ".");
+        git("commit", "--quiet", "--message", "Build with Gradle");
+        write("text/build.gradle", GRADLE.formatted("'org.yaml:snakeyaml:2.3'"));
+        assertThat(CommandLineRun.start(project, "upgrade", "--base", "HEAD")
+                        .ends(3)
+                        .out())
+                .startsWith("  snakeyaml 2.2 -> 2.3\n")
+                .contains("app, postage.yaml:8")
+                .contains("Against baseline HEAD");
     }
 
     @Test

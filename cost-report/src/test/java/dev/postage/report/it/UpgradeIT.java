@@ -8,6 +8,7 @@ import dev.postage.report.document.ReportDocument;
 import dev.postage.report.releases.YamlProgram;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -47,6 +48,7 @@ final class UpgradeIT {
                 .startsWith("  snakeyaml 2.1 -> 2.2\n")
                 .contains("Per message: -2.0 instructions, +0.000 blocks, +0.000 bytes.")
                 .contains("org.yaml.snakeyaml.representer.BaseRepresenter.representScalar")
+                .containsPattern("\n    instructions +[0-9,.]+ +[0-9,.]+ +-2\\.0 ")
                 .contains("No count has grown.");
         assertThat(folder.resolve("bill.md")).content().contains("\n- **`snakeyaml 2.1 -> 2.2`**\n");
         assertThat(ReportDocument.read(Files.readString(folder.resolve("bill.json")))
@@ -60,6 +62,32 @@ final class UpgradeIT {
     void findsTheReleaseThatDidIt() throws Exception {
         CommandLineRun run = upgrade("org.yaml:snakeyaml", "2.0..2.2").ends(0);
         assertThat(run.err()).contains("\n2.1: ").contains("org.yaml:snakeyaml 2.1 did it.\n");
+    }
+
+    @Test
+    void suggestsCommandsThatRunAsPrinted() throws Exception {
+        String reversed = upgrade("--limit", "*:instructions<=1", "org.yaml:snakeyaml", "2.2..2.1")
+                .ends(1)
+                .err();
+        String report = runSuggestion(reversed, "first: ");
+        runSuggestion(report, "of the change with: ");
+        assertThat(folder.resolve("upgrade-flame.html")).content().contains("representScalar");
+    }
+
+    /** Has a shell run the rest of the line after the marker, and returns its output. The limit is always broken. */
+    private String runSuggestion(String output, String marker) throws Exception {
+        assertThat(output).contains(marker);
+        String command = output.substring(output.indexOf(marker) + marker.length())
+                .lines()
+                .findFirst()
+                .orElseThrow();
+        Process shell = new ProcessBuilder("sh", "-c", command)
+                .directory(folder.toFile())
+                .redirectErrorStream(true)
+                .start();
+        String printed = new String(shell.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        assertThat(shell.waitFor()).as(printed).isEqualTo(3);
+        return printed;
     }
 
     @Test

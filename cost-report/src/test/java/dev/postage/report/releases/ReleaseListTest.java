@@ -26,6 +26,31 @@ final class ReleaseListTest {
     }
 
     @Test
+    void ordersAsMavenDoes() {
+        ReleaseList netty = new ReleaseList(Set.of("4.2.0.RC3", "4.2.0.RC4", "4.2.0.Final", "4.2.1.Final"));
+        assertThat(netty.between("4.2.0.RC3", "4.2.1.Final"))
+                .containsExactly("4.2.0.RC3", "4.2.0.RC4", "4.2.0.Final", "4.2.1.Final");
+    }
+
+    @Test
+    void keepsVariantsApart() {
+        ReleaseList driver = new ReleaseList(
+                Set.of("9.2.0.jre8", "9.2.0.jre11", "9.4.0.jre8", "9.4.0.jre11", "10.2.0.jre8", "10.2.0.jre11"));
+        assertThat(driver.between("9.2.0.jre8", "10.2.0.jre8"))
+                .containsExactly("9.2.0.jre8", "9.4.0.jre8", "10.2.0.jre8");
+        ReleaseList guava = new ReleaseList(Set.of("23.0", "23.1-jre", "23.1-android", "24.0-jre", "24.0-android"));
+        assertThat(guava.minors(guava.newest().orElseThrow(), 9)).containsExactly("23.0", "23.1-jre", "24.0-jre");
+    }
+
+    @Test
+    void takesADateForTheNewestOnlyIfMostVersionsAreDates() {
+        assertThat(new ReleaseList(Set.of("3.1", "3.2.2", "2.1", "20040616", "20040102.233541")).newest())
+                .contains("3.2.2");
+        assertThat(new ReleaseList(Set.of("1.1", "20231013", "20240303")).minors("20240303", 9))
+                .containsExactly("20231013", "20240303");
+    }
+
+    @Test
     void readsWhatMavenHasNoted(@TempDir Path folder) throws Exception {
         Files.writeString(
                 folder.resolve("maven-metadata-central.xml"),
