@@ -32,7 +32,10 @@
     <module>fixtures</module>
     <module>distribution</module>
     <module>junit</module>
+    <module>plugin-support</module>
     <module>maven-plugin</module>
+    <module>gradle-plugin</module>
+    <module>gradle-plugin/marker</module>
   </modules>
 
   <properties>

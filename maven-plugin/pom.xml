@@ -15,9 +15,16 @@
     <module.name>dev.postage.maven</module.name>
     <maven.version>3.9.11</maven.version>
     <maven-plugin-tools.version>3.15.1</maven-plugin-tools.version>
+    <!-- the builds in src/it that mvn verify leaves to .ci/run -->
+    <excluded.builds>ci-*/pom.xml</excluded.builds>
   </properties>
 
   <dependencies>
+    <dependency>
+      <groupId>dev.postage</groupId>
+      <artifactId>postage-plugin-support</artifactId>
+      <version>${project.version}</version>
+    </dependency>
     <!-- started as a command; nothing of it is called -->
     <dependency>
       <groupId>dev.postage</groupId>
@@ -61,6 +68,67 @@
           <goalPrefix>postage</goalPrefix>
         </configuration>
       </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-invoker-plugin</artifactId>
+        <version>3.9.1</version>
+        <configuration>
+          <!-- a repository of its own keeps Postage out of the user's -->
+          <localRepositoryPath>${project.build.directory}/it-repository</localRepositoryPath>
+          <settingsFile>src/it/settings.xml</settingsFile>
+          <mergeUserSettings>true</mergeUserSettings>
+          <cloneProjectsTo>${project.build.directory}/it</cloneProjectsTo>
+          <pomExcludes>
+            <pomExclude>${excluded.builds}</pomExclude>
+          </pomExcludes>
+          <mavenOpts>${test.jvm}</mavenOpts>
+          <environmentVariables>
+            <POSTAGE_CACHE>${project.build.directory}/postage-cache</POSTAGE_CACHE>
+            <!-- relative to each module, and never the summary of the job that runs these tests -->
+            <GITHUB_STEP_SUMMARY>summary.md</GITHUB_STEP_SUMMARY>
+          </environmentVariables>
+          <streamLogsOnFailures>true</streamLogsOnFailures>
+          <skipInstallation>${skipTests}</skipInstallation>
+          <skipInvocation>${skipTests}</skipInvocation>
+        </configuration>
+        <executions>
+          <execution>
+            <goals>
+              <goal>install</goal>
+              <goal>run</goal>
+            </goals>
+          </execution>
+        </executions>
+      </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <!-- the same switch that adds the tests tagged ci -->
+      <id>all-builds</id>
+      <activation>
+        <property>
+          <name>excluded.tags</name>
+          <value>by-hand</value>
+        </property>
+      </activation>
+      <properties>
+        <excluded.builds>none</excluded.builds>
+      </properties>
+    </profile>
+    <profile>
+      <!-- the invoker plugin does not know this standard switch -->
+      <id>no-tests</id>
+      <activation>
+        <property>
+          <name>maven.test.skip</name>
+          <value>true</value>
+        </property>
+      </activation>
+      <properties>
+        <skipTests>true</skipTests>
+      </properties>
+    </profile>
+  </profiles>
 </project>

@@ -1,18 +1,21 @@
 package dev.postage.maven;
 
+import dev.postage.plugin.BuildReport;
+import dev.postage.plugin.Outcome;
+import dev.postage.plugin.PostageException;
+import dev.postage.plugin.Scenarios;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import org.apache.maven.plugin.MojoExecutionException;
-import org.apache.maven.plugin.MojoFailureException;
+import javax.inject.Inject;
 import org.apache.maven.plugins.annotations.LifecyclePhase;
 import org.apache.maven.plugins.annotations.Mojo;
 import org.apache.maven.plugins.annotations.ResolutionScope;
+import org.apache.maven.project.MavenProject;
+import org.apache.maven.toolchain.ToolchainManager;
 
 /**
- * Measures the scenarios of {@code postage.yaml} and fails the build when a message costs more than it may. Tests with
- * {@code @MessageCost} have been measured when they ran; one page shows the costs of all modules.
+ * Measures the scenarios of {@code postage.yaml} and fails the build when a message costs more than its limit. Also writes one
+ * report for all modules, which includes the tests with {@code @MessageCost}.
  */
 @Mojo(
         name = "check",
@@ -20,53 +23,37 @@ import org.apache.maven.plugins.annotations.ResolutionScope;
         requiresDependencyResolution = ResolutionScope.TEST,
         threadSafe = true)
 public final class CheckMojo extends PostageMojo {
-    /** Made by Maven. */
-    public CheckMojo() {}
+    /** Called by Maven. */
+    @Inject
+    public CheckMojo(ToolchainManager toolchains) {
+        super(toolchains);
+    }
 
     @Override
-    public void execute() throws MojoExecutionException, MojoFailureException {
-        if (skips()) {
-            return;
+    void run(Scenarios scenarios) throws PostageException {
+        Outcome outcome = scenarios.check(results(project()), "mvn postage:save-baseline");
+        report(scenarios, List.of(project())).addToJobSummary();
+        // each module rewrites the page, so that it exists even if a later module fails; -T runs modules concurrently
+        synchronized (CheckMojo.class) {
+            BuildReport report = report(scenarios, session().getProjects());
+            if (report.isEmpty()) {
+                outcome.require();
+                getLog().info("Nothing to measure: this module has no postage.yaml and no tests with @MessageCost");
+                return;
+            }
+            Path page = results(session().getTopLevelProject()).resolve("report.html");
+            report.writePage(page);
+            outcome.require("See the output above and " + page);
         }
-        if (!hasScenarios() && hasBaseline()) {
-            getLog().warn("Baseline " + baseline()
-                    + " is not checked, because this module has no postage.yaml. Tests with"
-                    + " @MessageCost use their own baselines in src/test/postage");
-        }
-        int exitCode = hasScenarios() ? measured() : 0;
-        Map<String, Path> results = allResults();
-        if (results.isEmpty() && hasScenarios()) {
-            require(exitCode, "see above");
-            return;
-        }
-        if (results.isEmpty()) {
-            getLog().info("Nothing to measure: neither a postage.yaml nor tests with @MessageCost found");
-            return;
-        }
-        Path page = report(results);
-        require(exitCode, "see above, and " + page);
     }
 
-    private int measured() throws MojoExecutionException {
-        List<String> words = onScenarios("bench-code");
-        words.addAll(List.of("--json", results().resolve("scenarios.json").toString()));
-        if (hasBaseline()) {
-            words.addAll(List.of("--baseline", baseline()));
-        } else {
-            getLog().warn("No baseline found, so growth is not checked. Save one with mvn postage:save-baseline");
+    /** The results that these modules have written during this build. */
+    private BuildReport report(Scenarios scenarios, List<MavenProject> modules) throws PostageException {
+        long start = session().getStartTime().toInstant().toEpochMilli();
+        BuildReport report = new BuildReport(scenarios.command());
+        for (MavenProject module : modules) {
+            report.add(name(module), results(module), file -> file.toFile().lastModified() >= start);
         }
-        return run(words);
-    }
-
-    /** One page for the whole build, made anew by each module, so that it is there when a later one fails. */
-    private Path report(Map<String, Path> results) throws MojoExecutionException {
-        Path page = shared().resolve("report.html");
-        List<String> words = new ArrayList<>(List.of("merge", "--quiet", "-o", page.toString()));
-        results.forEach((label, file) -> words.add(label + "=" + file));
-        if (run(words) == WRONG_USAGE) {
-            throw new MojoExecutionException("the page with the results of all modules could not be made, see above");
-        }
-        getLog().info("Wrote " + page);
-        return page;
+        return report;
     }
 }

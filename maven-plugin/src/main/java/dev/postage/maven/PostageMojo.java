@@ -1,16 +1,15 @@
 package dev.postage.maven;
 
+import dev.postage.plugin.BuildLog;
+import dev.postage.plugin.Options;
+import dev.postage.plugin.PostageCommand;
+import dev.postage.plugin.PostageException;
+import dev.postage.plugin.Scenarios;
 import java.io.File;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Stream;
 import org.apache.maven.artifact.Artifact;
 import org.apache.maven.artifact.DependencyResolutionRequiredException;
 import org.apache.maven.execution.MavenSession;
@@ -19,13 +18,12 @@ import org.apache.maven.plugin.MojoExecutionException;
 import org.apache.maven.plugin.MojoFailureException;
 import org.apache.maven.plugins.annotations.Parameter;
 import org.apache.maven.project.MavenProject;
+import org.apache.maven.toolchain.Toolchain;
+import org.apache.maven.toolchain.ToolchainManager;
 
-/** What all goals have in common: the scenarios of a project's {@code postage.yaml} and its class path. */
+/** The options that all goals share, and what Maven knows about the module's class path and JDK. */
 abstract class PostageMojo extends AbstractMojo {
-    static final int WRONG_USAGE = 2;
-    static final int LIMIT_BROKEN = 3;
-    private static final int NOT_COMPARABLE = 4;
-    private static final int IMPROVED = 5;
+    private final ToolchainManager toolchains;
 
     @Parameter(defaultValue = "${project}", readonly = true, required = true)
     private MavenProject project;
@@ -33,181 +31,131 @@ abstract class PostageMojo extends AbstractMojo {
     @Parameter(defaultValue = "${session}", readonly = true, required = true)
     private MavenSession session;
 
-    @Parameter(defaultValue = "${plugin.artifacts}", readonly = true, required = true)
-    private List<Artifact> artifacts;
+    @Parameter(defaultValue = "${plugin.artifactMap}", readonly = true, required = true)
+    private Map<String, Artifact> artifacts;
 
-    /** The scenarios, without this {@code postage.yaml} if there is one. Programs for which it names no class path have that of the project's tests. */
+    /** The file with the scenarios. Default: {@code postage.yaml}, if it exists. */
     @Parameter(property = "postage.config")
     private File config;
 
-    /**
-     * Name of the baseline that costs are compared with, a file in the folder {@code baselines} beside the scenarios; without this
-     * {@code main}, if there is one.
-     */
+    /** The name of the baseline, a file in the folder {@code baselines} next to the scenarios. Default: {@code main}, if it exists. */
     @Parameter(property = "postage.baseline")
     private String baseline;
 
-    /** Whether to measure nothing. */
+    /** Skips the goal. */
     @Parameter(property = "postage.skip", defaultValue = "false")
     private boolean skip;
 
-    /** Further words for the command, such as {@code --limit *:blocks<=12}. */
+    /** Extra arguments for the command, such as {@code --limit} and {@code *:objects<=12}. */
     @Parameter(property = "postage.arguments")
     private List<String> arguments;
 
-    boolean skips() {
-        if (skip) {
-            getLog().info("Nothing is measured: postage.skip is set");
+    /** Selects a JDK from {@code toolchains.xml}, as Surefire's parameter of this name does. Default: the project's toolchain. */
+    @Parameter
+    private Map<String, String> jdkToolchain;
+
+    PostageMojo(ToolchainManager toolchains) {
+        this.toolchains = toolchains;
+    }
+
+    @Override
+    public final void execute() throws MojoExecutionException, MojoFailureException {
+        publishForkedArtifacts();
+        try {
+            if (skip) {
+                getLog().info("Skipped, because postage.skip is set");
+                skipped();
+            } else {
+                run(scenarios());
+            }
+        } catch (PostageException e) {
+            if (e.isVerdict()) {
+                throw new MojoFailureException(e.getMessage(), e);
+            }
+            throw new MojoExecutionException(e.getMessage(), e);
         }
-        return skip;
     }
 
-    /** Whether the project has scenarios; a file that was named has to be there. */
-    boolean hasScenarios() throws MojoExecutionException {
-        if (config != null && !config.isFile()) {
-            throw new MojoExecutionException(
-                    "no file " + config + " found, expected the scenarios that postage.config names");
+    /**
+     * A forked lifecycle packages a copy of the project, which Maven 3 ignores when it resolves the dependencies of later modules.
+     * They would fail, or be measured with an old jar from the local repository.
+     */
+    @SuppressWarnings("deprecation") // MavenProjectHelper would only create the same artifacts again
+    private void publishForkedArtifacts() {
+        MavenProject forked = project.getExecutionProject();
+        if (forked != null && project.getArtifact().getFile() == null) {
+            project.getArtifact().setFile(forked.getArtifact().getFile());
+            List.copyOf(forked.getAttachedArtifacts()).forEach(project::addAttachedArtifact);
         }
-        return scenarios().isFile();
     }
 
-    private File scenarios() {
-        return config == null ? new File(project.getBasedir(), "postage.yaml") : config;
+    abstract void run(Scenarios scenarios) throws PostageException;
+
+    /** Called instead of {@link #run} when the goal is skipped. */
+    void skipped() {}
+
+    final MavenProject project() {
+        return project;
     }
 
-    String baseline() {
-        return baseline == null ? "main" : baseline;
+    final MavenSession session() {
+        return session;
     }
 
-    /** Whether there is something to compare with; a baseline that was named is asked for in any case. */
-    boolean hasBaseline() {
-        return baseline != null || baselineExists();
+    /** The folder for a module's results, which may not exist. */
+    static Path results(MavenProject module) {
+        return Path.of(module.getBuild().getDirectory(), "postage");
     }
 
-    boolean baselineExists() {
-        return baselineFile().isFile();
+    /** The module's artifact ID, with its group ID if another module of the build has the same. */
+    final String name(MavenProject module) {
+        long namesakes = session.getProjects().stream()
+                .filter(other -> other.getArtifactId().equals(module.getArtifactId()))
+                .count();
+        return (namesakes > 1 ? module.getGroupId() + ":" : "") + module.getArtifactId();
     }
 
-    File baselineFile() {
-        return scenarios()
-                .toPath()
-                .resolveSibling(Path.of("baselines", baseline() + ".txt"))
-                .toFile();
-    }
-
-    /** The words of a command on the project's scenarios. */
-    List<String> onScenarios(String command) throws MojoExecutionException {
-        List<String> words = new ArrayList<>(
-                List.of(command, "--config", scenarios().getAbsolutePath(), "--class-path", classPath()));
-        words.addAll(arguments == null ? List.of() : arguments);
-        return words;
+    private Scenarios scenarios() throws MojoExecutionException {
+        Path directory = project.getBasedir().toPath();
+        BuildLog log = new BuildLog(System.out::println, getLog()::info, getLog()::warn);
+        Options options = new Options(
+                directory,
+                Optional.ofNullable(config).map(File::toPath),
+                Optional.ofNullable(baseline),
+                arguments == null ? List.of() : arguments);
+        Path jar = artifacts.get("dev.postage:postage").getFile().toPath();
+        return new Scenarios(new PostageCommand(jar, directory, log), options, classPath(), toolchainHome());
     }
 
     private String classPath() throws MojoExecutionException {
         try {
             return String.join(File.pathSeparator, project.getTestClasspathElements());
         } catch (DependencyResolutionRequiredException e) {
-            throw new MojoExecutionException("the class path of the tests is not known: " + e.getMessage(), e);
+            throw new MojoExecutionException("Could not resolve the test class path: " + e.getMessage(), e);
         }
     }
 
-    /** Where a module leaves its results; made if it is not there. */
-    Path results() throws MojoExecutionException {
-        return folder(project);
-    }
-
-    /** Results that this build has written, of all modules so far, by what tells them apart. */
-    Map<String, Path> allResults() throws MojoExecutionException {
-        Map<String, Path> all = new LinkedHashMap<>();
-        for (MavenProject module : session.getProjects()) {
-            Path folder = Path.of(module.getBuild().getDirectory(), "postage");
-            if (!Files.isDirectory(folder)) {
-                continue;
-            }
-            try (Stream<Path> files = Files.list(folder)) {
-                files.filter(file -> file.toString().endsWith(".json"))
-                        // others are of an earlier build
-                        .filter(file -> file.toFile().lastModified()
-                                >= session.getStartTime().toInstant().toEpochMilli())
-                        .sorted()
-                        .forEach(file -> all.put(label(module, file, all.keySet()), file));
-            } catch (IOException e) {
-                throw new MojoExecutionException("the results in " + folder + " cannot be read: " + e.getMessage(), e);
-            }
+    private Optional<Path> toolchainHome() throws MojoExecutionException {
+        Optional<Toolchain> toolchain = toolchain();
+        if (toolchain.isEmpty()) {
+            return Optional.empty();
         }
-        return all;
-    }
-
-    /** What tells results apart that are called the same. */
-    private static String label(MavenProject module, Path file, Set<String> others) {
-        String name =
-                module.getArtifactId() + ", " + file.getFileName().toString().replaceFirst("\\.json$", "");
-        return others.contains(name) ? module.getGroupId() + ":" + name : name;
-    }
-
-    /** The folder of the project that the build was started for. */
-    Path shared() throws MojoExecutionException {
-        return folder(session.getTopLevelProject());
-    }
-
-    private static Path folder(MavenProject module) throws MojoExecutionException {
-        Path folder = Path.of(module.getBuild().getDirectory(), "postage");
-        try {
-            return Files.createDirectories(folder);
-        } catch (IOException e) {
-            throw new MojoExecutionException("the folder " + folder + " cannot be made: " + e.getMessage(), e);
+        String java = toolchain.get().findTool("java");
+        if (java == null) {
+            throw new MojoExecutionException(
+                    "The toolchain " + toolchain.get() + " has no bin/java. Correct its jdkHome in toolchains.xml.");
         }
+        return Optional.of(Path.of(java).toAbsolutePath().getParent().getParent());
     }
 
-    /**
-     * Runs the command, whose output is that of the build.
-     *
-     * @return its exit code
-     */
-    int run(List<String> words) throws MojoExecutionException {
-        List<String> command = new ArrayList<>(
-                List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-jar", jar().toString()));
-        command.addAll(words);
-        getLog().debug(String.join(" ", command));
-        try {
-            Process process = new ProcessBuilder(command)
-                    .directory(project.getBasedir())
-                    .inheritIO()
-                    .start();
-            try {
-                return process.waitFor();
-            } finally {
-                process.destroy();
-            }
-        } catch (IOException e) {
-            throw new MojoExecutionException("the command cannot be started: " + e.getMessage(), e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new MojoExecutionException("interrupted while measuring", e);
+    private Optional<Toolchain> toolchain() throws MojoExecutionException {
+        if (jdkToolchain == null || jdkToolchain.isEmpty()) {
+            return Optional.ofNullable(toolchains.getToolchainFromBuildContext("jdk", session));
         }
-    }
-
-    /** Fails the build as the exit code says. */
-    static void require(int exitCode, String where) throws MojoExecutionException, MojoFailureException {
-        switch (exitCode) {
-            case 0, IMPROVED -> {
-                return;
-            }
-            case LIMIT_BROKEN -> throw new MojoFailureException("A message costs more than it may: " + where);
-            case NOT_COMPARABLE -> throw new MojoFailureException("Whether limits hold cannot be told: " + where);
-            default ->
-                throw new MojoExecutionException("Costs were not measured, exit code " + exitCode + ": " + where);
+        List<Toolchain> matching = toolchains.getToolchains(session, "jdk", jdkToolchain);
+        if (matching.isEmpty()) {
+            throw new MojoExecutionException("No JDK in toolchains.xml matches jdkToolchain " + jdkToolchain + ".");
         }
-    }
-
-    private Path jar() throws MojoExecutionException {
-        Optional<Artifact> command = artifacts.stream()
-                .filter(artifact -> artifact.getGroupId().equals("dev.postage")
-                        && artifact.getArtifactId().equals("postage"))
-                .findFirst();
-        return command.map(artifact -> artifact.getFile().toPath())
-                .orElseThrow(
-                        () -> new MojoExecutionException("no dev.postage:postage found among what the plugin depends"
-                                + " on, expected it: leave its dependencies as they are"));
+        return Optional.of(matching.get(0));
     }
 }

@@ -7,8 +7,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** Recognises a build server by the variables that it sets for its jobs. */
-final class BuildServer {
+/** Recognises a build server by the variables that it sets for its jobs. The Gradle plugin loads this class on its own. */
+public final class BuildServer {
     private static final List<String> VARIABLES = List.of(
             "CI",
             "CONTINUOUS_INTEGRATION",
@@ -45,7 +45,7 @@ final class BuildServer {
      * The first variable that marks this machine as a build server; empty on any other machine. {@code CI=false} marks nothing,
      * but does not hide a server's own variable either: jobs often set it for the sake of another tool.
      */
-    static Optional<String> variable(Map<String, String> environment) {
+    public static Optional<String> variable(Map<String, String> environment) {
         // Windows ignores the case of names, and some shells there turn them into upper case
         Map<String, String> values = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
         values.putAll(environment);

@@ -83,6 +83,7 @@ final class Postage implements Runnable {
                 .addSubcommand(new Profile(console, cleanup))
                 .addSubcommand(new Upgrade(console, cleanup))
                 .addSubcommand(new Merge(console))
+                .addSubcommand(new ListScenarios(console))
                 .addSubcommand(new TestMethod(console, cleanup, System.in));
         for (PassedOn command : PassedOn.values()) {
             line.addSubcommand(command.word(), command.listed());

@@ -39,6 +39,11 @@ final class SourceOptions {
                     + " first one.")
     private Optional<String> broker = Optional.empty();
 
+    /** The value of {@code --class-path}. */
+    Optional<String> classPath() {
+        return classPath;
+    }
+
     /**
      * The configuration asked for.
      *

@@ -1,0 +1,8 @@
+plugins {
+    kotlin("jvm")
+    id("dev.postage")
+}
+
+dependencies {
+    implementation(project(":wire"))
+}

@@ -1,0 +1,156 @@
+package dev.postage.gradle;
+
+import java.io.File;
+import java.util.List;
+import java.util.function.BiConsumer;
+import org.gradle.api.Plugin;
+import org.gradle.api.Project;
+import org.gradle.api.Task;
+import org.gradle.api.file.Directory;
+import org.gradle.api.plugins.JavaPluginExtension;
+import org.gradle.api.provider.Provider;
+import org.gradle.api.provider.ProviderFactory;
+import org.gradle.api.tasks.SourceSet;
+import org.gradle.api.tasks.TaskContainer;
+import org.gradle.api.tasks.TaskProvider;
+import org.gradle.api.tasks.testing.Test;
+import org.gradle.jvm.toolchain.JavaToolchainService;
+import org.gradle.language.base.plugins.LifecycleBasePlugin;
+
+/** Adds the tasks for {@code postage.yaml} to a project, and prepares its test tasks for {@code @MessageCost}. */
+public final class PostagePlugin implements Plugin<Project> {
+    static final String SAVE_BASELINE = "postageSaveBaseline";
+    private static final String FLAME = "postageFlame";
+
+    /** Called by Gradle. */
+    public PostagePlugin() {}
+
+    @Override
+    public void apply(Project project) {
+        project.getPluginManager().apply(LifecycleBasePlugin.class);
+        PostageExtension extension = project.getExtensions().create("postage", PostageExtension.class);
+        TaskContainer tasks = project.getTasks();
+        tasks.withType(PostageTask.class).configureEach(task -> configure(task, extension));
+        project.getPluginManager().withPlugin("java", java -> useTestRuntime(project));
+        tasks.withType(CheckTask.class).configureEach(PostagePlugin::configureCheck);
+        tasks.withType(Test.class).configureEach(PostagePlugin::configureTest);
+        registerTasks(tasks);
+    }
+
+    private static void registerTasks(TaskContainer tasks) {
+        TaskProvider<CheckTask> check = tasks.register(
+                "postageCheck",
+                CheckTask.class,
+                task -> task.setDescription("Measures the scenarios of postage.yaml and checks their limits."));
+        tasks.named(LifecycleBasePlugin.CHECK_TASK_NAME).configure(task -> task.dependsOn(check));
+        tasks.register(
+                SAVE_BASELINE,
+                SaveBaselineTask.class,
+                task -> task.setDescription("Saves what the scenarios of postage.yaml cost as the baseline."));
+        tasks.register(FLAME, FlameTask.class, PostagePlugin::configureFlame);
+    }
+
+    private static void configure(PostageTask task, PostageExtension extension) {
+        Project project = task.getProject();
+        Directory directory = project.getLayout().getProjectDirectory();
+        task.setGroup(LifecycleBasePlugin.VERIFICATION_GROUP);
+        task.getSkip()
+                .convention(option(project, "skip")
+                        .map(value -> value.isEmpty() || Boolean.parseBoolean(value))
+                        .orElse(extension.getSkip())
+                        .orElse(false));
+        task.getConfig().convention(directory.file(option(project, "config")).orElse(extension.getConfig()));
+        task.getBaseline().convention(option(project, "baseline").orElse(extension.getBaseline()));
+        task.getArguments()
+                .convention(option(project, "arguments")
+                        .map(value -> value.isEmpty() ? List.<String>of() : List.of(value.split(",", -1)))
+                        .orElse(extension.getArguments()));
+        task.getCacheDirectory().set(cacheDirectory(project));
+        task.onlyIf(
+                "postage.skip is not set",
+                self -> !((PostageTask) self).getSkip().get());
+        // a scenario may name any of the project's archives
+        task.dependsOn(
+                project.provider(() -> task.options().configFile().toFile().isFile()
+                        ? List.of(LifecycleBasePlugin.ASSEMBLE_TASK_NAME)
+                        : List.of()));
+    }
+
+    private static void useTestRuntime(Project project) {
+        JavaPluginExtension java = project.getExtensions().getByType(JavaPluginExtension.class);
+        JavaToolchainService toolchains = project.getExtensions().getByType(JavaToolchainService.class);
+        project.getTasks().withType(PostageTask.class).configureEach(task -> {
+            task.getClasspath()
+                    .from(java.getSourceSets()
+                            .named(SourceSet.TEST_SOURCE_SET_NAME)
+                            .map(SourceSet::getRuntimeClasspath));
+            task.getJavaLauncher().convention(toolchains.launcherFor(java.getToolchain()));
+        });
+    }
+
+    private static void configureCheck(CheckTask task) {
+        task.getResults().convention(results(task));
+        task.mustRunAfter(SAVE_BASELINE);
+        task.getOutputs().upToDateWhen(self -> ((CheckTask) self).canReuseResult());
+        ReportedResults.attach(task, task.getResults(), report(task));
+    }
+
+    private static void configureFlame(FlameTask task) {
+        Project project = task.getProject();
+        task.setDescription("Writes a flame graph of one scenario of postage.yaml.");
+        task.getScenario().convention(option(project, "scenario"));
+        task.getResults().convention(project.getLayout().getBuildDirectory().dir("postage"));
+        task.getProjects()
+                .set(project.provider(() -> project.getGradle().getTaskGraph().getAllTasks().stream()
+                        .filter(other -> other.getName().equals(FLAME) && other.getEnabled() && !isSkipped(other))
+                        .count()));
+        Provider<ScenarioRegistry> registry = project.getGradle()
+                .getSharedServices()
+                .registerIfAbsent("postageScenarios", ScenarioRegistry.class, service -> {});
+        task.usesService(registry);
+        task.useRegistry(registry);
+    }
+
+    /** Reads the property by name, because the task's class may come from another class loader. */
+    private static boolean isSkipped(Task task) {
+        return task.property("skip") instanceof Provider<?> skip && Boolean.TRUE.equals(skip.getOrNull());
+    }
+
+    private static void configureTest(Test test) {
+        Project project = test.getProject();
+        TestSettings settings = new TestSettings(test, option(project, "cost"), results(test));
+        test.getJvmArgumentProviders().add(settings);
+        test.getOutputs().upToDateWhen(task -> !settings.writesBaselines());
+        RecordingGuard.attach(test, settings.getBaselines(), new File(cacheDirectory(project), "recordings"));
+        ReportedResults.attach(test, settings.getResults(), report(test));
+    }
+
+    /** Each task has its own folder, so that Gradle can track, cache and restore it. */
+    private static Provider<Directory> results(Task task) {
+        return task.getProject().getLayout().getBuildDirectory().dir("postage/" + task.getName());
+    }
+
+    private static Provider<? extends BiConsumer<String, File>> report(Task task) {
+        Project root = task.getProject().getRootProject();
+        Provider<ReportService> report = root.getGradle()
+                .getSharedServices()
+                .registerIfAbsent("postageReport", ReportService.class, service -> {
+                    ReportService.Parameters parameters = service.getParameters();
+                    parameters
+                            .getPage()
+                            .set(root.getLayout().getBuildDirectory().file("postage/report.html"));
+                    parameters.getCacheDirectory().set(cacheDirectory(root));
+                });
+        task.usesService(report);
+        return report;
+    }
+
+    private static File cacheDirectory(Project project) {
+        return new File(project.getGradle().getGradleUserHomeDir(), "caches/postage");
+    }
+
+    private static Provider<String> option(Project project, String name) {
+        ProviderFactory providers = project.getProviders();
+        return providers.systemProperty("postage." + name).orElse(providers.gradleProperty("postage." + name));
+    }
+}

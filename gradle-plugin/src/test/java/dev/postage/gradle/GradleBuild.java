@@ -1,0 +1,58 @@
+package dev.postage.gradle;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Runs the {@code gradle} on the PATH. It has its own user home, so its daemon and caches are shared with nobody. */
+record GradleBuild(Path folder, Path userHome, Map<String, String> environment) {
+    /** The jars of this test's class path whose path matches, as a Groovy expression. */
+    static String jars(String pattern) {
+        return Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
+                .filter(Pattern.compile("(" + pattern + ")[^/]*\\.jar$").asPredicate())
+                .collect(Collectors.joining("', '", "files('", "')"));
+    }
+
+    GradleBuild with(String variable, String value) {
+        return new GradleBuild(folder, userHome, Map.of(variable, value));
+    }
+
+    void write(String name, String text) throws IOException {
+        Files.createDirectories(folder.resolve(name).getParent());
+        Files.writeString(folder.resolve(name), text);
+    }
+
+    String passes(String... arguments) throws Exception {
+        return run(0, arguments);
+    }
+
+    String fails(String... arguments) throws Exception {
+        return run(1, arguments);
+    }
+
+    private String run(int expectedExitCode, String... arguments) throws Exception {
+        List<String> command = new ArrayList<>(List.of("gradle", "-g", userHome.toString(), "--console=plain"));
+        command.addAll(List.of(arguments));
+        Path log = folder.resolve("build.log");
+        ProcessBuilder builder = new ProcessBuilder(command)
+                .directory(folder.toFile())
+                .redirectErrorStream(true)
+                .redirectOutput(log.toFile());
+        // without the variables that mark a build server
+        builder.environment().keySet().retainAll(List.of("PATH", "HOME", "JAVA_HOME", "POSTAGE_CACHE"));
+        builder.environment().putAll(environment);
+        int exitCode = builder.start().waitFor();
+        String output = Files.readString(log);
+        assertThat(exitCode).as(output).isEqualTo(expectedExitCode);
+        return output;
+    }
+}

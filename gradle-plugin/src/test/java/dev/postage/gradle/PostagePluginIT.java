@@ -1,0 +1,143 @@
+package dev.postage.gradle;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Real builds of two projects that load the plugin with different class loaders, with both of Gradle's caches on. */
+@Tag("ci")
+final class PostagePluginIT {
+    @TempDir
+    private static Path home;
+
+    @TempDir
+    private Path folder;
+
+    private GradleBuild gradle;
+
+    private static boolean hasGradle() {
+        return Stream.of(System.getenv("PATH").split(File.pathSeparator))
+                .anyMatch(entry -> Files.isExecutable(Path.of(entry, "gradle")));
+    }
+
+    @BeforeAll
+    static void requireGradle() {
+        assumeTrue(hasGradle() || "true".equals(System.getenv("CI")), "Gradle is not on the PATH");
+    }
+
+    @AfterAll
+    static void stopDaemon() throws Exception {
+        if (hasGradle()) {
+            new GradleBuild(home, home, Map.of()).passes("--stop");
+        }
+    }
+
+    @BeforeEach
+    void writeProjects() throws IOException {
+        gradle = new GradleBuild(folder, home, Map.of());
+        gradle.write("settings.gradle", "include 'till', 'shop'");
+        gradle.write("gradle.properties", """
+                org.gradle.caching=true
+                org.gradle.configuration-cache=true
+                org.gradle.warning.mode=fail
+                org.gradle.jvmargs=-XX:TieredStopAtLevel=1 -XX:+UseSerialGC
+                """);
+        gradle.write("till/build.gradle", script("", """
+                dependencies { testImplementation %s }
+                tasks.register('otherTest', Test) {
+                    testClassesDirs = sourceSets.test.output.classesDirs
+                    classpath = sourceSets.test.runtimeClasspath
+                }
+                tasks.withType(Test).configureEach { useJUnitPlatform() }
+                """.formatted(GradleBuild.jars("junit|opentest4j|apiguardian"))));
+        gradle.write("shop/build.gradle", script("|opentest4j", "dependencies { implementation project(':till') }"));
+        gradle.write("shop/postage.yaml", """
+                schema: 2
+                messages: 10
+                scenarios:
+                  - {name: row, main: Main, arguments: ["{n}"], delivery: Till#add}
+                """);
+        gradle.write("shop/src/main/java/Main.java", """
+                class Main {
+                    public static void main(String[] args) {
+                        for (int i = Integer.parseInt(args[0]); i > 0; i--) Till.add();
+                    }
+                }""");
+        writeTill("");
+    }
+
+    private static String script(String extraJars, String rest) {
+        return "buildscript { dependencies { classpath %s } }\napply plugin: 'java'\napply plugin: 'dev.postage'\n%s"
+                .formatted(GradleBuild.jars("gradle-plugin|plugin-support|cost-report" + extraJars), rest);
+    }
+
+    private void writeTill(String extra) throws IOException {
+        gradle.write(
+                "till/src/main/java/Till.java",
+                "class Till { static Object kept; static void add() { kept = new int[4]; " + extra + " } }");
+    }
+
+    private void writeTest(String name) throws IOException {
+        gradle.write(
+                "till/src/test/java/TillTest.java",
+                "class TillTest { @dev.postage.junit.MessageCost(messages = 10) void " + name + "() { Till.add(); } }");
+    }
+
+    private String report() throws IOException {
+        return Files.readString(folder.resolve("build/postage/report.html"));
+    }
+
+    @Test
+    void checksScenariosAgainstTheirBaseline() throws Exception {
+        assertThat(gradle.passes("postageSaveBaseline", "postageCheck"))
+                .containsPattern("row .* 1\\.0 +32\\.0 .* pass");
+        Path summary = folder.resolve("summary.md");
+        assertThat(gradle.with("GITHUB_STEP_SUMMARY", summary.toString()).passes("check"))
+                .contains(":shop:postageCheck UP-TO-DATE", "Wrote ");
+        assertThat(summary).content().containsOnlyOnce("# Postage");
+
+        writeTill("kept = new byte[64];");
+        assertThat(gradle.fails("check", "--quiet")).contains("Broken limits", "A message costs more than its limit");
+        assertThat(report()).contains("112.0");
+
+        gradle.passes("postageFlame", "--scenario", "row");
+        assertThat(folder.resolve("shop/build/postage/row.html")).content().contains("Till.add");
+        assertThat(gradle.fails("postageFlame", "-Ppostage.scenario=column"))
+                .contains("has a scenario named 'column'. Available scenarios: row (in :shop).");
+    }
+
+    @Test
+    void rerunsTestsWhenTheirVerdictCanChange() throws Exception {
+        writeTest("adds");
+        Path baseline = folder.resolve("till/src/test/postage/TillTest.txt");
+        gradle.passes("test");
+        Files.delete(baseline);
+        assertThat(gradle.with("CI", "true").fails("test"))
+                .contains("Reusing configuration cache", ":till:test FAILED");
+        gradle.passes("test");
+        assertThat(baseline).exists();
+
+        gradle.passes("test", "otherTest");
+        assertThat(report()).contains(":till:test", ":till:otherTest");
+        assertThat(gradle.passes("clean", "test")).contains(":till:test FROM-CACHE");
+        assertThat(report()).contains("TillTest#adds").doesNotContain("otherTest");
+
+        writeTest("sums");
+        gradle.passes("test", "-Ppostage.cost=renew");
+        assertThat(report()).contains("TillTest#sums").doesNotContain("TillTest#adds");
+        gradle.passes("test", "-Dpostage.cost=skip");
+        assertThat(folder.resolve("build/postage/report.html")).doesNotExist();
+    }
+}

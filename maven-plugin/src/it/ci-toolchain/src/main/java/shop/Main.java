@@ -1,0 +1,15 @@
+package shop;
+
+public class Main {
+    static Object kept;
+
+    public static void main(String[] args) {
+        for (int i = Integer.parseInt(args[0]); i > 0; i--) {
+            row();
+        }
+    }
+
+    static void row() {
+        kept = new int[4];
+    }
+}

@@ -1,0 +1,8 @@
+schema: 2
+messages: 10
+scenarios:
+  - name: row
+    main: shop.Main
+    arguments: ["{n}"]
+    delivery: shop.Main#row
+    jvm: [-Dwasteful=true]

@@ -1,0 +1,84 @@
+package dev.postage.plugin;
+
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.function.Consumer;
+
+/**
+ * Runs {@code postage.jar} on the JDK that runs the build, which is 17 or newer whatever the project's toolchain is.
+ *
+ * @param jar {@code postage.jar}
+ * @param directory the working directory
+ * @param log receives the command's output
+ */
+public record PostageCommand(Path jar, Path directory, BuildLog log) {
+    static final String JOB_SUMMARY = "GITHUB_STEP_SUMMARY";
+
+    /** Overrides for a command whose results {@link BuildReport} adds to GitHub's job summary at another time. */
+    static final Map<String, String> NO_JOB_SUMMARY = Map.of(JOB_SUMMARY, "");
+
+    Outcome run(List<String> arguments, Map<String, String> overrides) throws PostageException {
+        return run(arguments, overrides, log.output());
+    }
+
+    /** Runs the command to its end, and stops it if the calling thread is interrupted. */
+    Outcome run(List<String> arguments, Map<String, String> overrides, Consumer<String> output)
+            throws PostageException {
+        Process process = start(arguments, overrides);
+        try {
+            BlockingQueue<Optional<String>> lines = outputOf(process);
+            for (Optional<String> line = lines.take(); line.isPresent(); line = lines.take()) {
+                output.accept(line.get());
+            }
+            return new Outcome(process.waitFor());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new PostageException("The build was interrupted while Postage was running.", e);
+        } finally {
+            process.destroy();
+        }
+    }
+
+    private Process start(List<String> arguments, Map<String, String> overrides) throws PostageException {
+        Path java = Path.of(System.getProperty("java.home"), "bin", "java");
+        List<String> command = new ArrayList<>(List.of(java.toString(), "-jar", jar.toString()));
+        command.addAll(arguments);
+        ProcessBuilder builder =
+                new ProcessBuilder(command).directory(directory.toFile()).redirectErrorStream(true);
+        builder.environment().putAll(overrides);
+        try {
+            return builder.start();
+        } catch (IOException e) {
+            throw new PostageException("Could not start Postage: " + e.getMessage(), e);
+        }
+    }
+
+    /** Reads on another thread, because reading a pipe cannot be interrupted. An empty element marks the end. */
+    private static BlockingQueue<Optional<String>> outputOf(Process process) {
+        BlockingQueue<Optional<String>> lines = new LinkedBlockingQueue<>();
+        Thread reader = new Thread(() -> read(process, lines), "postage output");
+        reader.setDaemon(true);
+        reader.start();
+        return lines;
+    }
+
+    private static void read(Process process, BlockingQueue<Optional<String>> lines) {
+        try (BufferedReader in = process.inputReader(StandardCharsets.UTF_8)) {
+            for (String line = in.readLine(); line != null; line = in.readLine()) {
+                lines.add(Optional.of(line));
+            }
+        } catch (IOException e) {
+            lines.add(Optional.of("Could not read the rest of Postage's output: " + e.getMessage()));
+        } finally {
+            lines.add(Optional.empty());
+        }
+    }
+}
