@@ -94,6 +94,13 @@
       <version>1.10.2</version>
       <scope>test</scope>
     </dependency>
+    <!-- without its JUnit engine, which would join the run of these tests -->
+    <dependency>
+      <groupId>io.kotest</groupId>
+      <artifactId>kotest-framework-engine-jvm</artifactId>
+      <version>6.0.4</version>
+      <scope>test</scope>
+    </dependency>
     <dependency>
       <groupId>org.scala-lang</groupId>
       <artifactId>scala-library</artifactId>
@@ -429,6 +436,39 @@
       </activation>
       <build>
         <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-dependency-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>spock</id>
+                <phase>generate-test-resources</phase>
+                <goals>
+                  <goal>copy</goal>
+                </goals>
+                <configuration>
+                  <outputDirectory>${project.build.directory}/spock</outputDirectory>
+                  <artifactItems>
+                    <artifactItem>
+                      <groupId>org.spockframework</groupId>
+                      <artifactId>spock-core</artifactId>
+                      <version>2.4-groovy-4.0</version>
+                    </artifactItem>
+                    <artifactItem>
+                      <groupId>io.leangen.geantyref</groupId>
+                      <artifactId>geantyref</artifactId>
+                      <version>1.3.16</version>
+                    </artifactItem>
+                    <artifactItem>
+                      <groupId>org.junit.platform</groupId>
+                      <artifactId>junit-platform-console-standalone</artifactId>
+                      <version>1.14.4</version>
+                    </artifactItem>
+                  </artifactItems>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
           <!-- a program for the tests: only the real compiler shows what suspend functions become -->
           <plugin>
             <groupId>org.jetbrains.kotlin</groupId>

@@ -86,6 +86,15 @@ final class AgentHooks extends PostageHooks {
     }
 
     @Override
+    protected void named(int classNumber, int method, String name) {
+        try {
+            points.named(classNumber, method, name);
+        } catch (RuntimeException | Error e) {
+            coverage.failed(DELIVERY, "its name could not be recorded: " + e);
+        }
+    }
+
+    @Override
     protected void leaves(PostageThread state, boolean thrown) {
         try {
             points.leaves(state, thrown);

@@ -5,6 +5,9 @@ package dev.postage.agent.boot;
  * run on several threads in the meantime.
  */
 public final class PostageCall {
+    /** The class number of a Kotest test, which is no method; its {@link #self} is Kotest's {@code TestCase}. */
+    public static final int KOTEST = -1;
+
     /** The call that this one is nested in, or null. */
     final PostageCall around;
 
@@ -24,6 +27,12 @@ public final class PostageCall {
 
     /** Whether the function has returned its result or thrown. */
     volatile boolean completed;
+
+    /** Whether this is a Kotest test that has registered nested tests. It is not reported, because it runs Kotest's engine. */
+    volatile boolean container;
+
+    /** For a Kotest test, the class name of the user's lambda once that has started; otherwise null. */
+    public volatile String body;
 
     /** Where the agent adds up the cost of this call; null if it does not. */
     public Object cost;

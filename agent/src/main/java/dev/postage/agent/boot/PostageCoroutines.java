@@ -40,6 +40,9 @@ public final class PostageCoroutines {
         PostageThread state = PostageThreads.current().proper();
         PostageSlice slice = new PostageSlice(state, entry == null ? null : pending(entry.call));
         reenter(state, slice.call);
+        if (slice.call != null && slice.call.classNumber == PostageCall.KOTEST && slice.call.body == null) {
+            slice.call.body = userClassName(continuation);
+        }
         state.slice = slice;
         if (entry != null && entry.inside) {
             slice.borrowedDepth = 0;
@@ -89,7 +92,44 @@ public final class PostageCoroutines {
             state.slice = new PostageSlice(state, around);
             return;
         }
-        PostageCall call = new PostageCall(around, classNumber, method, delivery && state.deliveryDepth == 0, self);
+        begin(
+                state,
+                new PostageCall(around, classNumber, method, delivery && state.deliveryDepth == 0, self),
+                completion);
+    }
+
+    /** Kotest fetches the body of this test case in order to call it. */
+    public static void kotestSelects(Object testCase) {
+        PostageThreads.current().proper().kotestCase = testCase;
+    }
+
+    /** Kotest calls that body; {@link #callReturns} or {@link #kotestThrows} follows. */
+    public static void kotestBegins(Object completion) {
+        calls = true;
+        PostageThread state = PostageThreads.current().proper();
+        Object testCase = state.kotestCase;
+        state.kotestCase = null;
+        // nothing is around it: a nested test is no part of its container
+        begin(state, new PostageCall(null, PostageCall.KOTEST, 0, false, testCase), completion);
+    }
+
+    /** An exception leaves the method that calls test bodies, though not necessarily from that call. */
+    public static void kotestThrows() {
+        PostageSlice slice = PostageThreads.current().proper().slice;
+        if (slice != null && slice.completion != null && slice.call.classNumber == PostageCall.KOTEST) {
+            callThrows();
+        }
+    }
+
+    /** A nested test is registered, which makes the running Kotest test a container. */
+    public static void kotestNests() {
+        PostageCall call = currentCall(PostageThreads.current().proper());
+        if (call != null && call.classNumber == PostageCall.KOTEST) {
+            call.container = true;
+        }
+    }
+
+    private static void begin(PostageThread state, PostageCall call, Object completion) {
         state.slice = new PostageSlice(state, call);
         state.slice.completion = completion;
         // before the function runs, because another thread may complete it before this one has returned
@@ -97,7 +137,7 @@ public final class PostageCoroutines {
         if (call.delivery) {
             PostageDeliveries.startsOn(state);
         }
-        PostageDeliveries.enters(state, classNumber, method, self, call);
+        PostageDeliveries.enters(state, call.classNumber, call.method, call.self, call);
     }
 
     /** That function returns its result, or the marker that it has suspended. */
@@ -156,7 +196,9 @@ public final class PostageCoroutines {
     private static void complete(PostageCall call, boolean thrown) {
         call.completed = true;
         call.self = null;
-        PostageDeliveries.completes(call, thrown);
+        if (!call.container) {
+            PostageDeliveries.completes(call, thrown);
+        }
     }
 
     /** Enters the call and those around it, outermost first, unless the thread is in them already. */
@@ -210,6 +252,17 @@ public final class PostageCoroutines {
             }
         }
         return false;
+    }
+
+    /** The name of the object's class, or null if that is one of Kotest's. */
+    private static String userClassName(Object object) {
+        PostageThread muted = PostageThreads.mute();
+        try {
+            String name = object.getClass().getName();
+            return name.startsWith("io.kotest.") ? null : name;
+        } finally {
+            PostageThreads.unmute(muted);
+        }
     }
 
     /** Kotlin's classes are not visible from here, and may have been relocated. */

@@ -85,6 +85,16 @@ public final class PostageDeliveries {
         }
     }
 
+    /** The test that is about to begin has a different name in its source code. */
+    public static void testNamed(int classNumber, int method, String name) {
+        PostageThread muted = PostageThreads.mute();
+        try {
+            PostageThreads.hooks.named(classNumber, method, name);
+        } finally {
+            PostageThreads.unmute(muted);
+        }
+    }
+
     /** A test ends, as above. */
     public static void testEnds(boolean thrown) {
         PostageThread state = PostageInside.here();

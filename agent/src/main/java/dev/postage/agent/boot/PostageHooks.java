@@ -29,6 +29,9 @@ public abstract class PostageHooks {
      */
     protected abstract void enters(PostageThread state, int classNumber, int method, Object self, PostageCall call);
 
+    /** The test method at this slot of the class's page has this name in its source code. */
+    protected abstract void named(int classNumber, int method, String name);
+
     /**
      * It leaves the innermost one.
      *

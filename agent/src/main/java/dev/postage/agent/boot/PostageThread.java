@@ -98,6 +98,9 @@ public final class PostageThread {
     /** The innermost slice of a coroutine that the thread is running, or null. */
     PostageSlice slice;
 
+    /** The Kotest test case whose body the thread is about to call, or null. */
+    Object kotestCase;
+
     /** How many bodies that are not counted the thread is inside of; kept where it counts meanwhile. */
     int silences;
 

@@ -26,6 +26,9 @@ public final class PointCosts {
     private final PageSums sums;
     private final Map<Place, PointSum> places = new HashMap<>();
 
+    /** Source names that differ from JVM names, by place in the declaring class. */
+    private final Map<Place, String> sourceNames = new HashMap<>();
+
     /** The same by name, since a class may be there several times; in the order in which they are written. */
     private final Map<String, PointSum> points = new TreeMap<>();
 
@@ -45,10 +48,17 @@ public final class PointCosts {
      */
     private record Place(int classNumber, int method, String className) {}
 
+    /** The test method at this slot of the class's page has this name in its source code. */
+    public synchronized void named(int classNumber, int method, String name) {
+        sourceNames.put(new Place(classNumber, method, ""), name);
+    }
+
     /** The current thread enters a delivery point; {@code self} may be null, and {@code call} is unless it is a suspend function. */
     public void enters(PostageThread state, int classNumber, int method, Object self, PostageCall call) {
-        PointSum point =
-                point(classNumber, method, self == null ? "" : self.getClass().getName());
+        PointSum point = point(classNumber, method, self, call);
+        if (point == null) {
+            return;
+        }
         PostageExecution execution = new PostageExecution(point, state.execution);
         if (state.tree != null && state.execution == null) {
             state.tree.beginsPoint(execution);
@@ -118,6 +128,9 @@ public final class PointCosts {
 
     /** A call of a suspend function has its result. */
     public synchronized void completes(PostageCall call, boolean thrown) {
+        if (call.body != null && call.cost instanceof SuspendedRun run) {
+            run.point().bodyIn(call.body);
+        }
         if (call.cost instanceof SuspendedRun run && !run.completes(thrown)) {
             finishing.add(run);
         }
@@ -125,6 +138,28 @@ public final class PointCosts {
 
     private long[] counted(PostageThread state) {
         return sums.of(PathImage.pages(state.tree));
+    }
+
+    /** Null for a Kotest test that is counted as an annotated method instead. */
+    private PointSum point(int classNumber, int method, Object self, PostageCall call) {
+        if (classNumber != PostageCall.KOTEST) {
+            return point(
+                    classNumber, method, self == null ? "" : self.getClass().getName());
+        }
+        if (call.cost instanceof SuspendedRun run) {
+            return run.point();
+        }
+        KotestCase test = new KotestCase(self);
+        return test.callsAnnotatedMethod() ? null : kotestPoint(test.spec(), test.path());
+    }
+
+    private synchronized PointSum kotestPoint(String spec, String path) {
+        String key = spec + "#kotest " + path;
+        if (!points.containsKey(key)) {
+            MethodName body = new MethodName(spec, "invokeSuspend", "(Ljava/lang/Object;)Ljava/lang/Object;");
+            points.put(key, new PointSum(spec, body, path));
+        }
+        return points.get(key);
     }
 
     private synchronized PointSum point(int classNumber, int method, String className) {
@@ -136,7 +171,8 @@ public final class PointCosts {
             String key = type + '#' + name.name() + name.descriptor();
             known = points.get(key);
             if (known == null) {
-                known = new PointSum(type, name);
+                known = new PointSum(
+                        type, name, sourceNames.getOrDefault(new Place(classNumber, method, ""), name.name()));
                 points.put(key, known);
             }
             places.put(place, known);

@@ -6,7 +6,8 @@ import dev.postage.agent.counts.PointCounts;
 /** What the runs of one delivery point have cost so far. Safe for use by several threads. */
 final class PointSum {
     private final String className;
-    private final MethodName method;
+    private final String sourceName;
+    private MethodName method;
     private long runs;
     private long thrown;
     private long[] first = new long[PageSums.NUMBERS];
@@ -14,9 +15,15 @@ final class PointSum {
     private long[] lowest = new long[PageSums.NUMBERS];
     private long[] highest = new long[PageSums.NUMBERS];
 
-    PointSum(String className, MethodName method) {
+    PointSum(String className, MethodName method, String sourceName) {
+        this.sourceName = sourceName;
         this.className = className;
         this.method = method;
+    }
+
+    /** Sets the class of the lambda that is a Kotest test's body, which is known only once it runs. */
+    synchronized void bodyIn(String lambdaClass) {
+        method = new MethodName(lambdaClass, method.name(), method.descriptor());
     }
 
     /**
@@ -44,7 +51,8 @@ final class PointSum {
     }
 
     synchronized PointCounts counts() {
-        return new PointCounts(className, method, runs, thrown, cost(first), cost(later), cost(lowest), cost(highest));
+        return new PointCounts(
+                className, method, runs, thrown, cost(first), cost(later), cost(lowest), cost(highest), sourceName);
     }
 
     private static PointCounts.Cost cost(long[] numbers) {

@@ -13,6 +13,10 @@ final class SuspendedRun {
         this.point = point;
     }
 
+    PointSum point() {
+        return point;
+    }
+
     synchronized void sliceBegins() {
         running++;
     }

@@ -30,6 +30,7 @@ package dev.postage.agent.counts;
  *                      runs, runs ended by an exception, instructions, blocks and bytes of the first run, of all others
  *                      together, and the lowest and the highest among these); none where costs of delivery points were not told apart
  *   10    handovers    tasks, dispatches; belongs to the last snapshot before it, and is left out if both are 0
+ *   11    source names one text for each point of block 9, which comes before it; left out if all are the method names
  *
  *   thread             name text, instructions, blocks, bytes, VM bytes,
  *                      count, then count x (method step, instructions, blocks, bytes),
@@ -70,6 +71,7 @@ final class CountsFormat {
     static final int DELIVERERS = 8;
     static final int POINTS = 9;
     static final int HANDOVERS = 10;
+    static final int SOURCE_NAMES = 11;
 
     static final int MAGIC_LENGTH = 8;
     static final int VERSION_LENGTH = 2;

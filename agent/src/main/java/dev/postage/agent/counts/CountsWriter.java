@@ -205,6 +205,20 @@ public final class CountsWriter {
             cost(point.highest());
         }
         block(CountsFormat.POINTS);
+        sourceNames(points);
+    }
+
+    private void sourceNames(List<PointCounts> points) throws IOException {
+        boolean renamed = false;
+        for (int i = 0; i < points.size(); i++) {
+            renamed |= !points.get(i).sourceName().equals(points.get(i).method().name());
+        }
+        if (renamed) {
+            for (int i = 0; i < points.size(); i++) {
+                payload.text(points.get(i).sourceName());
+            }
+            block(CountsFormat.SOURCE_NAMES);
+        }
     }
 
     private void cost(PointCounts.Cost cost) {

@@ -12,6 +12,7 @@ package dev.postage.agent.counts;
  * @param later the sum over all other runs
  * @param lowest the lowest of each number among these
  * @param highest the highest of each number among these
+ * @param sourceName its name in the source code; not the method's for Spock, Kotest and mangled Kotlin functions
  */
 public record PointCounts(
         String className,
@@ -21,7 +22,25 @@ public record PointCounts(
         Cost first,
         Cost later,
         Cost lowest,
-        Cost highest) {
+        Cost highest,
+        String sourceName) {
+    /** One whose source name is the name of its method. */
+    public PointCounts(
+            String className,
+            MethodName method,
+            long runs,
+            long thrown,
+            Cost first,
+            Cost later,
+            Cost lowest,
+            Cost highest) {
+        this(className, method, runs, thrown, first, later, lowest, highest, method.name());
+    }
+
+    PointCounts named(String name) {
+        return new PointCounts(className, method, runs, thrown, first, later, lowest, highest, name);
+    }
+
     /**
      * What was counted.
      *

@@ -35,6 +35,7 @@ final class RawCountsBuilder {
                 deliverers = once(deliverers, texts(payload, "threads", "a thread name"), start);
             case CountsFormat.POINTS -> points = once(points, points(payload), start);
             case CountsFormat.HANDOVERS -> handovers(payload, start);
+            case CountsFormat.SOURCE_NAMES -> sourceNames(payload, present(points, "points", start));
             default -> payload.slice(payload.remaining());
         }
         payload.expectEnd("a block of type " + type);
@@ -159,6 +160,12 @@ final class RawCountsBuilder {
                     cost(payload)));
         }
         return points;
+    }
+
+    private static void sourceNames(Cursor payload, List<PointCounts> points) throws CountsFormatException {
+        for (int i = 0; i < points.size(); i++) {
+            points.set(i, points.get(i).named(payload.text("a source name")));
+        }
     }
 
     private static PointCounts.Cost cost(Cursor payload) throws CountsFormatException {

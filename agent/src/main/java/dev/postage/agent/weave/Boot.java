@@ -153,6 +153,14 @@ final class Boot {
         mv.visitMethodInsn(Opcodes.INVOKESTATIC, DELIVERIES, "testBegins", "(Ljava/lang/Object;II)V", false); // (empty)
     }
 
+    /** Stack: unchanged; the test that is about to begin has this name in its source. */
+    static void testNamed(MethodVisitor mv, int method, String name) {
+        mv.visitLdcInsn(CLASS_NUMBER); // class
+        push(mv, method); // class, method
+        mv.visitLdcInsn(name); // class, method, name
+        mv.visitMethodInsn(Opcodes.INVOKESTATIC, DELIVERIES, "testNamed", "(IILjava/lang/String;)V", false); // (empty)
+    }
+
     /** Stack: unchanged; a test ends. */
     static void testEnds(MethodVisitor mv, boolean thrown) {
         push(mv, thrown ? 1 : 0); // thrown

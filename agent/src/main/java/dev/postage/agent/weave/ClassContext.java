@@ -1,8 +1,10 @@
 package dev.postage.agent.weave;
 
 import java.util.HashSet;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import net.bytebuddy.jar.asm.ClassReader;
 import net.bytebuddy.jar.asm.Opcodes;
 
 /** What the methods of one class have in common while they are woven. */
@@ -16,6 +18,11 @@ final class ClassContext {
     private final boolean byPath;
     private final ClockCalls clock;
     private final SiteBuilder sites;
+    private final ClassReader reader;
+
+    /** Null until a test needs them. */
+    private Map<String, String> sourceNames;
+
     private Set<String> annotations = Set.of();
     private boolean framesLacking;
     private boolean candidates;
@@ -28,7 +35,9 @@ final class ClassContext {
             DeliveryPoints deliveries,
             Unit unit,
             boolean byPath,
-            ClockCalls clock) {
+            ClockCalls clock,
+            ClassReader reader) {
+        this.reader = reader;
         this.className = className;
         this.superName = superName;
         this.interfaces = interfaces;
@@ -116,6 +125,18 @@ final class ClassContext {
     /** Whether a test framework runs the method as a test, and that is a delivery. */
     boolean tests(int access, String name, String descriptor, MethodFacts facts) {
         return deliveries.matchTest(this, access, name, descriptor, facts);
+    }
+
+    boolean findsTests() {
+        return deliveries.findsTests();
+    }
+
+    /** The name that a method has in its source code. */
+    String sourceName(String method) {
+        if (sourceNames == null) {
+            sourceNames = SourceNames.of(reader);
+        }
+        return sourceNames.getOrDefault(method, method);
     }
 
     /** Whether what runs below a method is counted, and nothing else. */

@@ -3,6 +3,7 @@ package dev.postage.agent.weave;
 import java.util.ArrayList;
 import java.util.List;
 import net.bytebuddy.jar.asm.AnnotationVisitor;
+import net.bytebuddy.jar.asm.ClassReader;
 import net.bytebuddy.jar.asm.ClassVisitor;
 import net.bytebuddy.jar.asm.MethodVisitor;
 import net.bytebuddy.jar.asm.Opcodes;
@@ -14,14 +15,16 @@ final class ClassScan extends ClassVisitor {
     private final Unit unit;
     private final boolean byPath;
     private final ClockCalls clock;
+    private final ClassReader reader;
     private ClassContext context;
 
-    ClassScan(DeliveryPoints deliveries, Unit unit, boolean byPath, ClockCalls clock) {
+    ClassScan(DeliveryPoints deliveries, Unit unit, boolean byPath, ClockCalls clock, ClassReader reader) {
         super(Opcodes.ASM9);
         this.deliveries = deliveries;
         this.unit = unit;
         this.byPath = byPath;
         this.clock = clock;
+        this.reader = reader;
     }
 
     ClassContext context() {
@@ -40,7 +43,8 @@ final class ClassScan extends ClassVisitor {
 
     @Override
     public void visit(int version, int access, String name, String signature, String superName, String[] interfaces) {
-        context = new ClassContext(name, superName, interfaces, version & 0xFFFF, deliveries, unit, byPath, clock);
+        context = new ClassContext(
+                name, superName, interfaces, version & 0xFFFF, deliveries, unit, byPath, clock, reader);
     }
 
     @Override

@@ -71,7 +71,7 @@ public final class ClassWeaver {
     }
 
     private Woven weave(OffsetReader reader, ClockCalls clock, Set<String> left, List<String> tooLarge) {
-        ClassScan scan = new ClassScan(deliveries, unit, byPath, clock);
+        ClassScan scan = new ClassScan(deliveries, unit, byPath, clock, reader);
         // frames cost time, and whether there are any is known but for one version
         boolean look = reader.readUnsignedShort(VERSION) == Opcodes.V1_6;
         reader.accept(scan, ClassReader.SKIP_DEBUG | (look ? 0 : ClassReader.SKIP_FRAMES));

@@ -25,6 +25,7 @@ final class CountingMethod extends MethodVisitor {
     private final Paths paths;
     private final WayOut wayOut;
     private final CountedCall call;
+    private final KotestCalls kotest;
     private int place = -1;
     private boolean afterThis;
 
@@ -35,7 +36,8 @@ final class CountingMethod extends MethodVisitor {
         this.superCall = plan.superCall();
         this.count = new InstructionCount(next, plan);
         this.paths = new Paths(next, plan);
-        this.wayOut = new WayOut(next, plan, frames, count, paths);
+        this.kotest = new KotestCalls(next, plan);
+        this.wayOut = new WayOut(next, plan, frames, count, paths, kotest);
         this.call = new CountedCall(next, plan, wayOut);
     }
 
@@ -44,6 +46,7 @@ final class CountingMethod extends MethodVisitor {
         mv.visitCode();
         plan.prologue(mv, frames);
         plan.begins(mv);
+        kotest.methodBegins();
         if (plan.byPath()) {
             paths.enter();
         } else {
@@ -199,7 +202,9 @@ final class CountingMethod extends MethodVisitor {
         boolean initialises = superCall.initialised(opcode, owner, name);
         count(1 + ChargedCall.instructions(opcode, owner, name, descriptor));
         settle();
+        kotest.before(owner, name);
         call.emit(opcode, owner, name, descriptor, isInterface, initialises);
+        kotest.after(owner);
     }
 
     @Override

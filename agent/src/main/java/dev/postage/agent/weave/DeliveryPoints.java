@@ -33,6 +33,10 @@ public final class DeliveryPoints {
                 : matches(points, context, access, name, descriptor, facts);
     }
 
+    boolean findsTests() {
+        return tests.wanted();
+    }
+
     boolean matchTest(ClassContext context, int access, String name, String descriptor, MethodFacts facts) {
         return tests.match(context, access, name, descriptor, facts);
     }

@@ -167,7 +167,15 @@ final class MethodPlan {
         return (delivery || test) && Coroutines.isSuspendFunction(descriptor);
     }
 
+    /** Whether tests are counted one by one in this JVM. */
+    boolean findsTests() {
+        return context.findsTests();
+    }
+
     private void deliveryBegins(MethodVisitor mv) {
+        if (test && !context.sourceName(name).equals(name)) {
+            Boot.testNamed(mv, sites().methodStart(), context.sourceName(name));
+        }
         if (suspendingPoint()) {
             Coroutines.callBegins(mv, access, descriptor, sites().methodStart(), delivery);
         } else if (delivery) {

@@ -20,6 +20,8 @@ public final class TestMethods {
             "Lorg/junit/Test;",
             "Lorg/junit/experimental/theories/Theory;",
             "Lorg/testng/annotations/Test;",
+            SourceNames.SPOCK_FEATURE,
+            "Lio/kotest/core/spec/style/AnnotationSpec$Test;",
             "Lnet/jqwik/api/Property;",
             "Lnet/jqwik/api/Example;");
 
@@ -38,6 +40,10 @@ public final class TestMethods {
     public TestMethods(boolean wanted, List<DeliveryPoint> named) {
         this.wanted = wanted;
         this.named = List.copyOf(named);
+    }
+
+    boolean wanted() {
+        return wanted;
     }
 
     boolean match(ClassContext context, int access, String name, String descriptor, MethodFacts facts) {

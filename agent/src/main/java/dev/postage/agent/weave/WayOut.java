@@ -19,6 +19,7 @@ final class WayOut {
     private final FrameShift frames;
     private final InstructionCount count;
     private final Paths paths;
+    private final KotestCalls kotest;
     private final Label start = new Label();
     private final Label initialisedStart = new Label();
     private Label uninitialisedEnd;
@@ -26,12 +27,19 @@ final class WayOut {
     private boolean throwingBefore;
     private boolean done;
 
-    WayOut(MethodVisitor mv, MethodPlan plan, FrameShift frames, InstructionCount count, Paths paths) {
+    WayOut(
+            MethodVisitor mv,
+            MethodPlan plan,
+            FrameShift frames,
+            InstructionCount count,
+            Paths paths,
+            KotestCalls kotest) {
         this.mv = mv;
         this.plan = plan;
         this.frames = frames;
         this.count = count;
         this.paths = paths;
+        this.kotest = kotest;
         this.uninitialisedThis = plan.constructor();
     }
 
@@ -85,6 +93,7 @@ final class WayOut {
         if (plan.framed()) {
             frames.emitHandler(mv, thisUninitialised);
         }
+        kotest.methodThrows();
         count.flush();
         paths.leave();
         plan.threadEnds(mv);

@@ -7,7 +7,6 @@ import dev.postage.report.files.OutputFile;
 import dev.postage.report.points.CountedPoints;
 import dev.postage.report.points.PointBaseline;
 import dev.postage.report.points.PointBaselineFile;
-import dev.postage.report.points.PointCost;
 import dev.postage.report.points.PointJson;
 import dev.postage.report.points.PointJudge;
 import dev.postage.report.points.PointReport;
@@ -192,7 +191,9 @@ final class Read implements Callable<Integer> {
     }
 
     private List<ScopedLimit> limits(CountedPoints counted) {
-        List<String> names = counted.points().stream().map(PointCost::name).toList();
+        List<String> names = counted.points().stream()
+                .flatMap(point -> point.names().stream())
+                .toList();
         List<ScopedLimit> parsed = new ArrayList<>();
         for (String text : limits) {
             try {

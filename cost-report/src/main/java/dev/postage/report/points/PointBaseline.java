@@ -5,6 +5,7 @@ import dev.postage.report.cost.Metric;
 import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.Fingerprint;
 import java.util.Collections;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -88,6 +89,10 @@ public record PointBaseline(Fingerprint conditions, SortedMap<Runs, Recorded> co
      * @param later whether later runs are meant and not first ones
      */
     public Optional<Amount> before(PointCost point, boolean later, Metric metric) {
-        return Optional.ofNullable(costs.get(new Runs(Runs.word(point), later))).map(recorded -> recorded.each(metric));
+        return point.names().stream()
+                .map(name -> costs.get(new Runs(name + point.method().descriptor(), later)))
+                .filter(Objects::nonNull)
+                .findFirst()
+                .map(recorded -> recorded.each(metric));
     }
 }

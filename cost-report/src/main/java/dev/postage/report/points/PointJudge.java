@@ -54,7 +54,7 @@ public final class PointJudge {
     /** Those of the command line, and what is built in for growth that none of them is on. */
     private List<Limit> limits(PointCost point) {
         List<Limit> given = limits.stream()
-                .filter(scoped -> scoped.scenarios().matches(point.name()))
+                .filter(scoped -> !scoped.fitsNone(point.names()))
                 .map(ScopedLimit::limit)
                 .toList();
         List<Limit> applied = new ArrayList<>(given);

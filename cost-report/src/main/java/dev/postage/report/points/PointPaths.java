@@ -9,7 +9,8 @@ import dev.postage.agent.counts.RawCounts;
 import dev.postage.report.runs.CallTreeBuilder;
 import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.MethodKey;
-import java.util.Set;
+import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 
 /** Takes the call paths of a JVM from the outermost delivery point on: what leads there is the framework's. */
@@ -19,8 +20,9 @@ final class PointPaths {
     private PointPaths() {}
 
     static void add(RawCounts counts, CallTreeBuilder builder) {
-        Set<MethodName> points =
-                counts.points().stream().map(PointCounts::method).collect(Collectors.toSet());
+        Map<MethodName, MethodKey> points = counts.points().stream()
+                .collect(Collectors.groupingBy(
+                        PointCounts::method, Collectors.collectingAndThen(Collectors.toList(), PointPaths::frame)));
         for (PathCounts paths : counts.paths()) {
             int[] places = new int[paths.size()];
             for (int i = 0; i < places.length; i++) {
@@ -29,13 +31,24 @@ final class PointPaths {
                 if (found.method() != PathCounts.LIMIT_REACHED) {
                     MethodName method = counts.methods().get(found.method());
                     int caller = paths.caller(i) < 0 ? OUTSIDE : places[paths.caller(i)];
-                    if (caller != OUTSIDE || points.contains(method)) {
-                        places[i] = builder.call(caller == OUTSIDE ? -1 : caller, key(method));
+                    if (caller != OUTSIDE || points.containsKey(method)) {
+                        places[i] = builder.call(
+                                caller == OUTSIDE ? -1 : caller,
+                                points.containsKey(method) ? points.get(method) : key(method));
                         builder.add(places[i], new Counts(found.instructions(), found.blocks(), found.bytes()));
                     }
                 }
             }
         }
+    }
+
+    /** The frame of a method has its source name, unless it is a lambda that is the body of several tests. */
+    private static MethodKey frame(List<PointCounts> tests) {
+        MethodName method = tests.get(0).method();
+        String name = tests.get(0).sourceName();
+        return tests.stream().allMatch(test -> test.sourceName().equals(name))
+                ? MethodKey.normalised(method.className(), name, method.descriptor())
+                : key(method);
     }
 
     private static MethodKey key(MethodName method) {

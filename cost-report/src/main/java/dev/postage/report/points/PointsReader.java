@@ -22,6 +22,10 @@ import java.util.TreeMap;
 
 /** Reads the counts files of some JVMs and adds them up. */
 public final class PointsReader {
+    /** Puts {@code $spock_feature_0_9} before {@code $spock_feature_0_10}. */
+    private static final Comparator<String> BY_POSITION =
+            Comparator.comparingInt(String::length).thenComparing(Comparator.naturalOrder());
+
     private final SortedMap<MethodKey, PointCost> points = new TreeMap<>();
     private final Set<MethodKey> inSeveral = new HashSet<>();
     private final Set<Coverage.Uncounted> failed = new HashSet<>();
@@ -73,7 +77,7 @@ public final class PointsReader {
                     + one.before().orElse("") + "': their numbers must not be added, read them one by one");
         }
         conditions = Optional.of(here);
-        counts.points().forEach(point -> add(cost(point)));
+        counts.points().forEach(point -> add(cost(key(point, counts.points()), point)));
         counts.coverage().failed().forEach(each -> failed.add(new Coverage.Uncounted(each.className(), each.reason())));
         PointPaths.add(counts, paths);
     }
@@ -85,15 +89,36 @@ public final class PointsReader {
         points.merge(cost.method(), cost, PointCost::plus);
     }
 
-    private static PointCost cost(PointCounts point) {
-        MethodKey method = MethodKey.normalised(
-                point.className(), point.method().name(), point.method().descriptor());
+    /** Spock lets features share a name; all but the first are numbered, so that they are not taken for runs of one test. */
+    private static MethodKey key(PointCounts point, List<PointCounts> all) {
+        String name = point.sourceName();
+        if (!name.equals(point.method().name())) {
+            long earlier = all.stream()
+                    .filter(other -> other.sourceName().equals(name)
+                            && other.className().equals(point.className())
+                            && other.method().descriptor().equals(point.method().descriptor())
+                            && BY_POSITION.compare(
+                                            other.method().name(),
+                                            point.method().name())
+                                    < 0)
+                    .count();
+            return key(point, earlier == 0 ? name : name + " (" + (earlier + 1) + ")");
+        }
+        return key(point, name);
+    }
+
+    private static MethodKey key(PointCounts point, String name) {
+        return MethodKey.normalised(point.className(), name, point.method().descriptor());
+    }
+
+    private static PointCost cost(MethodKey method, PointCounts point) {
         Counts first = counts(point.first());
         return new PointCost(
                 method,
                 point.thrown(),
                 new RunCosts(1, first, first, first),
-                new RunCosts(point.runs() - 1, counts(point.later()), counts(point.lowest()), counts(point.highest())));
+                new RunCosts(point.runs() - 1, counts(point.later()), counts(point.lowest()), counts(point.highest())),
+                point.method().name());
     }
 
     private static Counts counts(PointCounts.Cost cost) {

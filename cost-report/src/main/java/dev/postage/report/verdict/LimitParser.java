@@ -26,7 +26,8 @@ final class LimitParser {
     }
 
     static ScopedLimit scoped(String text) throws LimitException {
-        int end = text.indexOf(AT_MOST);
+        // the last one, because the name of a test may contain "<=" too
+        int end = text.lastIndexOf(AT_MOST);
         int colon = end < 0 ? text.lastIndexOf(':') : text.lastIndexOf(':', end);
         if (colon < 0) {
             throw new LimitException(text, 0, "no ':' found, expected SCENARIO:METRIC<=VALUE, as in '*:blocks<=160'");

@@ -121,6 +121,26 @@ final class ReadTest {
     }
 
     @Test
+    void knowsARenamedTestByBothNames() throws IOException {
+        String name = "a: \"1\" <= 2\n#\u00df ";
+        write("two.counts", "17.0.15+6", List.of(), once("pays$shop", "()V", 70));
+        read(0, "--save-baseline", "old");
+        write("two.counts", "17.0.15+6", List.of(), renamed("pays$shop", name, 100));
+        read(3, "--baseline", "old");
+        read(3, "--limit", "*.pays$shop:instructions<=99");
+        read(3, "--limit", "*." + name + ":instructions<=99");
+        read(0, "--save-baseline", "new");
+        write("two.counts", "17.0.15+6", List.of(), renamed("pays$other", name, 200), renamed("pays$second", name, 5));
+        assertThat(read(3, "--baseline", "new").out()).contains("+100.0 %", "shop.CartTest.a: \"1\" <= 2?#\u00df  (2)");
+    }
+
+    private static PointCounts renamed(String method, String sourceName, long instructions) {
+        MethodName name = new MethodName("shop.CartTest", method, "()V");
+        return new PointCounts(
+                "shop.CartTest", name, 1, 0, new Cost(instructions, 10, 240), NONE, NONE, NONE, sourceName);
+    }
+
+    @Test
     void comparesNothingUnderOtherConditions() throws IOException {
         read(0, "--save-baseline", "main");
         write("one.counts", "21.0.1+1", List.of(), once("adds", "()V", 1_000));
