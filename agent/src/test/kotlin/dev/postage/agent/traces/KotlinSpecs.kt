@@ -4,7 +4,6 @@ import io.kotest.core.spec.style.AnnotationSpec
 import io.kotest.core.spec.style.BehaviorSpec
 import io.kotest.core.spec.style.FunSpec
 import io.kotest.core.spec.style.StringSpec
-import java.util.concurrent.ConcurrentLinkedQueue
 import java.util.concurrent.locks.LockSupport
 import kotlin.concurrent.thread
 import kotlin.coroutines.Continuation
@@ -13,21 +12,21 @@ import kotlin.coroutines.intrinsics.suspendCoroutineUninterceptedOrReturn
 import kotlin.coroutines.resume
 
 object Work {
-    private val waiting = ConcurrentLinkedQueue<Continuation<Unit>>()
+    @Volatile private var waiting: Continuation<Unit>? = null
     private var kept: Any? = null
 
     init {
         thread(isDaemon = true) {
             while (true) {
                 LockSupport.parkNanos(1_000_000)
-                waiting.poll()?.resume(Unit)
+                waiting?.also { waiting = null }?.resume(Unit)
             }
         }
     }
 
     fun arrays(number: Int) = repeat(number) { kept = ByteArray(64) }
 
-    suspend fun changeThread(): Unit = suspendCoroutineUninterceptedOrReturn { waiting.add(it); COROUTINE_SUSPENDED }
+    suspend fun changeThread(): Unit = suspendCoroutineUninterceptedOrReturn { waiting = it; COROUTINE_SUSPENDED }
 }
 
 class FlatSpec : StringSpec({
