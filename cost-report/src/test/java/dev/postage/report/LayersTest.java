@@ -56,6 +56,11 @@ final class LayersTest {
     }
 
     @Test
+    void theBaselinesOfTestsNeedNoProcessAndNoVerdict() {
+        onlyUses("junit", packages("baseline", "cost", "runs"));
+    }
+
+    @Test
     void filesAreWrittenWithoutKnowingWhatIsInThem() {
         onlyUses("files", "dev.postage.codec.input", "dev.postage.codec.bytes");
     }

@@ -6,19 +6,14 @@ import java.util.regex.Pattern;
 
 /**
  * Sorts the options of the test JVM by what becomes of them in the measured JVM. Every option that changes what the tests do is
- * either passed on or named as dropped.
+ * passed on, named as dropped, or one of the {@link LauncherSettings}.
  *
- * @param conditions passed on, and part of what a baseline must match
  * @param inherited passed on as part of the program, so that a baseline from an IDE or another build tool still applies
  * @param dropped left out although they may matter
  */
-record JvmOptions(List<String> conditions, List<String> inherited, List<String> dropped) {
-    /** Baselines hold these in their JVM flags: adding to the list would make existing ones incomparable. */
-    private static final Pattern CONDITIONS = Pattern.compile("(--add-opens|--add-exports|--enable-|-ea|-esa|-da|-dsa"
-            + "|-Djdk\\.|-D(java\\.library\\.path|file\\.encoding|user\\.(language|country|timezone))=).*");
-
+record JvmOptions(List<String> inherited, List<String> dropped) {
     /** Modules, the language's semantics and the limits that a program can run into. */
-    private static final Pattern BEHAVIOUR = Pattern.compile("--.*|-(en|dis)able(system)?assertions.*"
+    private static final Pattern BEHAVIOUR = Pattern.compile("--.*"
             + "|-Xbootclasspath/a:.*|-Xverify.*|-XX:MaxDirectMemorySize=.*|-XX:AutoBoxCacheMax=.*"
             + "|-XX:MaxJavaStackTraceDepth=.*|-XX:[+-](AllowRedefinitionToAddDeleteMethods|CompactStrings"
             + "|ShowCodeDetailsInExceptionMessages|StackTraceInThrowable|BytecodeVerification\\w+)");
@@ -32,8 +27,8 @@ record JvmOptions(List<String> conditions, List<String> inherited, List<String> 
 
     /** Properties that describe the JVM and its terminal, or belong to the tools that run and watch tests. */
     private static final Pattern TOOL_PROPERTIES = Pattern.compile("-D((sun\\.)?(jnu|std\\w+)\\.encoding=|sun\\.java\\."
-            + "|java\\.(class\\.path|io\\.tmpdir|home|vm\\.)|user\\.(dir|variant|script)|com\\.sun\\.management\\."
-            + "|surefire\\.|idea\\.|intellij\\.|.*org\\.gradle\\.).*");
+            + "|java\\.(class\\.path|io\\.tmpdir|home|vm\\.)|user\\.dir|com\\.sun\\.management\\."
+            + "|postage\\.|surefire\\.|idea\\.|intellij\\.|.*org\\.gradle\\.).*");
 
     /** The measured JVM replaces these in its command line. A property that has one is still set before the test runs. */
     private static final Pattern PLACEHOLDER = Pattern.compile("\\{(n|broker|queue)}");
@@ -43,10 +38,10 @@ record JvmOptions(List<String> conditions, List<String> inherited, List<String> 
      * @param mockingAgent whether the measured JVM gets ByteBuddy's agent anyway
      */
     static JvmOptions of(List<String> options, boolean mockingAgent) {
-        JvmOptions sorted = new JvmOptions(new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
+        JvmOptions sorted = new JvmOptions(new ArrayList<>(), new ArrayList<>());
         MemoryOptions memory = new MemoryOptions();
         for (String option : options) {
-            if (!memory.accepts(option)) {
+            if (!memory.accepts(option) && !LauncherSettings.isOne(option)) {
                 sorted.add(option, mockingAgent);
             }
         }
@@ -56,9 +51,7 @@ record JvmOptions(List<String> conditions, List<String> inherited, List<String> 
     }
 
     private void add(String option, boolean mockingAgent) {
-        if (CONDITIONS.matcher(option).matches()) {
-            conditions.add(option);
-        } else if (AgentOption.is(option)) {
+        if (AgentOption.is(option)) {
             addAgent(new AgentOption(option), mockingAgent);
         } else if (option.startsWith("-D")) {
             if (!TOOL_PROPERTIES.matcher(option).matches()

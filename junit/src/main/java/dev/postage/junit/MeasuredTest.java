@@ -1,6 +1,7 @@
 package dev.postage.junit;
 
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectMethod;
+import static org.junit.platform.engine.discovery.DiscoverySelectors.selectUniqueId;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -8,37 +9,39 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Arrays;
+import java.security.CodeSource;
+import java.util.List;
 import java.util.Optional;
+import java.util.ServiceLoader;
 import org.junit.platform.launcher.EngineFilter;
-import org.junit.platform.launcher.Launcher;
 import org.junit.platform.launcher.LauncherDiscoveryRequest;
+import org.junit.platform.launcher.LauncherSessionListener;
+import org.junit.platform.launcher.TestExecutionListener;
 import org.junit.platform.launcher.core.LauncherConfig;
 import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
 import org.junit.platform.launcher.core.LauncherFactory;
-import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
-import org.junit.platform.launcher.listeners.TestExecutionSummary;
 
 /** The program that is measured: one test, run once for each message. */
 public final class MeasuredTest {
-    private static final String MESSAGES = "dev.postage.junit.messages";
+    // Frameworks such as Quarkus load the extension in a class loader of their own, so it is told through system
+    // properties.
+    /** How many messages the extension is to run. */
+    static final String MESSAGES = "dev.postage.junit.messages";
 
-    private static final int MOST_CAUSES = 5;
-    private static final int MOST_FRAMES = 3;
+    /** Set once a message has failed. */
+    static final String STOP = "dev.postage.junit.stop";
+
+    /** Starts the name of a property that holds one of JUnit's configuration parameters. */
+    static final String PARAMETER = "dev.postage.junit.parameter.";
 
     private MeasuredTest() {}
 
-    /** How many messages this JVM is to handle; nothing in one that runs tests as ever. */
-    static Optional<Long> messages() {
-        return Optional.ofNullable(Long.getLong(MESSAGES));
-    }
-
     /**
-     * Runs a test.
+     * Runs a test, and exits with 0 if every message passed and with 1 otherwise.
      *
-     * @param arguments the method as JUnit writes it, such as {@code com.example.OrderTest#order(int)}, how many messages there are,
-     *     and a file of system properties
-     * @throws IOException when the file cannot be read
+     * @param arguments the test, as JUnit's unique ID or as a method such as {@code com.example.OrderTest#order(int)}; the number
+     *     of messages; and a file of system properties
+     * @throws IOException if the file cannot be read
      */
     public static void main(String[] arguments) throws IOException {
         try (InputStream properties = Files.newInputStream(Path.of(arguments[2]))) {
@@ -46,37 +49,54 @@ public final class MeasuredTest {
         }
         long messages = Long.parseLong(arguments[1]);
         System.setProperty(MESSAGES, Long.toString(messages));
-        LauncherDiscoveryRequest request = LauncherDiscoveryRequestBuilder.request()
-                .selectors(selectMethod(arguments[0]))
-                .filters(EngineFilter.includeEngines("junit-jupiter"))
-                // messages are handled one after the other
-                .configurationParameter("junit.jupiter.execution.parallel.enabled", "false")
-                .build();
-        // listeners of a build report tests, and these are none
-        Launcher launcher = LauncherFactory.create(LauncherConfig.builder()
-                .enableTestExecutionListenerAutoRegistration(false)
-                .build());
-        SummaryGeneratingListener listener = new SummaryGeneratingListener();
-        launcher.execute(request, listener);
-        TestExecutionSummary summary = listener.getSummary();
-        if (summary.getTestsSucceededCount() != messages) {
-            PrintStream out = new PrintStream(System.out, true, StandardCharsets.UTF_8);
-            summary.getFailures().stream().findFirst().ifPresent(first -> print(first.getException(), out));
-            out.println(summary.getTestsSucceededCount() + " of " + messages + " runs of " + arguments[0]
-                    + " ended well, expected all: the test has to work when it runs more than once");
-            System.exit(1);
+        // before a framework redirects it
+        PrintStream out = new PrintStream(System.out, true, StandardCharsets.UTF_8);
+        Outcome outcome = new Outcome(messages);
+        try {
+            LauncherFactory.create(configuration()).execute(request(arguments[0]), outcome);
+        } catch (RuntimeException | Error e) {
+            outcome.launcherFailed(e);
         }
-        // threads that the tests have left must not keep the JVM
-        System.exit(0);
+        List<String> failure = outcome.failure();
+        failure.forEach(out::println);
+        // threads that the test has left behind must not keep the JVM alive
+        System.exit(failure.isEmpty() ? 0 : 1);
     }
 
-    /** The first failure and what has caused it; all that come after it may follow from it. */
-    private static void print(Throwable failure, PrintStream out) {
-        Throwable cause = failure;
-        for (int depth = 0; cause != null && depth < MOST_CAUSES; depth++) {
-            out.println((depth == 0 ? "" : "because of ") + cause);
-            Arrays.stream(cause.getStackTrace()).limit(MOST_FRAMES).forEach(frame -> out.println("    at " + frame));
-            cause = cause.getCause();
+    private static LauncherDiscoveryRequest request(String test) {
+        LauncherDiscoveryRequestBuilder request = LauncherDiscoveryRequestBuilder.request()
+                .selectors(test.startsWith("[") ? selectUniqueId(test) : selectMethod(test))
+                .filters(EngineFilter.includeEngines("junit-jupiter"));
+        for (String name : System.getProperties().stringPropertyNames()) {
+            if (name.startsWith(PARAMETER)) {
+                request.configurationParameter(name.substring(PARAMETER.length()), System.getProperty(name));
+            }
         }
+        // messages are handled one after the other
+        return request.configurationParameter("junit.jupiter.execution.parallel.enabled", "false")
+                .build();
+    }
+
+    /**
+     * Most execution listeners report tests, and would report each message as one. Those of a library that also manages the
+     * launcher's session are part of how it runs tests: Quarkus switches class loaders in them.
+     */
+    private static LauncherConfig configuration() {
+        List<CodeSource> frameworks = ServiceLoader.load(LauncherSessionListener.class).stream()
+                .flatMap(provider -> library(provider).stream())
+                .toList();
+        TestExecutionListener[] listeners = ServiceLoader.load(TestExecutionListener.class).stream()
+                .filter(provider ->
+                        library(provider).filter(frameworks::contains).isPresent())
+                .map(ServiceLoader.Provider::get)
+                .toArray(TestExecutionListener[]::new);
+        return LauncherConfig.builder()
+                .enableTestExecutionListenerAutoRegistration(false)
+                .addTestExecutionListeners(listeners)
+                .build();
+    }
+
+    private static Optional<CodeSource> library(ServiceLoader.Provider<?> provider) {
+        return Optional.ofNullable(provider.type().getProtectionDomain().getCodeSource());
     }
 }

@@ -1,68 +1,114 @@
 package dev.postage.junit;
 
-import java.io.File;
+import dev.postage.junit.PostageCommand.Answer;
+import dev.postage.junit.Selection.Match;
 import java.io.IOException;
-import java.io.OutputStreamWriter;
-import java.io.Writer;
-import java.lang.ProcessBuilder.Redirect;
 import java.lang.reflect.Method;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Properties;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.extension.ExtensionConfigurationException;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.opentest4j.AssertionFailedError;
+import org.opentest4j.TestAbortedException;
 
-/**
- * Has a test measured by a {@code postage} of its own process, and fails as that says.
- *
- * @param wanted what the test says
- * @param context of its run
- */
-record Measurement(MessageCost wanted, ExtensionContext context) {
-    /** What a build or a person says: {@code skip}, {@code record}, {@code renew}, {@code compare} or {@code prove}. */
-    private static final String MODE = "postage.cost";
+/** Has one invocation of a test measured by the {@code postage} command, and fails the test if the command does. */
+final class Measurement {
+    private static final int MAX_MESSAGES = 100_000;
 
-    private static final List<String> MODES = List.of("skip", "record", "renew", "compare", "prove");
-    private static final int MOST_MESSAGES = 100_000;
+    private final MessageCost wanted;
+    private final ExtensionContext context;
+    private final CostMode mode = CostMode.current();
+    private final TestRun run;
+    private final List<Invocation> invocations;
+    private TestName name;
+    private Match match = Match.POSITION_AND_LABEL;
 
-    /** Why nothing is to be measured; nothing where it is. */
-    static Optional<String> unwanted() {
-        return mode().equals("skip") ? Optional.of("not measured: " + MODE + " is skip") : Optional.empty();
-    }
-
-    private static String mode() {
-        String mode = System.getProperty(MODE, "");
-        if (!mode.isEmpty() && !MODES.contains(mode)) {
-            throw new ExtensionConfigurationException(
-                    "-D" + MODE + "=" + mode + " found, expected one of " + String.join(", ", MODES));
-        }
-        return mode;
+    /** @param context of the invocation */
+    Measurement(MessageCost wanted, ExtensionContext context) {
+        this.wanted = wanted;
+        this.context = context;
+        this.run = TestRun.of(context);
+        TestName labelled = TestName.of(context);
+        this.invocations = labelled.invocations();
+        this.name = run.register(labelled);
     }
 
     /**
-     * Measures.
+     * Measures the test.
      *
-     * @throws AssertionFailedError when a limit does not hold, or when that cannot be told
+     * @throws AssertionFailedError if a limit is broken or cannot be checked
      */
     void require() throws IOException, InterruptedException {
+        Answer answer;
+        try {
+            answer = withFallbacks(ofSelectedArguments());
+        } catch (ExtensionConfigurationException e) {
+            BuildLog.printFailure(e.getMessage());
+            failed(e);
+            throw e;
+        }
+        if (answer.exitCode() != 0) {
+            BuildLog.printFailure(answer.text());
+            throw failure(answer.text());
+        }
+        BuildLog.print(answer.text());
+        context.publishReportEntry("cost", answer.text());
+    }
+
+    /** Leaves a file in place of the result, so that {@code postage upgrade} can tell a failed test from one that did not run. */
+    void failed(Throwable reason) throws IOException {
+        boolean aborted = reason instanceof TestAbortedException
+                || reason.getClass().getSimpleName().equals("AssumptionViolatedException");
+        Optional<Path> file = resultFile(".failed");
+        if (mode == CostMode.COMPARE && !aborted && file.isPresent()) {
+            Files.createDirectories(file.get().getParent());
+            Files.writeString(file.get(), "the test fails: " + reason + "\ntest: " + name + "\n");
+        }
+    }
+
+    /** Tries each way of finding the test's arguments in the measured JVM. */
+    private Answer ofSelectedArguments() throws IOException, InterruptedException {
+        Answer answer = attempt(List.of());
+        if (answer.failedWith(Outcome.NO_SUCH_ARGUMENTS)) {
+            match = Match.LABEL;
+            answer = attempt(List.of());
+        }
+        if (answer.failedWith(Outcome.NO_SUCH_ARGUMENTS)) {
+            Optional<Path> abandoned = resultFile(".json");
+            if (abandoned.isPresent()) {
+                Files.deleteIfExists(abandoned.get());
+            }
+            match = Match.POSITION;
+            name = run.register(name.unlabelled());
+            answer = attempt(List.of());
+        }
+        return answer;
+    }
+
+    /** A test that passed here and cannot pass there may depend on this JVM's assertions or locale. */
+    private Answer withFallbacks(Answer first) throws IOException, InterruptedException {
+        if (first.failedWith(Outcome.NONE_PASSED)) {
+            for (List<String> settings :
+                    LauncherSettings.fallbacks(context.getRequiredTestClass(), TestProgram.jvmOptions())) {
+                Answer answer = attempt(settings);
+                if (!answer.failedWith(Outcome.NONE_PASSED)) {
+                    return answer;
+                }
+            }
+        }
+        return first;
+    }
+
+    private Answer attempt(List<String> settings) throws IOException, InterruptedException {
         Path folder = Files.createTempDirectory("postage-junit");
         try {
-            TestProgram program =
-                    TestProgram.of(context.getRequiredTestClass(), context.getRequiredTestMethod(), folder);
-            Answer answer = asked(request(program), folder.resolve("answer"));
-            String text = answer.text() + program.note();
-            if (answer.exitCode() != 0) {
-                throw failure(text);
-            }
-            System.out.println(text);
-            context.publishReportEntry("cost", text);
+            TestProgram program = TestProgram.of(context, new Selection(invocations, match), folder);
+            Answer answer = command(program).withAll("setting", settings).run();
+            return new Answer(answer.exitCode(), answer.text() + program.note());
         } finally {
             try (Stream<Path> files = Files.list(folder)) {
                 for (Path file : files.toList()) {
@@ -73,96 +119,58 @@ record Measurement(MessageCost wanted, ExtensionContext context) {
         }
     }
 
-    /** Leaves a word in the place of a result for whoever compares with it. */
-    void failed(Throwable reason) throws IOException {
-        Optional<Path> results = Places.results();
-        if (mode().equals("compare") && results.isPresent()) {
-            Files.createDirectories(results.get());
-            Files.writeString(results.get().resolve(fileName() + ".failed"), "the test fails: " + reason);
-        }
+    private PostageCommand command(TestProgram program) {
+        String body = CountedMethods.body(context.getRequiredTestMethod());
+        ClassLoader loader = context.getRequiredTestClass().getClassLoader();
+        List<String> inside = Stream.of(wanted.inside())
+                .flatMap(method -> CountedMethods.inside(method, loader).stream())
+                .toList();
+        PostageCommand command = new PostageCommand()
+                .with("name", name)
+                .with("labels", name.labels())
+                .with("delivery", body)
+                .with("follow", wanted.follow())
+                .with("real.clock", wanted.realClock())
+                .with("messages", messages())
+                .withAll("word", program.words())
+                .with("inherited", program.inherited())
+                .withAll("inside", inside.isEmpty() ? List.of(body) : inside)
+                .withAll("limit", limits())
+                .withAll("obsolete", run.obsolete())
+                .with("baseline.name", Places.fileName(name.className().replace('$', '.')))
+                .with("baseline.record", mode == CostMode.RECORD || mode == CostMode.COMPARE)
+                .with("baseline.renew", mode == CostMode.RENEW)
+                .with("baseline.compare", mode == CostMode.COMPARE)
+                .with("prove", mode == CostMode.PROVE);
+        resultFile(".json").ifPresent(file -> command.with("json", file));
+        return command;
     }
 
-    private String fileName() {
-        return Places.fileName(context.getRequiredTestClass().getName() + "."
-                + context.getRequiredTestMethod().getName());
+    private Optional<Path> resultFile(String extension) {
+        String stem = Places.fileName(name.className() + "." + name.method() + name.labels());
+        return Places.results(context.getRequiredTestClass()).map(folder -> folder.resolve(stem + extension));
     }
 
-    /** Where it comes from is of no use to anyone: it points at the test. */
+    /** The stack trace points at the test, because the frames of this class would help nobody. */
     private AssertionFailedError failure(String text) {
-        Class<?> test = context.getRequiredTestMethod().getDeclaringClass();
-        AssertionFailedError failure = new AssertionFailedError(text);
-        failure.setStackTrace(new StackTraceElement[] {
-            new StackTraceElement(
-                    test.getName(),
-                    context.getRequiredTestMethod().getName(),
-                    test.getName().replaceAll(".*\\.|\\$.*", "") + ".java",
-                    -1)
-        });
-        return failure;
-    }
-
-    private Properties request(TestProgram program) {
-        Class<?> test = context.getRequiredTestClass();
         Method method = context.getRequiredTestMethod();
-        String body = method.getDeclaringClass().getName() + "#" + method.getName();
-        Properties request = new Properties();
-        request.setProperty("name", test.getName() + "#" + method.getName());
-        request.setProperty("directory", Path.of("").toAbsolutePath().toString());
-        request.setProperty("delivery", body);
-        request.setProperty("follow", Boolean.toString(wanted.follow()));
-        request.setProperty("real.clock", Boolean.toString(wanted.realClock()));
-        request.setProperty("messages", Integer.toString(messages()));
-        putAll(request, "word", program.words());
-        request.setProperty("inherited", Integer.toString(program.inherited()));
-        for (String inside : wanted.inside()) {
-            requireMethod(inside, test.getClassLoader());
-        }
-        putAll(request, "inside", wanted.inside().length == 0 ? List.of(body) : List.of(wanted.inside()));
-        putAll(request, "limit", limits());
-        request.setProperty("baseline.folder", Places.baselines().toString());
-        request.setProperty("baseline.name", Places.fileName(test.getName().replace('$', '.')));
-
-        request.setProperty(
-                "baseline.record", Boolean.toString(List.of("record", "compare").contains(mode())));
-        request.setProperty("baseline.renew", Boolean.toString(mode().equals("renew")));
-        request.setProperty("baseline.compare", Boolean.toString(mode().equals("compare")));
-        request.setProperty("prove", Boolean.toString(mode().equals("prove")));
-        Places.results()
-                .ifPresent(results -> request.setProperty(
-                        "json", results.resolve(fileName() + ".json").toString()));
-        return request;
-    }
-
-    /** A method that is never called counts nothing, and a wrong name is the usual reason. */
-    private static void requireMethod(String inside, ClassLoader loader) {
-        int hash = inside.indexOf('#');
-        String name = inside.substring(hash + 1).replaceAll("\\(.*", "");
-        try {
-            if (hash > 0
-                    && Stream.of(Class.forName(inside.substring(0, hash), false, loader)
-                                    .getDeclaredMethods())
-                            .noneMatch(method -> method.getName().equals(name))) {
-                throw new ExtensionConfigurationException("inside = \"" + inside + "\" found in @MessageCost, and "
-                        + inside.substring(0, hash) + " declares no method " + name
-                        + ": correct the name, or name the class that declares it");
-            }
-        } catch (ClassNotFoundException | LinkageError e) {
-            throw new ExtensionConfigurationException(
-                    "inside = \"" + inside + "\" found in @MessageCost, and there is no class "
-                            + inside.substring(0, hash) + " on the class path: name it with its package",
-                    e);
-        }
+        Class<?> test = method.getDeclaringClass();
+        String file = test.getName().replaceAll(".*\\.|\\$.*", "") + (KotlinNames.isKotlin(test) ? ".kt" : ".java");
+        AssertionFailedError failure = new AssertionFailedError(text);
+        failure.setStackTrace(
+                new StackTraceElement[] {new StackTraceElement(test.getName(), method.getName(), file, -1)});
+        return failure;
     }
 
     private int messages() {
         int messages = wanted.messages();
-        for (int power = 10; power <= MOST_MESSAGES; power *= 10) {
+        for (int power = 10; power <= MAX_MESSAGES; power *= 10) {
             if (messages == power) {
                 return messages;
             }
         }
-        throw new ExtensionConfigurationException("messages = " + messages + " found in @MessageCost on "
-                + context.getRequiredTestMethod() + ", expected 10, 100, 1000, 10000 or " + MOST_MESSAGES);
+        throw new ExtensionConfigurationException("@MessageCost on " + name.withoutLabels() + " has messages = "
+                + messages + ". Use 10, 100, 1000, 10000 or " + MAX_MESSAGES + ".");
     }
 
     private List<String> limits() {
@@ -174,44 +182,5 @@ record Measurement(MessageCost wanted, ExtensionContext context) {
                                 .map(metric -> metric + "<=" + metrics.get(metric)),
                         Stream.of(wanted.limits()).map(limit -> limit.replace("objects", "blocks")))
                 .toList();
-    }
-
-    private static void putAll(Properties request, String name, List<String> values) {
-        for (int i = 0; i < values.size(); i++) {
-            request.setProperty(name + "." + i, values.get(i));
-        }
-    }
-
-    /** What the command said. */
-    private record Answer(int exitCode, String text) {}
-
-    private static Answer asked(Properties request, Path answer) throws IOException, InterruptedException {
-        boolean windows =
-                System.getProperty("os.name", "").toLowerCase(Locale.ROOT).startsWith("windows");
-        Path java = Path.of(System.getProperty("java.home"), "bin", windows ? "java.exe" : "java");
-        ProcessBuilder command = new ProcessBuilder(
-                java.toString(),
-                "-XX:TieredStopAtLevel=1",
-                "-XX:+UseSerialGC",
-                "-jar",
-                PostageJar.file(System.getenv()).toString(),
-                "test-method");
-        for (String variable : List.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS")) {
-            // such as the agent of whoever measures coverage
-            command.environment().remove(variable);
-        }
-        File said = answer.toFile();
-        Process process = command.redirectErrorStream(true)
-                .redirectOutput(Redirect.to(said))
-                .start();
-        try {
-            try (Writer out = new OutputStreamWriter(process.getOutputStream(), StandardCharsets.UTF_8)) {
-                request.store(out, null);
-            }
-            int exitCode = process.waitFor();
-            return new Answer(exitCode, Files.readString(answer).strip());
-        } finally {
-            process.destroy();
-        }
     }
 }

@@ -11,7 +11,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
 /**
  * A test whose body handles one message, and that fails when this costs more than it may.
  *
- * <p>It stands in the place of {@code @Test}. The test runs once as any other. Then its class runs again in a JVM of its own, with its
+ * <p>It replaces {@code @Test}. Together with {@code @ParameterizedTest}, or in a {@code @ParameterizedClass}, each set of arguments
+ * has its own cost. The test runs once as any other. Then its class runs again in a JVM of its own, with its
  * whole life cycle and its extensions, as often as messages are wanted, and there only the body is counted, or what it calls of
  * {@link #inside}. The numbers are the same on every machine.
  *

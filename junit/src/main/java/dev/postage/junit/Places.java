@@ -2,6 +2,7 @@ package dev.postage.junit;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -28,12 +29,25 @@ final class Places {
                 + Integer.toHexString(name.hashCode());
     }
 
-    /** Where results go, with what else the build makes; nothing where no build has made its folder. */
-    static Optional<Path> results() {
-        return Stream.of("target", "build")
+    /**
+     * Where results go: the folder that {@code postage.results} names, else one in the output of the build that compiled the test.
+     * Empty if no build has an output folder here.
+     */
+    static Optional<Path> results(Class<?> test) {
+        String named = System.getProperty("postage.results", "");
+        if (!named.isEmpty()) {
+            return Optional.of(Path.of(named).toAbsolutePath());
+        }
+        List<Path> outputs = Stream.of("target", "build")
                 .map(name -> Path.of(name).toAbsolutePath())
                 .filter(Files::isDirectory)
-                .map(folder -> folder.resolve("postage"))
-                .findFirst();
+                .toList();
+        Optional<Path> classes = ClassPath.location(test).map(Path::of);
+        return outputs.stream()
+                .filter(output ->
+                        classes.filter(folder -> folder.startsWith(output)).isPresent())
+                .findFirst()
+                .or(() -> outputs.stream().findFirst())
+                .map(output -> output.resolve("postage"));
     }
 }

@@ -3,26 +3,17 @@ package dev.postage.junit;
 import java.io.File;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.lang.StackWalker.Option;
 import java.lang.management.ManagementFactory;
-import java.lang.reflect.Method;
-import java.net.URI;
-import java.net.URISyntaxException;
-import java.net.URL;
-import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.CodeSource;
+import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Properties;
-import java.util.Set;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.extension.ExtensionContext;
 
 /**
  * The command line that runs a test in another JVM the way this JVM runs it.
@@ -39,8 +30,7 @@ record TestProgram(List<String> words, int inherited, List<String> dropped) {
     private static final Pattern OWN =
             Pattern.compile("java\\.(home|library\\.path|io\\.tmpdir|version.*|vendor.*|runtime\\..*"
                     + "|vm\\..*|specification\\..*|class\\..*)|jdk\\..*|sun\\..*|os\\.(name|arch|version)"
-                    + "|user\\.(name|home|dir|language|country|script|variant|timezone)"
-                    + "|(file|path|line)\\.separator|file\\.encoding|native\\.encoding|std(in|out|err)\\.encoding"
+                    + "|user\\.(name|home|dir)|(file|path|line)\\.separator|native\\.encoding|std(in|out|err)\\.encoding"
                     + "|surefire\\..*|idea\\..*|org\\.gradle\\..*");
 
     /**
@@ -49,33 +39,40 @@ record TestProgram(List<String> words, int inherited, List<String> dropped) {
      * @param folder where the files that it needs are written
      * @throws IOException if they cannot be written
      */
-    static TestProgram of(Class<?> test, Method method, Path folder) throws IOException {
-        List<String> classPath = classPath(test);
+    static TestProgram of(ExtensionContext context, Selection selection, Path folder) throws IOException {
+        List<String> classPath = ClassPath.of(context);
         Path properties = folder.resolve("properties");
         try (OutputStream out = Files.newOutputStream(properties)) {
-            given().store(out, null);
+            properties(context, selection).store(out, null);
         }
         Optional<Path> mockingAgent = mockingAgent(classPath);
-        JvmOptions options =
-                JvmOptions.of(ManagementFactory.getRuntimeMXBean().getInputArguments(), mockingAgent.isPresent());
+        JvmOptions options = JvmOptions.of(jvmOptions(), mockingAgent.isPresent());
         List<String> words = new ArrayList<>(options.inherited());
-        words.addAll(options.conditions());
         if (mockingAgent.isPresent()) {
-            // a baseline has to match the agent's file name, and should not have to match its version
-            words.add("-javaagent:" + Files.copy(mockingAgent.get(), folder.resolve("byte-buddy-agent.jar")));
+            // baselines name the agent's file, and should not change with its version
+            Path copy = folder.resolve("byte-buddy-agent.jar");
+            words.add("-javaagent:" + Files.copy(mockingAgent.get(), copy, StandardCopyOption.REPLACE_EXISTING));
         }
         words.addAll(List.of(
                 "-cp",
                 String.join(File.pathSeparator, classPath),
                 MeasuredTest.class.getName(),
-                selector(test, method),
+                selector(context),
                 MESSAGES,
                 properties.toString()));
         List<String> dropped = new ArrayList<>(options.dropped());
-        if (test.getModule().isNamed() && !inBootLayer(test)) {
+        Class<?> test = context.getRequiredTestClass();
+        if (test.getModule().isNamed() && !ClassPath.inBootLayer(test)) {
             dropped.add("the module layer of " + test.getModule().getName());
         }
         return new TestProgram(words, options.inherited().size(), dropped);
+    }
+
+    /** The options of this JVM, without the heap size that Gradle gives tests unless their build sets another. */
+    static List<String> jvmOptions() {
+        return ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
+                .filter(option -> !(BuildLog.GRADLE && option.equals("-Xmx512m")))
+                .toList();
     }
 
     /** A line to print below the result that names what was dropped; empty if nothing was. */
@@ -88,77 +85,32 @@ record TestProgram(List<String> words, int inherited, List<String> dropped) {
 
     /** Mocking libraries attach ByteBuddy's agent at run time, which a measured JVM does not allow. */
     private static Optional<Path> mockingAgent(List<String> classPath) {
-        return Stream.concat(classPath.stream(), entries("jdk.module.path"))
+        return Stream.concat(classPath.stream(), ClassPath.entries("jdk.module.path"))
                 .map(Path::of)
                 .filter(entry -> String.valueOf(entry.getFileName()).startsWith("byte-buddy-agent"))
                 .findFirst();
     }
 
-    /** The method as JUnit finds it. */
-    private static String selector(Class<?> test, Method method) {
-        return test.getName() + "#" + method.getName()
-                + Arrays.stream(method.getParameterTypes())
-                        .map(Class::getTypeName)
-                        .collect(Collectors.joining(", ", "(", ")"));
+    /** JUnit's unique ID of the method with all its invocations, outside any suite that it runs in. */
+    private static String selector(ExtensionContext context) {
+        String id = context.getUniqueId();
+        return id.substring(id.lastIndexOf("[engine:")).replaceAll("/\\[[\\w-]+-invocation:#\\d+]", "");
     }
 
-    private static Properties given() {
-        Properties given = new Properties();
-        for (String name : System.getProperties().stringPropertyNames()) {
-            if (!OWN.matcher(name).matches()) {
-                given.setProperty(name, System.getProperty(name));
-            }
-        }
-        return given;
-    }
-
-    /**
-     * What this JVM has, and the places that JUnit itself comes from: builds load it beside the class path of the tests, which often
-     * lacks launcher and engine. Modules stay on the module path, which is an inherited option.
-     */
-    private static List<String> classPath(Class<?> test) {
-        Set<String> entries = new LinkedHashSet<>(entries("java.class.path").toList());
-        for (ClassLoader loader = test.getClassLoader(); loader != null; loader = loader.getParent()) {
-            if (loader instanceof URLClassLoader urls) {
-                Arrays.stream(urls.getURLs()).flatMap(url -> file(url).stream()).forEach(entries::add);
-            }
-        }
-        place(test).ifPresent(entries::add);
-        StackWalker.getInstance(Option.RETAIN_CLASS_REFERENCE).forEach(frame -> {
-            if (frame.getClassName().startsWith("org.junit.")) {
-                place(frame.getDeclaringClass()).ifPresent(entries::add);
+    private static Properties properties(ExtensionContext context, Selection selection) {
+        Properties properties = new Properties();
+        // tests that run in parallel may change them
+        ((Properties) System.getProperties().clone()).forEach((key, value) -> {
+            if (key instanceof String name
+                    && value instanceof String text
+                    && !OWN.matcher(name).matches()
+                    && !LauncherSettings.isOne("-D" + name)) {
+                properties.setProperty(name, text);
             }
         });
-        return entries.stream()
-                .map(entry -> Path.of(entry).toAbsolutePath().toString())
-                .distinct()
-                .toList();
-    }
-
-    private static Stream<String> entries(String pathProperty) {
-        return Stream.of(System.getProperty(pathProperty, "").split(File.pathSeparator, -1))
-                .filter(entry -> !entry.isEmpty());
-    }
-
-    private static boolean inBootLayer(Class<?> type) {
-        return ModuleLayer.boot().equals(type.getModule().getLayer());
-    }
-
-    private static Optional<String> place(Class<?> type) {
-        if (inBootLayer(type)) {
-            return Optional.empty();
-        }
-        CodeSource source = type.getProtectionDomain().getCodeSource();
-        return source == null || source.getLocation() == null ? Optional.empty() : file(source.getLocation());
-    }
-
-    private static Optional<String> file(URL url) {
-        try {
-            URI place = url.toURI();
-            return "file".equals(place.getScheme()) ? Optional.of(Path.of(place).toString()) : Optional.empty();
-        } catch (URISyntaxException | IllegalArgumentException e) {
-            // no place that a class path can name
-            return Optional.empty();
-        }
+        ConfigurationParameters.of(context)
+                .forEach((name, value) -> properties.setProperty(MeasuredTest.PARAMETER + name, value));
+        selection.writeTo(properties);
+        return properties;
     }
 }

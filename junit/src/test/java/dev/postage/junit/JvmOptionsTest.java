@@ -18,16 +18,32 @@ class JvmOptionsTest {
 
     @Test
     void passesOnWhatChangesTheProgram() {
-        List<String> conditions = List.of("-ea", "--enable-preview", "--add-opens=shop/shop=ALL-UNNAMED");
         List<String> inherited = List.of(
+                "--enable-preview",
+                "--add-opens=shop/shop=ALL-UNNAMED",
+                "-Djava.library.path=/home/ann/lib",
                 "--module-path=classes",
                 "--patch-module=shop=test-classes",
                 "--add-modules=ALL-MODULE-PATH",
                 "--add-reads=shop=ALL-UNNAMED",
                 "-XX:MaxDirectMemorySize=8m",
                 "-Djava.util.logging.manager=shop.Logs");
-        assertThat(JvmOptions.of(conditions, false)).isEqualTo(new JvmOptions(conditions, List.of(), List.of()));
-        assertThat(JvmOptions.of(inherited, false)).isEqualTo(new JvmOptions(List.of(), inherited, List.of()));
+        assertThat(JvmOptions.of(inherited, false)).isEqualTo(new JvmOptions(inherited, List.of()));
+    }
+
+    @Test
+    void leavesOutWhatLaunchersAddByThemselves() {
+        List<String> options = List.of(
+                "-ea",
+                "-enableassertions:shop...",
+                "-esa",
+                "-Dfile.encoding=windows-1252",
+                "-Duser.country",
+                "-Duser.language=tr",
+                "-Duser.language.format=de",
+                "-Duser.variant",
+                "-Duser.timezone=Asia/Tokyo");
+        assertThat(JvmOptions.of(options, false)).isEqualTo(new JvmOptions(List.of(), List.of()));
     }
 
     @Test
@@ -43,7 +59,7 @@ class JvmOptionsTest {
                 agent("renamed.jar", "org.jacoco.agent.rt.internal_1.PreMain") + "=destfile=jacoco.exec",
                 agent("idea_rt.jar", "com.intellij.rt.execution.application.AppMainV2$Agent"),
                 agent("mockito-core.jar", "org.mockito.internal.PremainAttach"));
-        assertThat(JvmOptions.of(options, true)).isEqualTo(new JvmOptions(List.of(), List.of(), List.of()));
+        assertThat(JvmOptions.of(options, true)).isEqualTo(new JvmOptions(List.of(), List.of()));
     }
 
     @Test
@@ -52,7 +68,7 @@ class JvmOptionsTest {
         assertThat(JvmOptions.of(
                         List.of(weaver, "-agentpath:/opt/libguard.so=key", "-XX:ActiveProcessorCount=1"), true))
                 .isEqualTo(new JvmOptions(
-                        List.of(), List.of(weaver), List.of("-agentpath:libguard.so", "-XX:ActiveProcessorCount=1")));
+                        List.of(weaver), List.of("-agentpath:libguard.so", "-XX:ActiveProcessorCount=1")));
     }
 
     @Test

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * The folder of baseline files, one text file per name, made to be reviewed. Each is replaced as a whole or not at all. What
@@ -110,6 +111,36 @@ public final class Baselines {
         } catch (NoSuchFileException e) {
             return BaselineFile.missing(name);
         }
+    }
+
+    /**
+     * The names of all baselines, sorted.
+     *
+     * @throws IOException if the folder cannot be listed
+     */
+    public List<String> names() throws IOException {
+        if (!Files.isDirectory(folder)) {
+            return List.of();
+        }
+        try (Stream<Path> files = Files.list(folder)) {
+            return files.map(file -> file.getFileName().toString())
+                    .filter(name -> name.endsWith(".txt"))
+                    .map(name -> name.replaceFirst("\\.txt$", ""))
+                    .filter(Baselines::isName)
+                    .sorted()
+                    .toList();
+        }
+    }
+
+    /**
+     * Deletes a baseline, if it exists.
+     *
+     * @throws IOException if it cannot be deleted
+     * @throws IllegalArgumentException if {@link #isName} says no
+     */
+    public void delete(String name) throws IOException {
+        Files.deleteIfExists(file(name));
+        new Details(folder).write(BaselineFile.missing(name));
     }
 
     /**

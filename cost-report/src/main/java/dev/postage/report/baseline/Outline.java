@@ -57,7 +57,7 @@ final class Outline {
         return simple || isOwn(type) || isPackage(type) ? type : outer(type) + ALL_TYPES;
     }
 
-    private boolean isOwn(String name) {
+    boolean isOwn(String name) {
         return name.indexOf('.') < 0 || own.test(name);
     }
 

@@ -123,6 +123,11 @@ public record Recorded(
                 : Optional.empty();
     }
 
+    /** Whether the method belongs to the measured program, and not to a library or the JDK. */
+    public boolean isOwn(MethodKey method) {
+        return !Outline.isPackage(method) && new Outline(fingerprint).isOwn(method.className());
+    }
+
     /** Whether each method and type is known by its own name. */
     boolean isWhole() {
         return !Outline.isOutline(methods, types);

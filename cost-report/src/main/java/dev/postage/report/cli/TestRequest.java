@@ -1,6 +1,8 @@
 package dev.postage.report.cli;
 
 import dev.postage.report.baseline.Baselines;
+import dev.postage.report.junit.TestBaselines;
+import dev.postage.report.junit.TestEntry;
 import dev.postage.report.launch.Clock;
 import dev.postage.report.launch.Inputs;
 import dev.postage.report.launch.Program;
@@ -40,19 +42,66 @@ final class TestRequest {
         return request;
     }
 
-    /** How the test runs, with its own environment but for what would change what is counted. */
-    ScenarioPlan plan(Map<String, String> environment) throws IOException {
-        Program program = new Program(all("word"), Path.of(value("directory")), Inputs.NONE.passingOn(environment));
+    /**
+     * How the test runs, with its own environment but for what would change what is counted.
+     *
+     * @param settings JVM options for assertions and locale, which become conditions of the cost
+     */
+    ScenarioPlan plan(List<String> settings, Map<String, String> environment) throws IOException {
+        int inherited = Integer.parseInt(properties.getProperty("inherited", "0"));
+        List<String> words = all("word");
+        words.addAll(inherited, settings);
         return new ScenarioPlan(
-                value("name"),
-                program,
-                List.of(value("delivery")),
+                name(),
+                new Program(words, directory(), Inputs.NONE.passingOn(environment)),
+                List.of(body()),
                 all("inside"),
                 List.of(),
                 ThreadFilter.standard(),
                 is("real.clock") ? Clock.REAL : Clock.WORK,
                 is("follow"),
-                Integer.parseInt(properties.getProperty("inherited", "0")));
+                inherited);
+    }
+
+    String name() throws IOException {
+        return value("name");
+    }
+
+    /** The end of the name that stands for the test's arguments; may be empty. */
+    String labels() {
+        return properties.getProperty("labels", "");
+    }
+
+    /** The test method, as {@code package.Class#method}. */
+    String body() throws IOException {
+        return value("delivery");
+    }
+
+    /** The project's folder. */
+    Path directory() throws IOException {
+        return Path.of(value("directory"));
+    }
+
+    /** The JVM options for assertions and locale: those that the test needs, else those of the entry that it is compared with. */
+    List<String> settings(Optional<TestEntry> entry) {
+        return needsSettings() || renews()
+                ? all("setting")
+                : entry.map(TestEntry::settings).orElse(List.of());
+    }
+
+    /** Whether the test has failed with Postage's own settings, and brings those of the test JVM. */
+    boolean needsSettings() {
+        return !all("setting").isEmpty();
+    }
+
+    /** The names of baseline entries whose test no longer exists. */
+    List<String> obsolete() {
+        return all("obsolete");
+    }
+
+    /** The names of baseline entries to remove; if there are any, no test is to be measured. */
+    List<String> removals() {
+        return all("remove");
     }
 
     /** In the order they were given. */
@@ -92,8 +141,8 @@ final class TestRequest {
         return is("baseline.record") || renews();
     }
 
-    Baselines baselines() throws IOException {
-        return new Baselines(Path.of(value("baseline.folder")));
+    TestBaselines baselines() throws IOException {
+        return new TestBaselines(new Baselines(Path.of(value("baseline.folder"))));
     }
 
     String baseline() throws IOException {

@@ -98,6 +98,17 @@ public enum Cause {
         return label;
     }
 
+    /** What to do about it in a test with {@code @MessageCost}, in a sentence. */
+    public String remedyInTest() {
+        return switch (this) {
+            case CONTENTION ->
+                "Threads race for a value or wait for each other: handle messages on one thread, or name the"
+                        + " handler with inside in @MessageCost, which leaves the handover out.";
+            case UNKNOWN -> "Look at what the method does that could differ between two JVMs.";
+            default -> remedy;
+        };
+    }
+
     /** What to do about it, in a sentence. */
     public String remedy() {
         return remedy;

@@ -48,6 +48,11 @@ public record Measured(
                 name, loop, group, costs, certainty, judgement.against(baseline), causes, coverage, fingerprint, fresh);
     }
 
+    /** Whether it is a test with {@code @MessageCost}, which is named {@code Class#method}. Advice for it names no command line. */
+    public boolean comesFromTest() {
+        return name.contains("#");
+    }
+
     /** Messages that the steady differences cover. */
     public long messages() {
         return costs.messages();

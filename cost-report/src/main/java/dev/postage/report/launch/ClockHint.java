@@ -18,13 +18,16 @@ final class ClockHint {
      * Advice for a program that failed after it had read the fixed date; empty if its output blames no date.
      *
      * @param lastLines the end of what it printed
+     * @param inTest whether the program is a test with {@code @MessageCost}
      */
-    static Optional<String> of(List<String> lastLines) {
+    static Optional<String> of(List<String> lastLines, boolean inTest) {
         return lastLines.stream().anyMatch(line -> REFUSED.matcher(line).matches())
                 ? Optional.of(
                         "; it had a fixed date, because Postage saw no contact with the outside world: give it the"
-                                + " machine's clock with --clock real, clock: real in postage.yaml, or realClock = true in"
-                                + " @MessageCost")
+                                + " machine's clock with "
+                                + (inTest
+                                        ? "realClock = true in @MessageCost"
+                                        : "--clock real, or clock: real in postage.yaml"))
                 : Optional.empty();
     }
 }

@@ -33,10 +33,11 @@ record RunObservations(Optional<String> date, List<String> randomClasses) {
      * What the fixed date or the fixed seeds may have to do with a failure, to be appended to its message; may be empty.
      *
      * @param lastLines the end of what the program printed
+     * @param inTest whether the program is a test with {@code @MessageCost}
      */
-    String hints(List<String> lastLines) {
+    String hints(List<String> lastLines, boolean inTest) {
         return date.filter(Observations.FIXED::equals)
-                        .flatMap(fixed -> ClockHint.of(lastLines))
+                        .flatMap(fixed -> ClockHint.of(lastLines, inTest))
                         .orElse("")
                 + seedHint();
     }

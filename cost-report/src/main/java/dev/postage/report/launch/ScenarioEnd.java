@@ -38,13 +38,28 @@ record ScenarioEnd(Optional<Messaging> messaging, Duration limit) {
         if (messaging.isPresent() && messaging.get().brokerDeath().isPresent()) {
             throw messaging.get().brokerDeath().get();
         }
+        if (plan.isTest()) {
+            throw new LaunchException(fateOfTest(ending, lastLines) + observed.hints(lastLines, true), lastLines);
+        }
         throw new LaunchException(
                 subject(plan, deliveries)
                         + fate(ending, lastLines)
-                        + observed.hints(lastLines)
+                        + observed.hints(lastLines, false)
                         + MainHint.of(plan.program(), lastLines)
                                 .orElseGet(() -> InputHint.of(child.command(), lastLines)),
                 lastLines);
+    }
+
+    private static String fateOfTest(Child.Ending ending, List<String> lastLines) {
+        if (ending instanceof Child.Ending.OutOfTime late) {
+            return "the JVM that measures the test did not finish within " + TimeLimit.seconds(late.limit())
+                    + ". Unless the test waits for something that never comes, lower messages in @MessageCost";
+        }
+        return lastLines.stream()
+                .filter(line -> line.startsWith(ScenarioPlan.TEST_FAILURE))
+                .map(line -> line.substring(ScenarioPlan.TEST_FAILURE.length()))
+                .findFirst()
+                .orElseGet(() -> "the JVM that measures the test" + fate(ending, lastLines));
     }
 
     private static String fate(Child.Ending ending, List<String> lastLines) {

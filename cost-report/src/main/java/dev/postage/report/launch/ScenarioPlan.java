@@ -36,6 +36,9 @@ public record ScenarioPlan(
     /** Stands for a queue that holds that many messages. */
     static final String QUEUE = "{queue}";
 
+    /** Starts the line in which the measured JVM of a test with {@code @MessageCost} explains why it failed. */
+    public static final String TEST_FAILURE = "postage test: ";
+
     public ScenarioPlan {
         deliveryPoints = List.copyOf(deliveryPoints);
         inside = List.copyOf(inside);
@@ -95,6 +98,11 @@ public record ScenarioPlan(
     /** The options inherited from the JVM that runs the tests. */
     List<String> inheritedOptions() {
         return program.words().subList(0, inherited);
+    }
+
+    /** Whether it is a test with {@code @MessageCost}, whose author has no command line to change. */
+    boolean isTest() {
+        return program.words().contains("dev.postage.junit.MeasuredTest");
     }
 
     /** Whether deliveries are told apart. */

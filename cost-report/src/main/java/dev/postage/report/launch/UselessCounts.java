@@ -16,6 +16,9 @@ final class UselessCounts {
     }
 
     private static String ofDeliveries(RunException e, ScenarioPlan plan, Program program, String inputHint) {
+        if (plan.isTest()) {
+            return "the test method did not run exactly once for each message. Check that no other code calls it";
+        }
         String general = e.getMessage() + inputHint;
         return e.neverEntered()
                 ? new PointHint(program).of("delivery", plan.deliveryPoints()).orElse(general)
@@ -29,8 +32,12 @@ final class UselessCounts {
         }
         return new PointHint(program)
                 .of("inside", plan.inside())
-                .orElse("no call of " + methods
-                        + " found, expected one in each run: name the class that declares it, with its"
-                        + " package, and let each run handle enough for it to be called, as with --at 10,100,200");
+                .orElse(
+                        plan.isTest()
+                                ? "the test never calls " + methods + ". Correct inside in @MessageCost, and name"
+                                        + " the class that declares the method that runs"
+                                : "no call of " + methods
+                                        + " found, expected one in each run: name the class that declares it, with its"
+                                        + " package, and let each run handle enough for it to be called, as with --at 10,100,200");
     }
 }

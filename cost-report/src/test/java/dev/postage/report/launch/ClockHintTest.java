@@ -20,16 +20,20 @@ final class ClockHintTest {
             })
     void namesTheClockWhereADateWasRefused(String line) {
         List<String> lines = List.of("starting", line);
-        assertThat(new RunObservations(Optional.of("fixed"), List.of()).hints(lines))
+        assertThat(new RunObservations(Optional.of("fixed"), List.of()).hints(lines, false))
                 .contains("--clock real");
-        assertThat(new RunObservations(Optional.of("real"), List.of()).hints(lines))
+        assertThat(new RunObservations(Optional.of("fixed"), List.of()).hints(lines, true))
+                .endsWith("realClock = true in @MessageCost")
+                .doesNotContain("--");
+        assertThat(new RunObservations(Optional.of("real"), List.of()).hints(lines, false))
                 .isEmpty();
     }
 
     @Test
     void saysNothingOfOtherFailures() {
-        assertThat(ClockHint.of(List.of("java.net.ConnectException: Connection refused")))
+        assertThat(ClockHint.of(List.of("java.net.ConnectException: Connection refused"), false))
                 .isEmpty();
-        assertThat(ClockHint.of(List.of("the lease expired in 3 tokens"))).isEmpty();
+        assertThat(ClockHint.of(List.of("the lease expired in 3 tokens"), false))
+                .isEmpty();
     }
 }

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
@@ -14,14 +15,27 @@ import java.util.regex.Pattern;
  *
  * @param project the folder it runs in
  * @param environment besides the basic variables of this process
+ * @param classPath of the launcher and the tests
  */
-record Console(Path project, Map<String, String> environment) {
+record Console(Path project, Map<String, String> environment, String classPath) {
     private static final long MOST_SECONDS = 300;
     private static final Pattern INHERITED =
             Pattern.compile("PATH|HOME|USER|TMPDIR|LANG|(LC|XDG|POSTAGE)_.*|JAVA.*_HOME");
 
     /** What it printed, and its exit code. */
-    record Ended(int exitCode, String out) {}
+    record Ended(int exitCode, String out) {
+        /** The bytes per message of a test, as printed; the whole output if it has no such line. */
+        String bytesOf(String test) {
+            Matcher line = Pattern.compile(Pattern.quote(test) + ": .* (\\S+) bytes per message")
+                    .matcher(out);
+            return line.find() ? line.group(1) : out;
+        }
+    }
+
+    /** With the class path of this JVM. */
+    Console(Path project, Map<String, String> environment) {
+        this(project, environment, System.getProperty("java.class.path"));
+    }
 
     /** Runs tests, each as the launcher's option names it, with options of the JVM. */
     Ended run(List<String> options, String... selected) throws IOException, InterruptedException {
@@ -30,7 +44,7 @@ record Console(Path project, Map<String, String> environment) {
         command.addAll(options);
         command.addAll(List.of(
                 "-cp",
-                System.getProperty("java.class.path"),
+                classPath,
                 "org.junit.platform.console.ConsoleLauncher",
                 "execute",
                 "--disable-banner",

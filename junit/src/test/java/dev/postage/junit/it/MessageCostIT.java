@@ -83,12 +83,16 @@ class MessageCostIT {
     void saysWhatCannotBeMeasured() throws IOException, InterruptedException {
         String out = run(List.of(), "--select-class=" + SAMPLES + "WrongCosts").out();
         assertThat(out)
-                .contains("@Test found beside @MessageCost on")
-                .contains("messages = 50 found in @MessageCost on")
+                .contains("has both @Test and @MessageCost")
+                .contains("WrongCosts#fifty has messages = 50")
                 .contains("WrongCosts declares no method meant")
                 .contains("value 'few' found, expected a number")
-                .contains("1 of 200 runs of " + SAMPLES + "WrongCosts#once() ended well, expected all")
-                .contains("run 2 of what works once");
+                .contains("WrongCosts#once could not be measured: the test failed at message 2 of 200:"
+                        + " java.lang.IllegalStateException: run 2 of what works once. It runs once for each message")
+                .contains("#locked could not be measured: the test's setup failed in the JVM that measures it, before"
+                        + " any message had passed: java.nio.channels.OverlappingFileLockException")
+                .contains("WrongCosts#neverCalled could not be measured", "Correct inside in @MessageCost")
+                .doesNotContainPattern(" --[a-z]");
     }
 
     @Test

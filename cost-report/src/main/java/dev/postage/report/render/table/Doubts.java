@@ -11,6 +11,7 @@ import dev.postage.report.render.text.ObstacleWords;
 import dev.postage.report.render.text.SpreadWords;
 import dev.postage.report.render.text.VerdictWords;
 import dev.postage.report.verdict.LimitCheck;
+import dev.postage.report.verdict.Verdict;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -60,7 +61,8 @@ final class Doubts {
         page.line(Style.STRONG, measured.name());
         Optional<List<MethodSpread>> differing = measured.causes().differingMethods();
         differing.ifPresent(methods -> SpreadRows.print(measured, methods, page));
-        ExactnessWords.grows(measured).ifPresent(growth -> GrowthRows.print(growth, differing.isEmpty(), page));
+        ExactnessWords.grows(measured)
+                .ifPresent(growth -> GrowthRows.print(measured, growth, differing.isEmpty(), page));
     }
 
     private static void notComparable(Measured measured, Page page) {
@@ -69,6 +71,10 @@ final class Doubts {
         measured.judgement().obstacles().forEach(obstacle -> {
             List<String> lines =
                     ObstacleWords.lines(obstacle, measured.judgement().baselineName());
+            if (measured.comesFromTest() && obstacle instanceof Verdict.Obstacle.LaterWork) {
+                // a test has no delivery point to leave out
+                lines = lines.subList(0, 1);
+            }
             lines.stream().limit(MOST + 1).forEach(page::line);
             if (lines.size() > MOST + 1) {
                 page.line("    and " + Numbers.whole(lines.size() - MOST - 1) + " more");

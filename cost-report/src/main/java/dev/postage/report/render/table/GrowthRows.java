@@ -3,6 +3,7 @@ package dev.postage.report.render.table;
 import dev.postage.report.cost.Linearity;
 import dev.postage.report.cost.MethodChange;
 import dev.postage.report.cost.Metric;
+import dev.postage.report.document.Measured;
 import dev.postage.report.render.text.ExactnessWords;
 import dev.postage.report.render.text.MethodNames;
 import dev.postage.report.render.text.Numbers;
@@ -19,13 +20,15 @@ final class GrowthRows {
     private GrowthRows() {}
 
     /** @param repeatable whether JVMs count the same: else the methods are those that differ between them already */
-    static void print(Linearity growth, boolean repeatable, Page page) {
+    static void print(Measured measured, Linearity growth, boolean repeatable, Page page) {
         page.line("  Not linear: " + ExactnessWords.earlier(growth) + " cost " + counts(growth.earlier()) + "; "
                 + ExactnessWords.later(growth) + " cost " + counts(growth.later()));
         if (repeatable) {
             MethodGrid.print("method that costs something else", growth.methods(), GrowthRows::row, page);
             page.line("  What to do:");
-            SpreadWords.remedies(MethodGrid.first(growth.methods()).stream().map(MethodChange::cause))
+            SpreadWords.remedies(
+                            measured,
+                            MethodGrid.first(growth.methods()).stream().map(MethodChange::cause))
                     .forEach(remedy -> page.line("    " + remedy));
         }
     }

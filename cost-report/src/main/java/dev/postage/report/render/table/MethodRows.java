@@ -77,7 +77,8 @@ final class MethodRows {
     }
 
     private static void costliest(Measured measured, Metric metric, Page page) {
-        page.line("  Costliest methods, per message (--baseline shows which grew):");
+        page.line("  Costliest methods, per message"
+                + (measured.comesFromTest() ? ":" : " (--baseline shows which grew):"));
         Grid grid = grid();
         Comparator<Causes.MethodCost> byCost = Comparator.comparingLong(method -> metric.of(method.now()));
         measured.causes().topMethods().stream()

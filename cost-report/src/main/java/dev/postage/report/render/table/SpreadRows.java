@@ -30,10 +30,7 @@ final class SpreadRows {
             suspects(measured.causes().suspectMethods().orElse(List.of()), page);
         }
         page.line("  What to do:");
-        SpreadWords.remedies(
-                        MethodGrid.first(differing),
-                        measured.causes().suspectMethods().orElse(List.of()))
-                .forEach(remedy -> page.line("    " + remedy));
+        SpreadWords.remedies(measured, MethodGrid.first(differing)).forEach(remedy -> page.line("    " + remedy));
     }
 
     private static void suspects(List<Exactness.Suspect> suspects, Page page) {

@@ -1,5 +1,7 @@
 package dev.postage.report.render.table;
 
+import dev.postage.report.cost.Amount;
+import dev.postage.report.cost.Figures;
 import dev.postage.report.cost.Metric;
 import dev.postage.report.cost.Phase;
 import dev.postage.report.document.Judgement.Word;
@@ -13,14 +15,21 @@ import dev.postage.report.render.text.HandoverWords;
 import dev.postage.report.render.text.Numbers;
 import dev.postage.report.render.text.UncheckedLimits;
 import dev.postage.report.render.text.UnitWords;
+import dev.postage.report.render.text.Words;
 import dev.postage.report.verdict.LimitCheck;
+import dev.postage.report.verdict.Verdict.Obstacle;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** A report on one test, as the message of its failure or the line that it prints. */
 public final class TestText {
+    private static final List<String> DEFAULT_SETTINGS =
+            List.of("-Duser.language=en", "-Duser.country=US", "-Duser.timezone=UTC", "-Dfile.encoding=UTF-8");
+
     private TestText() {}
 
     /** Each broken limit in a sentence, what a message costs, then what is behind it; ends with a line feed. */
@@ -33,10 +42,69 @@ public final class TestText {
         notes.addAll(ClockWords.warnings(report, measured -> "-Dpostage.cost=renew"));
         if (report.measured().stream().anyMatch(measured -> measured.verdict() == Word.BREACH)) {
             notes.add(
-                    "If it is meant to cost that: -Dpostage.cost=renew records it anew, and a limit that is a number is"
-                            + " yours to raise.");
+                    "If this cost is intended, update the baseline with -Dpostage.cost=renew and raise any fixed limit"
+                            + " in @MessageCost.");
         }
-        return render(report, notes);
+        if (!report.failed().isEmpty()) {
+            return report.failed().stream()
+                    .map(failed -> failed.name() + " could not be measured: " + failed.failure() + "\n")
+                    .collect(Collectors.joining());
+        }
+        return render(report, notes)
+                + report.measured().stream().map(TestText::nextSteps).collect(Collectors.joining());
+    }
+
+    /** A line that says which old entry a test was compared with. */
+    public static String renamed(String before, boolean passed) {
+        return "  Compared with " + Words.printable(before)
+                + ", which no longer exists and seems to be this test's old name."
+                + (passed ? "" : " If this is a different test, record it with -Dpostage.cost=renew.");
+    }
+
+    /** A line that gives the numbers of the entry that a renewal replaces. */
+    public static String replaced(String name, Figures before) {
+        return "  Replaces " + entry(name, before);
+    }
+
+    /** A line on an entry that was removed because its test is gone. */
+    public static String removed(String name, Figures before) {
+        return "Removed from the baselines: " + entry(name, before);
+    }
+
+    /**
+     * A line on the JVM options for assertions and locale that a test was measured with; empty if they change nothing.
+     *
+     * @param needed whether the test failed without them; otherwise they come from its baseline
+     */
+    public static Optional<String> settings(List<String> options, boolean needed) {
+        List<String> unusual = new ArrayList<>(options);
+        unusual.removeAll(DEFAULT_SETTINGS);
+        return unusual.isEmpty()
+                ? Optional.empty()
+                : Optional.of("  Measured with " + Words.printable(String.join(" ", unusual))
+                        + (needed ? ", because the test fails without." : ", as its baseline was."));
+    }
+
+    private static String entry(String name, Figures figures) {
+        return Words.printable(name) + ": "
+                + perMessage(metric -> new Amount(metric.of(figures.steady()), figures.messages()));
+    }
+
+    /** The general advice on obstacles assumes a command line. */
+    private static String nextSteps(Measured measured) {
+        return measured.judgement().obstacles().stream()
+                .flatMap(obstacle -> {
+                    if (obstacle instanceof Obstacle.LaterWork) {
+                        return Stream.of(
+                                "Make the test wait for this work, or name its method with inside in @MessageCost.");
+                    }
+                    return obstacle instanceof Obstacle.FailedClasses
+                            ? Stream.empty()
+                            : Stream.of("If this change is intended, update the baseline with -Dpostage.cost=renew.");
+                })
+                .distinct()
+                .map(step -> "  " + step + "\n")
+                .collect(Collectors.joining());
     }
 
     /** The same of a scenario that a command has measured, with the next steps of the command line. */
@@ -86,11 +154,13 @@ public final class TestText {
     }
 
     private static String line(Measured measured) {
-        return measured.name() + ": "
-                + Stream.of(Metric.values())
-                        .map(metric -> Numbers.perMessage(measured.steady().of(metric)) + " " + named(metric))
-                        .collect(Collectors.joining(", "))
-                + " per message (" + ExactnessWords.word(measured) + ")";
+        return measured.name() + ": " + perMessage(measured.steady()::of) + " (" + ExactnessWords.word(measured) + ")";
+    }
+
+    private static String perMessage(Function<Metric, Amount> cost) {
+        return Stream.of(Metric.values())
+                .map(metric -> Numbers.perMessage(cost.apply(metric)) + " " + named(metric))
+                .collect(Collectors.joining(", ", "", " per message"));
     }
 
     /** As the annotation calls it. */

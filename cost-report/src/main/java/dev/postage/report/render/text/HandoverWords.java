@@ -18,19 +18,15 @@ public final class HandoverWords {
     /** One line for each scenario and kind of work, starting with the scenario's name; empty if nothing was handed over. */
     public static List<String> notes(ReportDocument report) {
         return report.measured().stream()
-                .flatMap(measured -> lines(report, measured, isTest(measured) ? IN_A_TEST : IN_A_COMMAND).stream()
-                        .map(line -> Words.printable(measured.name()) + ": " + line))
+                .flatMap(measured ->
+                        lines(report, measured, measured.comesFromTest() ? IN_A_TEST : IN_A_COMMAND).stream()
+                                .map(line -> Words.printable(measured.name()) + ": " + line))
                 .toList();
     }
 
     /** The same without the name, for the output of a test with {@code @MessageCost}. */
     public static List<String> ofTest(ReportDocument report, Measured measured) {
         return lines(report, measured, IN_A_TEST);
-    }
-
-    /** Results of tests also appear in merged reports, under the name {@code Class#method}. */
-    private static boolean isTest(Measured measured) {
-        return measured.name().contains("#");
     }
 
     private static List<String> lines(ReportDocument report, Measured measured, String remedy) {

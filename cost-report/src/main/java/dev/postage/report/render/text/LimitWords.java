@@ -17,7 +17,9 @@ public final class LimitWords {
 
     public static String origin(Origin origin) {
         if (origin instanceof Origin.CommandLine commandLine) {
-            return Words.printable("--limit '" + commandLine.text() + "'");
+            // a limit of a test gives its annotation instead of the text of an option
+            String text = commandLine.text();
+            return Words.printable(text.equals("@MessageCost") ? text : "--limit '" + text + "'");
         }
         if (origin instanceof Origin.ConfigurationLine line) {
             return Words.printable(line.file() + ":" + line.line());

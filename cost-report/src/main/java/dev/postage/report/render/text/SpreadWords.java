@@ -144,6 +144,21 @@ public final class SpreadWords {
                                 : Stream.of(cause)));
     }
 
+    /** What to do about the methods that differ between the JVMs of a scenario or a test. */
+    public static List<String> remedies(Measured measured, List<MethodSpread> methods) {
+        return remedies(
+                measured, causes(methods, measured.causes().suspectMethods().orElse(List.of())));
+    }
+
+    /** What to do about each of these causes in a scenario or a test. */
+    public static List<String> remedies(Measured measured, Stream<Cause> causes) {
+        return measured.comesFromTest()
+                ? causes.distinct()
+                        .map(cause -> cause.label() + ": " + cause.remedyInTest())
+                        .toList()
+                : remedies(causes);
+    }
+
     /** What to do about each of these causes. */
     public static List<String> remedies(Stream<Cause> causes) {
         return causes.distinct()

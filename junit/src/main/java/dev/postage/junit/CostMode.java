@@ -1,0 +1,26 @@
+package dev.postage.junit;
+
+import java.util.Locale;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.extension.ExtensionConfigurationException;
+
+/** The value of the system property {@code postage.cost}. */
+enum CostMode {
+    /** The property is not set. */
+    CHECK,
+    SKIP,
+    RECORD,
+    RENEW,
+    COMPARE,
+    PROVE;
+
+    /** @throws ExtensionConfigurationException if the property has an unknown value */
+    static CostMode current() {
+        String value = System.getProperty("postage.cost", "");
+        return Stream.of(values())
+                .filter(mode -> value.equals(mode == CHECK ? "" : mode.name().toLowerCase(Locale.ROOT)))
+                .findFirst()
+                .orElseThrow(() -> new ExtensionConfigurationException(
+                        "-Dpostage.cost=" + value + " is unknown. Use skip, record, renew, compare or prove."));
+    }
+}

@@ -1,0 +1,93 @@
+package dev.postage.junit;
+
+import java.lang.reflect.Executable;
+import java.lang.reflect.Field;
+import java.lang.reflect.Parameter;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.extension.ExtensionContext;
+
+/**
+ * One set of arguments of a parameterized test or class.
+ *
+ * @param position among the invocations of its template, from 1
+ * @param label its display name without what depends on the position, the compiler or JUnit's version; {@code #position} if that
+ *     leaves nothing that another JVM would repeat
+ */
+record Invocation(int position, String label) {
+    private static final Pattern SEGMENT = Pattern.compile("/\\[(test|class)-template-invocation:#(\\d+)]$");
+
+    /** Identity hash codes, lambdas and mocks. */
+    private static final Pattern UNSTABLE =
+            Pattern.compile("[\\w;\\[]@\\p{XDigit}+(?![\\w.-])|\\$\\$Lambda|hashCode: ");
+
+    private static final int MAX_LABEL_LENGTH = 80;
+
+    /** The invocations that the context is or lies in, outermost first. */
+    static List<Invocation> around(ExtensionContext context) {
+        List<Invocation> path =
+                new ArrayList<>(context.getParent().map(Invocation::around).orElse(List.of()));
+        Matcher segment = SEGMENT.matcher(context.getUniqueId());
+        if (segment.find()) {
+            path.add(of(Integer.parseInt(segment.group(2)), context.getDisplayName(), context));
+        }
+        return path;
+    }
+
+    /** @param template the context of the invocation or of its template */
+    static Invocation of(int position, String displayName, ExtensionContext template) {
+        return of(position, displayName, parameterNames(template));
+    }
+
+    static Invocation of(int position, String displayName, List<String> parameterNames) {
+        String label = displayName.replaceFirst("^\\[[\\d\\p{Punct}\\h]+] ", "");
+        for (String parameter : parameterNames) {
+            label = label.replaceFirst("(^|, )" + Pattern.quote(parameter) + "( = |=)", "$1");
+        }
+        label = label.replaceAll("[\"']", "")
+                .replaceAll("[\\\\\\p{Cc}\\p{Cs}\\p{Z}\\uFEFF]", " ")
+                .strip();
+        if (label.isEmpty() || UNSTABLE.matcher(label).find()) {
+            return new Invocation(position, "").unlabelled();
+        }
+        return new Invocation(position, shortened(label));
+    }
+
+    /** The same invocation, known by its position alone. */
+    Invocation unlabelled() {
+        return new Invocation(position, "#" + position);
+    }
+
+    private static String shortened(String label) {
+        if (label.codePointCount(0, label.length()) <= MAX_LABEL_LENGTH) {
+            return label;
+        }
+        return label.substring(0, label.offsetByCodePoints(0, MAX_LABEL_LENGTH)) + "..."
+                + Integer.toHexString(label.hashCode());
+    }
+
+    /** JUnit shows these only where the compiler has kept them, which one build tool asks for and another does not. */
+    private static List<String> parameterNames(ExtensionContext template) {
+        Optional<? extends Executable> method = template.getTestMethod();
+        if (method.isPresent()) {
+            return names(method.get()).toList();
+        }
+        Class<?> type = template.getRequiredTestClass();
+        Stream<String> fields = Stream.<Class<?>>iterate(type, each -> each != null, Class::getSuperclass)
+                .flatMap(each -> Stream.of(each.getDeclaredFields()))
+                .map(Field::getName);
+        return Stream.concat(fields, Stream.of(type.getDeclaredConstructors()).flatMap(Invocation::names))
+                .distinct()
+                .toList();
+    }
+
+    private static Stream<String> names(Executable executable) {
+        return Stream.of(executable.getParameters())
+                .filter(Parameter::isNamePresent)
+                .map(Parameter::getName);
+    }
+}
