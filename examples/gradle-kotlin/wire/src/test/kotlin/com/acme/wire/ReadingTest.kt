@@ -7,8 +7,8 @@ import org.junit.jupiter.api.Assertions.assertEquals
 class ReadingTest {
     private val wire = ByteBuffer.allocate(12).putInt(7).putDouble(21.5)
 
-    @MessageCost(objects = "1", inside = ["com.acme.wire.ReadingKt#decode"])
-    fun decodes() {
+    @MessageCost(objects = "1", inside = ["com.acme.wire.Reading#at"])
+    internal fun `decodes a reading`() {
         assertEquals(Reading(7, 21.5), decode(wire))
     }
 }
