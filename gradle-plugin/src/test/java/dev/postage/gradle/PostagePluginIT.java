@@ -106,7 +106,7 @@ final class PostagePluginIT {
         Path summary = folder.resolve("summary.md");
         assertThat(gradle.with("GITHUB_STEP_SUMMARY", summary.toString()).passes("check"))
                 .contains(":shop:postageCheck UP-TO-DATE", "Wrote ");
-        assertThat(summary).content().containsOnlyOnce("# Postage");
+        assertThat(summary).content().containsOnlyOnce("Postage, 1 scenario: 1 within limits");
 
         writeTill("kept = new byte[64];");
         assertThat(gradle.fails("check", "--quiet")).contains("Broken limits", "A message costs more than its limit");

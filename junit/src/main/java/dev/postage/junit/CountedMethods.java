@@ -26,9 +26,13 @@ final class CountedMethods {
      * @throws ExtensionConfigurationException if there is no such method, which would count nothing
      */
     static List<String> inside(String inside, ClassLoader loader) {
+        if (inside.startsWith("@")) {
+            // an annotation stands for the methods that have it
+            return List.of(inside);
+        }
         int hash = inside.indexOf('#');
         if (hash <= 0) {
-            return List.of(inside);
+            throw wrong(inside, "that names no method. Write it as package.Class#method.");
         }
         String type = inside.substring(0, hash);
         String name = inside.substring(hash + 1).replaceAll("\\(.*", "");

@@ -6,7 +6,6 @@ import java.lang.reflect.Parameter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.extension.ExtensionContext;
@@ -19,28 +18,38 @@ import org.junit.jupiter.api.extension.ExtensionContext;
  *     leaves nothing that another JVM would repeat
  */
 record Invocation(int position, String label) {
-    private static final Pattern SEGMENT = Pattern.compile("/\\[(test|class)-template-invocation:#(\\d+)]$");
+    private static final Pattern SEGMENT = Pattern.compile("/\\[(test|class)-template-invocation:#\\d+]$");
 
-    /** Identity hash codes, lambdas and mocks. */
-    private static final Pattern UNSTABLE =
-            Pattern.compile("[\\w;\\[]@\\p{XDigit}+(?![\\w.-])|\\$\\$Lambda|hashCode: ");
+    /** Identity hash codes, lambdas, mocks, and a {@code Date}, which prints in the time zone of the machine. */
+    private static final Pattern UNSTABLE = Pattern.compile(
+            "[\\w;\\[]@\\p{XDigit}+(?![\\w.-])|\\$\\$Lambda|hashCode: |\\d\\d:\\d\\d:\\d\\d \\S+ \\d{4}");
 
     private static final int MAX_LABEL_LENGTH = 80;
 
     /** The invocations that the context is or lies in, outermost first. */
     static List<Invocation> around(ExtensionContext context) {
-        List<Invocation> path =
-                new ArrayList<>(context.getParent().map(Invocation::around).orElse(List.of()));
-        Matcher segment = SEGMENT.matcher(context.getUniqueId());
-        if (segment.find()) {
-            path.add(of(Integer.parseInt(segment.group(2)), context.getDisplayName(), context));
+        return contextsAround(context).stream().map(Invocation::of).toList();
+    }
+
+    /** The contexts of those invocations. */
+    static List<ExtensionContext> contextsAround(ExtensionContext context) {
+        List<ExtensionContext> path = new ArrayList<>(
+                context.getParent().map(Invocation::contextsAround).orElse(List.of()));
+        if (SEGMENT.matcher(context.getUniqueId()).find()) {
+            path.add(context);
         }
         return path;
     }
 
-    /** @param template the context of the invocation or of its template */
+    /** @param context of an invocation */
+    static Invocation of(ExtensionContext context) {
+        int position = Integer.parseInt(context.getUniqueId().replaceFirst("(?s).*#(\\d+)]$", "$1"));
+        return of(position, context.getDisplayName(), context.getParent().orElseThrow());
+    }
+
+    /** @param template the context of the parameterized test or class, whose own name is no part of the label */
     static Invocation of(int position, String displayName, ExtensionContext template) {
-        return of(position, displayName, parameterNames(template));
+        return of(position, displayName.replace(template.getDisplayName(), "").strip(), parameterNames(template));
     }
 
     static Invocation of(int position, String displayName, List<String> parameterNames) {

@@ -32,9 +32,8 @@ final class Measurement {
         this.wanted = wanted;
         this.context = context;
         this.run = TestRun.of(context);
-        TestName labelled = TestName.of(context);
-        this.invocations = labelled.invocations();
-        this.name = run.register(labelled);
+        this.name = run.register(context);
+        this.invocations = name.invocations();
     }
 
     /**
@@ -83,7 +82,7 @@ final class Measurement {
                 Files.deleteIfExists(abandoned.get());
             }
             match = Match.POSITION;
-            name = run.register(name.unlabelled());
+            name = name.unlabelled();
             answer = attempt(List.of());
         }
         return answer;

@@ -46,7 +46,7 @@ record Selection(List<Invocation> invocations, Match match) {
         }
         Invocation wanted = invocations.get(depth);
         return switch (match) {
-            case POSITION_AND_LABEL -> wanted.equals(candidate);
+            case POSITION_AND_LABEL -> wanted.equals(candidate) || wanted.equals(candidate.unlabelled());
             case LABEL -> wanted.label().equals(candidate.label());
             case POSITION -> wanted.position() == candidate.position();
         };

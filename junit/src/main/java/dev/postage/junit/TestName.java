@@ -19,15 +19,11 @@ import org.junit.platform.commons.support.HierarchyTraversalMode;
 record TestName(String className, String method, List<Invocation> invocations) {
 
     /** @param context of one run of a test method */
-    static TestName of(ExtensionContext context) {
-        List<Invocation> invocations = Invocation.around(context);
-        Method method = context.getRequiredTestMethod();
-        // without a template of its own, the last invocation is the one that @MessageCost has made
-        int arguments = invocations.size() - (Templates.isParameterized(method) ? 0 : 1);
+    static TestName of(ExtensionContext context, List<Invocation> invocations) {
         return new TestName(
                 className(context),
-                method(method, measuredMethods(context.getRequiredTestClass())),
-                List.copyOf(invocations.subList(0, arguments)));
+                method(context.getRequiredTestMethod(), measuredMethods(context.getRequiredTestClass())),
+                List.copyOf(invocations));
     }
 
     /** The values of {@link #method} for all tests with {@link MessageCost} that the class declares or inherits. */
@@ -41,7 +37,7 @@ record TestName(String className, String method, List<Invocation> invocations) {
         return fullName.equals(withoutLabels) || fullName.startsWith(withoutLabels + "[");
     }
 
-    /** The same test with its arguments known by position, for labels that are ambiguous or differ from run to run. */
+    /** The same test with its arguments known by position, for labels that differ between JVMs. */
     TestName unlabelled() {
         return new TestName(
                 className,
@@ -85,7 +81,7 @@ record TestName(String className, String method, List<Invocation> invocations) {
         List<Method> overloads = all.stream()
                 .filter(other -> !other.equals(method) && KotlinNames.of(other).equals(name))
                 .toList();
-        if (overloads.isEmpty() || method.getParameterCount() == 0) {
+        if (overloads.isEmpty()) {
             return name;
         }
         String simple = parameters(method, Class::getSimpleName);

@@ -3,9 +3,14 @@ package dev.postage.junit;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.io.UncheckedIOException;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ExtensionContext.Namespace;
 import org.junit.jupiter.api.extension.ExtensionContext.Store.CloseableResource;
@@ -16,8 +21,12 @@ import org.junit.jupiter.api.extension.ExtensionContext.Store.CloseableResource;
  */
 final class TestRun implements CloseableResource, AutoCloseable {
     private final List<String> obsolete;
-    private final Set<String> names = ConcurrentHashMap.newKeySet();
-    private final Set<String> methods = ConcurrentHashMap.newKeySet();
+
+    /** All invocations of each parameterized test or class, by its unique ID. */
+    private final Map<String, List<Invocation>> templates = new ConcurrentHashMap<>();
+
+    /** For each method that ran, what its labels may be, as regular expressions. */
+    private final Map<String, Set<String>> labels = new ConcurrentHashMap<>();
 
     private TestRun(Class<?> anyTest) {
         try {
@@ -38,14 +47,31 @@ final class TestRun implements CloseableResource, AutoCloseable {
         return obsolete;
     }
 
-    /** Notes that a test runs, and returns its name, which is by position if other arguments had the same labels. */
-    TestName register(TestName name) {
-        methods.add(name.withoutLabels());
-        if (names.add(name.toString())) {
-            return name;
+    /** Notes that a test runs, and returns its name. Arguments are known by position if their label is shared or unstable. */
+    TestName register(ExtensionContext test) {
+        List<ExtensionContext> contexts = Invocation.contextsAround(test);
+        // without a template of its own, the last invocation is the one that @MessageCost has made
+        int parameterized = contexts.size() - (Templates.isParameterized(test.getRequiredTestMethod()) ? 0 : 1);
+        List<Invocation> invocations = new ArrayList<>();
+        StringBuilder possible = new StringBuilder();
+        for (ExtensionContext context : contexts.subList(0, parameterized)) {
+            ExtensionContext template = context.getParent().orElseThrow();
+            List<Invocation> all = templates.computeIfAbsent(template.getUniqueId(), id -> Templates.all(template));
+            Invocation own = Invocation.of(context);
+            boolean unique = all.stream()
+                            .filter(other -> other.label().equals(own.label()))
+                            .count()
+                    == 1;
+            invocations.add(unique ? own : own.unlabelled());
+            possible.append(Stream.concat(all.stream(), Stream.of(own))
+                    .flatMap(each -> Stream.of(each, each.unlabelled()))
+                    .map(each -> Pattern.quote("[" + each.label() + "]"))
+                    .collect(Collectors.joining("|", "(?:", ")")));
         }
-        names.add(name.unlabelled().toString());
-        return name.unlabelled();
+        TestName name = TestName.of(test, invocations);
+        labels.computeIfAbsent(name.withoutLabels(), method -> ConcurrentHashMap.newKeySet())
+                .add(possible.toString());
+        return name;
     }
 
     @Override
@@ -56,8 +82,8 @@ final class TestRun implements CloseableResource, AutoCloseable {
             return;
         }
         if (CostMode.current() != CostMode.RENEW) {
-            BuildLog.print("These baseline entries match no test that ran:\n  " + String.join("\n  ", unused)
-                    + "\nIf the tests or their arguments are gone, -Dpostage.cost=renew removes the entries.");
+            BuildLog.print("These baseline entries no longer match a test:\n  " + String.join("\n  ", unused)
+                    + "\nRun the tests with -Dpostage.cost=renew to remove them.");
             return;
         }
         try {
@@ -68,9 +94,12 @@ final class TestRun implements CloseableResource, AutoCloseable {
         }
     }
 
-    /** Whether its test is gone, or ran only with other arguments. */
+    /** Whether its test is gone, or no longer has these arguments. */
     private boolean isUnused(String entry) {
         return obsolete.contains(entry)
-                || (!names.contains(entry) && methods.stream().anyMatch(method -> TestName.isOf(entry, method)));
+                || labels.entrySet().stream()
+                        .filter(method -> TestName.isOf(entry, method.getKey()))
+                        .anyMatch(method -> method.getValue().stream()
+                                .noneMatch(entry.substring(method.getKey().length())::matches));
     }
 }

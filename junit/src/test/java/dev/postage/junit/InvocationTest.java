@@ -19,6 +19,7 @@ class InvocationTest {
             [3] [B@1b6d3586                      | #3
             [3] shop.Till$$Lambda/0x000080@12    | #3
             [3] Mock for Till, hashCode: 12      | #3
+            [3] Thu Jan 01 01:00:00 CET 1970     | #3
             [3] ""                               | #3
             """)
     void labelsDoNotDependOnCompilerOrJUnitVersion(String displayName, String label) {

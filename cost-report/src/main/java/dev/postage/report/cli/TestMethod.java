@@ -114,8 +114,7 @@ final class TestMethod implements Callable<Integer> {
         if (renamed.isPresent()) {
             console.out().println(TestText.renamed(renamed.get().name(), exitCode == 0));
             if (exitCode == 0 && mayRecord(asked)) {
-                // with its old numbers, so that growth within the limits does not add up over renames
-                write(asked, before.orElseThrow(), renamed);
+                succeed(asked, measured, renamed.get(), before.orElseThrow());
             }
         }
         if (judged.verdict() instanceof Verdict.NoBaseline) {
@@ -125,6 +124,17 @@ final class TestMethod implements Callable<Integer> {
                                     + " marks this machine as a build server."));
         }
         return exitCode;
+    }
+
+    /** Gives a test that has passed against the entry of its old name an entry of its own. */
+    private void succeed(TestRequest asked, Judged measured, TestEntry old, Recorded oldCost) throws IOException {
+        if (old.exceeds(measured.cost().figures().steady())) {
+            // it may be a new test of the same code, and the renamed one still to come
+            write(asked, Recorded.of(measured.cost()), Optional.empty());
+        } else {
+            // with the old numbers, so that growth within the limits does not add up over renames
+            write(asked, oldCost, Optional.of(old));
+        }
     }
 
     private int record(TestRequest asked, Judged measured, Optional<TestEntry> replaced) throws IOException {

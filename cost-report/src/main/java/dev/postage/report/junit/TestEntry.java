@@ -1,6 +1,7 @@
 package dev.postage.report.junit;
 
 import dev.postage.report.baseline.Recorded;
+import dev.postage.report.cost.Metric;
 import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.Fingerprint;
 import dev.postage.report.runs.MethodKey;
@@ -68,7 +69,7 @@ public record TestEntry(String baseline, String name, Recorded recorded) {
                 recorded.figures(),
                 recorded.coverage(),
                 new Fingerprint(conditions),
-                withBody(body),
+                countsBody(now, body) ? withBody(body) : recorded.methods(),
                 recorded.types(),
                 recorded.spread());
     }
@@ -80,9 +81,14 @@ public record TestEntry(String baseline, String name, Recorded recorded) {
         if (before.endsWith(FOLLOWING) != after.endsWith(FOLLOWING) || after.isEmpty()) {
             return false;
         }
-        boolean bodies =
-                after.replace(FOLLOWING, "").equals(body) && recordedBody().isPresent();
+        boolean bodies = countsBody(now, body) && recordedBody().isPresent();
         return bodies || withoutModule(before).equals(withoutModule(after));
+    }
+
+    /** Whether a steady cost is lower than the recorded one by any metric. */
+    public boolean exceeds(Counts steady) {
+        Counts change = steady.minus(recorded.figures().steady());
+        return Stream.of(Metric.values()).anyMatch(metric -> metric.of(change) < 0);
     }
 
     /** The class in the test's name. */
@@ -123,6 +129,10 @@ public record TestEntry(String baseline, String name, Recorded recorded) {
                 .forEach((key, counts) -> methods.merge(
                         isBody(key) ? new MethodKey(className, method, key.descriptor()) : key, counts, Counts::plus));
         return methods;
+    }
+
+    private static boolean countsBody(Fingerprint now, String body) {
+        return inside(now).replace(FOLLOWING, "").equals(body);
     }
 
     private static String inside(Fingerprint conditions) {

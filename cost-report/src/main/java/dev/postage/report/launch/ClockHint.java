@@ -15,19 +15,21 @@ final class ClockHint {
     private ClockHint() {}
 
     /**
-     * Advice for a program that failed after it had read the fixed date; empty if its output blames no date.
+     * Advice for a program that failed after it had read the fixed date; empty if it is no test and its output blames no date.
      *
      * @param lastLines the end of what it printed
      * @param inTest whether the program is a test with {@code @MessageCost}
      */
     static Optional<String> of(List<String> lastLines, boolean inTest) {
+        if (inTest) {
+            // it has just passed with the real date
+            return Optional.of(
+                    "; it read a fixed date there, and can have the machine's with realClock = true in @MessageCost");
+        }
         return lastLines.stream().anyMatch(line -> REFUSED.matcher(line).matches())
                 ? Optional.of(
                         "; it had a fixed date, because Postage saw no contact with the outside world: give it the"
-                                + " machine's clock with "
-                                + (inTest
-                                        ? "realClock = true in @MessageCost"
-                                        : "--clock real, or clock: real in postage.yaml"))
+                                + " machine's clock with --clock real, or clock: real in postage.yaml")
                 : Optional.empty();
     }
 }

@@ -17,7 +17,8 @@ final class UselessCounts {
 
     private static String ofDeliveries(RunException e, ScenarioPlan plan, Program program, String inputHint) {
         if (plan.isTest()) {
-            return "the test method did not run exactly once for each message. Check that no other code calls it";
+            return "the test method did not run exactly once for each message. Check that no other code calls it, and that it"
+                    + " does not end the JVM";
         }
         String general = e.getMessage() + inputHint;
         return e.neverEntered()

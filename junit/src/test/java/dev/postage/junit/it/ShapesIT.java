@@ -25,7 +25,7 @@ class ShapesIT {
     void measuresOverloadsArgumentsAndInheritedNestedClasses() throws IOException, InterruptedException {
         Console.Ended ended = new Console(project, Map.of("CI", "true")).run(List.of(), "--select-class=" + SHAPES);
         assertThat(ended.exitCode()).as(ended.out()).isZero();
-        assertThat(ended.bytesOf(SHAPES + "#overloaded")).isEqualTo("24.0");
+        assertThat(ended.bytesOf(SHAPES + "#overloaded()")).isEqualTo("24.0");
         assertThat(ended.bytesOf(SHAPES + "#overloaded(TestInfo)")).isEqualTo("32.0");
         assertThat(ended.bytesOf(SHAPES + "$Inherited#nested")).isEqualTo("40.0");
         assertThat(ended.bytesOf(SHAPES + "#drains[small]")).isEqualTo("48.0");
@@ -55,6 +55,25 @@ class ShapesIT {
     }
 
     @Test
+    void namesArgumentsTheSameWhenOneIterationRunsAlone() throws IOException, InterruptedException {
+        Console.Ended all = compileAndRun("PartTest", """
+                package shop;
+                import org.junit.jupiter.params.*;
+                class PartTest {
+                    static Object kept;
+                    @ParameterizedTest(name = "{displayName} any") @org.junit.jupiter.params.provider.ValueSource(ints = {1, 100})
+                    @dev.postage.junit.MessageCost(messages = 10) void adds(int size) { kept = new int[size]; }
+                }""");
+        assertThat(all.bytesOf("shop.PartTest#adds[#1]")).isEqualTo("24.0");
+        String recorded = Files.readString(baseline("PartTest"));
+
+        Console.Ended second = newestJUnit()
+                .run(List.of("-Dpostage.cost=renew"), "--select-iteration=method:shop.PartTest#adds(int)[1]");
+        assertThat(second.bytesOf("shop.PartTest#adds[#2]")).isEqualTo("416.0");
+        assertThat(baseline("PartTest")).hasContent(recorded);
+    }
+
+    @Test
     void comparesARenamedTestWithItsOldEntry() throws IOException, InterruptedException {
         String source = """
                 package shop;
@@ -81,18 +100,11 @@ class ShapesIT {
         return project.resolve("src/test/postage/shop." + test + ".txt");
     }
 
-    /** On the newest JUnit, which the build copies; the module itself is compiled against the oldest. */
     private Console.Ended compileAndRun(String test, String source, String... options)
             throws IOException, InterruptedException {
         Path file = Files.createDirectories(project.resolve("src/test")).resolve(test + ".java");
         Files.writeString(file, source);
-        String classPath = String.join(
-                File.pathSeparator,
-                project.resolve("classes").toString(),
-                Path.of("target/postage-junit.jar").toAbsolutePath().toString(),
-                Path.of("target/newest-junit/junit-platform-console-standalone.jar")
-                        .toAbsolutePath()
-                        .toString());
+        String classPath = newestJUnit().classPath();
         assertThat(ToolProvider.findFirst("javac")
                         .orElseThrow()
                         .run(
@@ -105,6 +117,18 @@ class ShapesIT {
                                 project.resolve("classes").toString(),
                                 file.toString()))
                 .isZero();
-        return new Console(project, Map.of(), classPath).run(List.of(options), "--select-class=shop." + test);
+        return newestJUnit().run(List.of(options), "--select-class=shop." + test);
+    }
+
+    /** The build copies it; the module itself is compiled against the oldest. */
+    private Console newestJUnit() {
+        String classPath = String.join(
+                File.pathSeparator,
+                project.resolve("classes").toString(),
+                Path.of("target/postage-junit.jar").toAbsolutePath().toString(),
+                Path.of("target/newest-junit/junit-platform-console-standalone.jar")
+                        .toAbsolutePath()
+                        .toString());
+        return new Console(project, Map.of(), classPath);
     }
 }
