@@ -113,7 +113,7 @@ final class PostagePluginIT {
         assertThat(report()).contains("112.0");
 
         gradle.passes("postageFlame", "--scenario", "row");
-        assertThat(folder.resolve("shop/build/postage/row.html")).content().contains("Till.add");
+        assertThat(folder.resolve("shop/build/postage/row.html")).content().contains("\"Till\"", "\"add()\"");
         assertThat(gradle.fails("postageFlame", "-Ppostage.scenario=column"))
                 .contains("has a scenario named 'column'. Available scenarios: row (in :shop).");
     }
