@@ -45,8 +45,10 @@ public final class Main {
         } finally {
             written.countDown();
         }
-        // waits for ever when a signal ends the process, which then has the signal's exit code
-        System.exit(code);
+        // After a signal, leave the exit to it: once the hooks have finished, System.exit would halt with our code.
+        if (stop.getState() == Thread.State.NEW) {
+            System.exit(code);
+        }
     }
 
     private static void await(CountDownLatch written) {
