@@ -9,12 +9,16 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Runs the {@code gradle} on the PATH. It has its own user home, so its daemon and caches are shared with nobody. */
 record GradleBuild(Path folder, Path userHome, Map<String, String> environment) {
+    private static final Pattern DAEMON_LOG = Pattern.compile("daemon-(\\d+)\\.out\\.log");
+
     /** The jars of this test's class path whose path matches, as a Groovy expression. */
     static String jars(String pattern) {
         return Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
@@ -37,6 +41,22 @@ record GradleBuild(Path folder, Path userHome, Map<String, String> environment) 
 
     String fails(String... arguments) throws Exception {
         return run(1, arguments);
+    }
+
+    /** {@code --stop} returns while a daemon still writes to the user home, which could then not be deleted. */
+    void stopDaemons() throws Exception {
+        List<ProcessHandle> daemons;
+        try (Stream<Path> files = Files.walk(Files.createDirectories(userHome.resolve("daemon")), 2)) {
+            daemons = files.map(file -> DAEMON_LOG.matcher(file.getFileName().toString()))
+                    .filter(Matcher::matches)
+                    .flatMap(log -> ProcessHandle.of(Long.parseLong(log.group(1))).stream())
+                    .toList();
+        }
+        passes("--stop");
+        for (ProcessHandle daemon : daemons) {
+            // where nothing reaps orphans, an ended daemon stays in the process table
+            daemon.onExit().completeOnTimeout(daemon, 30, TimeUnit.SECONDS).join();
+        }
     }
 
     private String run(int expectedExitCode, String... arguments) throws Exception {

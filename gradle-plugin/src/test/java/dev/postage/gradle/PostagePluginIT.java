@@ -40,7 +40,7 @@ final class PostagePluginIT {
     @AfterAll
     static void stopDaemon() throws Exception {
         if (hasGradle()) {
-            new GradleBuild(home, home, Map.of()).passes("--stop");
+            new GradleBuild(home, home, Map.of()).stopDaemons();
         }
     }
 
