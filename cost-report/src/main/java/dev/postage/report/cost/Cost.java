@@ -209,7 +209,17 @@ public record Cost(
         return LaterWork.of(runs);
     }
 
-    /** The steady cost per message: difference and number of messages. */
+    /** The metrics that were measured, the standard ones first. */
+    public List<MetricId> metrics() {
+        return figures.metrics();
+    }
+
+    /** The steady cost per message. */
+    public Amount steady(MetricId metric) {
+        return figures.steady(metric);
+    }
+
+    /** The steady cost per message in a standard metric. */
     public Amount steady(Metric metric) {
         return figures.steady(metric);
     }

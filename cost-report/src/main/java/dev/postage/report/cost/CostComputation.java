@@ -13,9 +13,6 @@ import java.util.stream.IntStream;
 
 /** Turns the measurements of one scenario into its cost. */
 final class CostComputation {
-    private static final Comparator<Counts> BY_COST = Comparator.comparingLong(Counts::instructions)
-            .thenComparingLong(Counts::blocks)
-            .thenComparingLong(Counts::bytes);
 
     private final List<RunSet> measurements;
     private final List<Tally> steady;
@@ -56,7 +53,8 @@ final class CostComputation {
         Tally tally = tallies.get(middle);
         RunSet runs = measurements.get(middle % measurements.size());
         Figures difference = Figures.of(runs);
-        Figures figures = new Figures(runs.messages(), tally.total(), difference.cold(), difference.run());
+        Figures figures =
+                new Figures(runs.messages(), tally.total(), difference.cold(), difference.run(), difference.metrics());
         Exactness.Comparison comparison = each.middle()
                 ? Exactness.Comparison.ofMiddle(measurements.size(), tallies.size(), runs.messages())
                 : new Exactness.Comparison(tallies.size(), 2 * tallies.size(), OptionalLong.empty());
@@ -111,7 +109,7 @@ final class CostComputation {
     private static int middle(List<Tally> tallies) {
         List<Integer> byCost = IntStream.range(0, tallies.size())
                 .boxed()
-                .sorted(Comparator.comparing(index -> tallies.get(index).total(), BY_COST))
+                .sorted(Comparator.comparing(index -> tallies.get(index).total(), Counts.BY_COST))
                 .toList();
         return byCost.get((byCost.size() - 1) / 2);
     }

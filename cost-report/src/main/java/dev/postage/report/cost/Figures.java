@@ -2,43 +2,62 @@ package dev.postage.report.cost;
 
 import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.RunSet;
+import java.util.List;
 
 /**
- * The numbers of one measurement of one scenario.
+ * The totals of one measurement of one scenario.
  *
  * @param messages how many messages the steady difference covers, at least 1
- * @param steady difference of the last two runs, not yet divided
+ * @param steady the difference of the last two runs, not yet divided by the messages
  * @param cold the whole first run
  * @param run the whole largest run
+ * @param metrics the metrics that were measured, the standard ones first; the counts say nothing about any other
  */
-public record Figures(long messages, Counts steady, Counts cold, Counts run) {
-
+public record Figures(long messages, Counts steady, Counts cold, Counts run, List<MetricId> metrics) {
+    /** @throws IllegalArgumentException if there is no message */
     public Figures {
         if (messages < 1) {
             throw new IllegalArgumentException(messages + " messages, expected at least 1");
         }
+        metrics = List.copyOf(metrics);
     }
 
-    /** The numbers of one set of runs: steady from windows where there are some, cold and run from whole runs. */
+    /** Totals of the standard metrics alone. */
+    public Figures(long messages, Counts steady, Counts cold, Counts run) {
+        this(messages, steady, cold, run, MetricId.standard());
+    }
+
+    /** The totals of a set of runs. The steady cost comes from the delivery windows if the runs have them. */
     public static Figures of(RunSet runs) {
         return new Figures(
                 runs.messages(),
                 runs.steady().total(),
                 runs.cold().whole().total(),
-                runs.upper().whole().total());
+                runs.upper().whole().total(),
+                MetricId.standardAnd(runs.upper().extraMetrics()));
     }
 
-    /** One number: per message for the steady phase, a whole run's total otherwise. */
+    /** The metrics that both measurements have, in the order of this one. */
+    public List<MetricId> metricsSharedWith(Figures other) {
+        return metrics.stream().filter(other.metrics::contains).toList();
+    }
+
+    /** One number: per message in the steady phase, otherwise the total of a whole run. */
     public Amount amount(Measure measure) {
         return switch (measure.phase()) {
-            case STEADY -> steady(measure.metric());
-            case COLD -> new Amount(measure.metric().of(cold), 1);
-            case RUN -> new Amount(measure.metric().of(run), 1);
+            case STEADY -> steady(measure.id());
+            case COLD -> new Amount(measure.id().of(cold), 1);
+            case RUN -> new Amount(measure.id().of(run), 1);
         };
     }
 
     /** The steady cost per message. */
-    public Amount steady(Metric metric) {
+    public Amount steady(MetricId metric) {
         return new Amount(metric.of(steady), messages);
+    }
+
+    /** The steady cost per message in a standard metric. */
+    public Amount steady(Metric metric) {
+        return steady((MetricId) metric);
     }
 }

@@ -17,7 +17,7 @@ final class LaterWork {
             return Counts.ZERO;
         }
         Counts more = MethodSpreads.each(larger, Math::min).minus(MethodSpreads.each(smaller, Math::max));
-        return new Counts(Math.max(0, more.instructions()), Math.max(0, more.blocks()), Math.max(0, more.bytes()));
+        return more.positivePart();
     }
 
     private static List<Counts> after(List<Run> runs) {

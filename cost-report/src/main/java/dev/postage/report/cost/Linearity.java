@@ -20,9 +20,6 @@ import java.util.TreeSet;
  * @param methods methods that make the difference, widest first; empty when the cost is linear
  */
 public record Linearity(long first, long messages, Counts earlier, Counts later, List<MethodChange> methods) {
-    private static final Comparator<Counts> BY_COST = Comparator.comparingLong(Counts::instructions)
-            .thenComparingLong(Counts::blocks)
-            .thenComparingLong(Counts::bytes);
 
     public Linearity {
         methods = List.copyOf(methods);
@@ -69,7 +66,7 @@ public record Linearity(long first, long messages, Counts earlier, Counts later,
                         later.methods().getOrDefault(method, Counts.ZERO),
                         repeatable))
                 .filter(change -> !change.earlier().equals(change.later()))
-                .sorted(Comparator.comparing(Linearity::width, BY_COST.reversed())
+                .sorted(Comparator.comparing(Linearity::width, Counts.BY_COST.reversed())
                         .thenComparing(MethodChange::method))
                 .toList();
     }
@@ -80,7 +77,6 @@ public record Linearity(long first, long messages, Counts earlier, Counts later,
     }
 
     private static Counts width(MethodChange change) {
-        Counts more = change.later().minus(change.earlier());
-        return new Counts(Math.abs(more.instructions()), Math.abs(more.blocks()), Math.abs(more.bytes()));
+        return change.later().minus(change.earlier()).map(Math::abs);
     }
 }

@@ -11,10 +11,7 @@ import java.util.function.LongBinaryOperator;
 /** Finds the methods that several measurements count differently. */
 final class MethodSpreads {
     private static final Comparator<MethodSpread> WIDEST_FIRST = Comparator.comparing(
-                    MethodSpreads::width,
-                    Comparator.comparingLong(Counts::instructions)
-                            .thenComparingLong(Counts::blocks)
-                            .thenComparingLong(Counts::bytes))
+                    MethodSpreads::width, Counts.BY_COST)
             .reversed()
             .thenComparing(MethodSpread::method);
 
@@ -40,10 +37,7 @@ final class MethodSpreads {
     /** The lowest or highest of each metric. */
     static Counts each(List<Counts> counts, LongBinaryOperator choice) {
         return counts.stream()
-                .reduce((one, other) -> new Counts(
-                        choice.applyAsLong(one.instructions(), other.instructions()),
-                        choice.applyAsLong(one.blocks(), other.blocks()),
-                        choice.applyAsLong(one.bytes(), other.bytes())))
+                .reduce((one, other) -> one.combine(other, choice))
                 .orElse(Counts.ZERO);
     }
 

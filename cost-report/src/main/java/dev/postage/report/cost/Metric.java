@@ -2,32 +2,47 @@ package dev.postage.report.cost;
 
 import dev.postage.report.runs.Counts;
 
-/** One of the three things that are counted. */
-public enum Metric {
+/** The three standard metrics, which every result has. {@link MetricId} covers these and all others. */
+public enum Metric implements MetricId {
     /** Bytecode instructions executed. */
-    INSTRUCTIONS("instructions"),
-    /** Heap objects and arrays allocated. */
-    BLOCKS("blocks"),
-    /** Size of those blocks in bytes. */
-    BYTES("bytes");
+    INSTRUCTIONS(MetricType.INSTRUCTIONS),
+    /** Objects and arrays allocated. */
+    BLOCKS(MetricType.OBJECTS),
+    /** The size of those objects in bytes. */
+    BYTES(MetricType.BYTES);
 
-    private final String label;
+    private final MetricType type;
 
-    Metric(String label) {
-        this.label = label;
+    Metric(MetricType type) {
+        this.type = type;
     }
 
-    /** The name used in limits, baselines and reports. */
+    @Override
+    public MetricType type() {
+        return type;
+    }
+
+    @Override
     public String label() {
-        return label;
+        return type.key();
     }
 
-    /** This metric's number among the three. */
+    @Override
+    public String displayName() {
+        return type.plural();
+    }
+
+    @Override
     public long of(Counts counts) {
         return switch (this) {
             case INSTRUCTIONS -> counts.instructions();
             case BLOCKS -> counts.blocks();
             case BYTES -> counts.bytes();
         };
+    }
+
+    @Override
+    public Counts counts(long value) {
+        return new Counts(this == INSTRUCTIONS ? value : 0, this == BLOCKS ? value : 0, this == BYTES ? value : 0);
     }
 }

@@ -57,7 +57,7 @@ final class OtherThreads {
         Counts larger = MethodSpreads.each(
                 runs.largest().stream().map(run -> of(run, pool)).toList(), Math::min);
         Counts more = larger.minus(smaller);
-        return new Counts(Math.max(0, more.instructions()), Math.max(0, more.blocks()), Math.max(0, more.bytes()));
+        return more.positivePart();
     }
 
     private static Counts of(Run run, String pool) {

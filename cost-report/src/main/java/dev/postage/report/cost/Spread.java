@@ -2,7 +2,6 @@ package dev.postage.report.cost;
 
 import dev.postage.report.runs.Counts;
 import java.util.List;
-import java.util.stream.Stream;
 
 /**
  * How far apart JVMs are that measured the same steady cost.
@@ -39,19 +38,23 @@ public record Spread(Counts lowest, Counts highest, int jvms) {
 
     private static Amount value(Counts steady, Measure measure, Figures otherwise) {
         return measure.phase() == Phase.STEADY
-                ? new Amount(measure.metric().of(steady), otherwise.messages())
+                ? new Amount(measure.id().of(steady), otherwise.messages())
                 : otherwise.amount(measure);
     }
 
     /** Whether the two ranges have a value in common in every metric. */
     boolean overlaps(Spread other) {
-        return Stream.of(Metric.values())
-                .allMatch(metric ->
-                        metric.of(lowest) <= metric.of(other.highest) && metric.of(other.lowest) <= metric.of(highest));
+        return !lowest.minus(other.highest).any(gap -> gap > 0)
+                && !other.lowest.minus(highest).any(gap -> gap > 0);
     }
 
     /** How far apart the values of a metric are, over all messages. */
-    public long width(Metric metric) {
+    public long width(MetricId metric) {
         return metric.of(highest) - metric.of(lowest);
+    }
+
+    /** How far apart the values of a standard metric are, over all messages. */
+    public long width(Metric metric) {
+        return width((MetricId) metric);
     }
 }

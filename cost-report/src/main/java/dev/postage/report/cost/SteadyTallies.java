@@ -48,10 +48,7 @@ record SteadyTallies(List<Tally> tallies, boolean middle) {
     }
 
     private static Counts scaled(Counts counts, long messages, long measured) {
-        return new Counts(
-                Math.multiplyExact(counts.instructions(), messages) / measured,
-                Math.multiplyExact(counts.blocks(), messages) / measured,
-                Math.multiplyExact(counts.bytes(), messages) / measured);
+        return counts.map(value -> Math.multiplyExact(value, messages) / measured);
     }
 
     private static Stream<Tally> differences(RunSet runs) {

@@ -18,8 +18,18 @@ public record Surcharge(Cost upper, Cost lower) {
         return SurchargePairs.of(costs);
     }
 
-    /** More per message; negative when the richer loop is cheaper. */
-    public Amount amount(Metric metric) {
+    /** The metrics that were measured for both loops. */
+    public List<MetricId> metrics() {
+        return upper.figures().metricsSharedWith(lower.figures());
+    }
+
+    /** The overhead per message; negative if the richer loop is cheaper. */
+    public Amount amount(MetricId metric) {
         return upper.steady(metric).minus(lower.steady(metric));
+    }
+
+    /** The overhead per message in a standard metric. */
+    public Amount amount(Metric metric) {
+        return amount((MetricId) metric);
     }
 }

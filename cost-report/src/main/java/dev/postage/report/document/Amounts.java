@@ -1,22 +1,83 @@
 package dev.postage.report.document;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonInclude.Include;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
 import dev.postage.report.cost.Amount;
 import dev.postage.report.cost.Metric;
+import dev.postage.report.cost.MetricId;
+import java.util.Collections;
+import java.util.List;
+import java.util.NoSuchElementException;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.Function;
 
 /**
- * An exact number per message for each metric.
+ * An exact number per message for each metric that was measured.
  *
- * @param instructions executed
- * @param blocks allocated
- * @param bytes of these blocks
+ * @param instructions bytecode instructions executed
+ * @param blocks objects and arrays allocated
+ * @param bytes the size of those objects
+ * @param extra the other metrics that were measured, by label, including those that are zero
  */
-public record Amounts(Amount instructions, Amount blocks, Amount bytes) {
-    static Amounts each(Function<Metric, Amount> amount) {
-        return new Amounts(amount.apply(Metric.INSTRUCTIONS), amount.apply(Metric.BLOCKS), amount.apply(Metric.BYTES));
+public record Amounts(
+        Amount instructions,
+        Amount blocks,
+        Amount bytes,
+
+        @JsonProperty("metrics") @JsonInclude(Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
+        SortedMap<String, Amount> extra) {
+    /** @throws IllegalArgumentException if a label is not that of a metric */
+    public Amounts {
+        extra = Collections.unmodifiableSortedMap(new TreeMap<>(extra));
+        for (String label : extra.keySet()) {
+            if (MetricId.parse(label).isEmpty()) {
+                throw new IllegalArgumentException(MetricId.unknown(label));
+            }
+        }
     }
 
-    /** The number of one metric. */
+    /** Amounts of the standard metrics alone. */
+    public Amounts(Amount instructions, Amount blocks, Amount bytes) {
+        this(instructions, blocks, bytes, Collections.emptySortedMap());
+    }
+
+    /** The amounts of the standard metrics and of the extra ones in the list. */
+    static Amounts each(List<MetricId> metrics, Function<MetricId, Amount> amount) {
+        TreeMap<String, Amount> extra = new TreeMap<>();
+        metrics.stream()
+                .filter(metric -> !(metric instanceof Metric))
+                .forEach(metric -> extra.put(metric.label(), amount.apply(metric)));
+        return new Amounts(
+                amount.apply(Metric.INSTRUCTIONS), amount.apply(Metric.BLOCKS), amount.apply(Metric.BYTES), extra);
+    }
+
+    /** The metrics that were measured, the standard ones first. */
+    public List<MetricId> metrics() {
+        return MetricId.standardAnd(extra.keySet());
+    }
+
+    /** Whether this metric was measured. */
+    public boolean has(MetricId metric) {
+        return metric instanceof Metric || extra.containsKey(metric.label());
+    }
+
+    /**
+     * The amount of one metric.
+     *
+     * @throws NoSuchElementException if it was not measured
+     */
+    public Amount of(MetricId metric) {
+        if (!has(metric)) {
+            throw new NoSuchElementException(metric.label() + " was not measured");
+        }
+        return metric instanceof Metric standard ? of(standard) : extra.get(metric.label());
+    }
+
+    /** The amount of a standard metric. */
     public Amount of(Metric metric) {
         return switch (metric) {
             case INSTRUCTIONS -> instructions;

@@ -54,7 +54,7 @@ final class Assembly {
         return new ReportDocument.Surplus(
                 surcharge.upper().scenario().name(),
                 surcharge.lower().scenario().name(),
-                Amounts.each(surcharge::amount));
+                Amounts.each(surcharge.metrics(), surcharge::amount));
     }
 
     private Measured measured(Map<String, String> common) {
@@ -77,7 +77,7 @@ final class Assembly {
                 cost.runs().fingerprint().unit(),
                 cost.figures().messages(),
                 cost.runs().all().stream().map(Assembly::run).toList(),
-                Amounts.each(cost::steady),
+                Amounts.each(cost.metrics(), cost::steady),
                 cost.cold(),
                 cost.owners(),
                 cost.coldOwners(),
@@ -104,8 +104,8 @@ final class Assembly {
                 // whoever demands nothing takes what varies as well
                 cost.scenario().expectation() == Expectation.EXACT ? Expectation.EXACT : Expectation.VARIES,
                 cost.repeats().stream()
-                        .map(figures ->
-                                new Certainty.Repeat(Amounts.each(figures::steady), figures.cold(), figures.run()))
+                        .map(figures -> new Certainty.Repeat(
+                                Amounts.each(figures.metrics(), figures::steady), figures.cold(), figures.run()))
                         .toList(),
                 spread(),
                 cost.disturbances());
@@ -115,8 +115,8 @@ final class Assembly {
         return cost.spread().lowest().equals(cost.spread().highest())
                 ? Optional.empty()
                 : Optional.of(new Certainty.Range(
-                        Amounts.each(metric -> cost.lowest(new Measure(Phase.STEADY, metric))),
-                        Amounts.each(metric -> cost.highest(new Measure(Phase.STEADY, metric))),
+                        Amounts.each(cost.metrics(), metric -> cost.lowest(new Measure(Phase.STEADY, metric))),
+                        Amounts.each(cost.metrics(), metric -> cost.highest(new Measure(Phase.STEADY, metric))),
                         cost.spread().jvms()));
     }
 
@@ -160,7 +160,7 @@ final class Assembly {
                 : Optional.empty();
         return new Judgement.Earlier(
                 baseline.name(),
-                figures.map(known -> Amounts.each(known::steady)),
+                figures.map(known -> Amounts.each(known.metrics(), known::steady)),
                 figures.map(Figures::cold),
                 judged.build(),
                 baseline instanceof Baseline.Present present

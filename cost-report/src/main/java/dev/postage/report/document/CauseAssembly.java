@@ -2,7 +2,7 @@ package dev.postage.report.document;
 
 import dev.postage.report.baseline.Recorded;
 import dev.postage.report.cost.Exactness;
-import dev.postage.report.cost.Metric;
+import dev.postage.report.cost.MetricId;
 import dev.postage.report.cost.Races;
 import dev.postage.report.runs.Allocation;
 import dev.postage.report.runs.Counts;
@@ -34,13 +34,13 @@ final class CauseAssembly {
         return new Causes(
                 differing.map(each -> Races.named(each.methods(), each.suspects())),
                 differing.map(Exactness.Differing::suspects),
-                Stream.of(Metric.values()).flatMap(this::top).distinct().toList(),
+                judged.cost().metrics().stream().flatMap(this::top).distinct().toList(),
                 before.map(recorded -> judged.changed(TOP_CHANGES)),
                 types(),
                 judged.cost().uncountedCalls());
     }
 
-    private Stream<Causes.MethodCost> top(Metric metric) {
+    private Stream<Causes.MethodCost> top(MetricId metric) {
         Comparator<Map.Entry<MethodKey, Counts>> byCost =
                 Comparator.comparingLong(entry -> metric.of(entry.getValue()));
         return judged.cost().methods().entrySet().stream()

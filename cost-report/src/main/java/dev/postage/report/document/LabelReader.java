@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.JsonDeserializer;
 import com.fasterxml.jackson.databind.JsonMappingException;
 import dev.postage.report.cost.Cause;
 import dev.postage.report.cost.Measure;
+import dev.postage.report.cost.MetricType;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.function.Function;
@@ -28,7 +29,7 @@ final class LabelReader<T> extends JsonDeserializer<T> {
     }
 
     static LabelReader<Measure> measures() {
-        String labels = Measure.all().stream().map(Measure::label).collect(Collectors.joining(", "));
+        String labels = Stream.of(MetricType.values()).map(MetricType::syntax).collect(Collectors.joining(", "));
         return new LabelReader<>("one of " + labels, Measure::labelled);
     }
 

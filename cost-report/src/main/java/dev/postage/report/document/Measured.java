@@ -6,6 +6,7 @@ import com.fasterxml.jackson.annotation.JsonInclude.Include;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.postage.report.cost.Loop;
 import dev.postage.report.cost.Metric;
+import dev.postage.report.cost.MetricId;
 import dev.postage.report.document.Judgement.Word;
 import dev.postage.report.runs.Coverage;
 import dev.postage.report.verdict.MethodGrowth;
@@ -61,6 +62,11 @@ public record Measured(
     /** What one message costs. */
     public Amounts steady() {
         return costs.steady();
+    }
+
+    /** The metrics that were measured, the standard ones first. */
+    public List<MetricId> metrics() {
+        return costs.steady().metrics();
     }
 
     /** The verdict in a word. */

@@ -4,10 +4,12 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonInclude.Include;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
+import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import com.fasterxml.jackson.annotation.JsonValue;
+import com.fasterxml.jackson.annotation.Nulls;
 import com.fasterxml.jackson.databind.EnumNamingStrategies.KebabCaseStrategy;
 import com.fasterxml.jackson.databind.annotation.EnumNaming;
 import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
@@ -52,6 +54,7 @@ final class Shapes {
 
     private static final Map<Class<?>, Class<?>> SHAPES = Map.ofEntries(
             Map.entry(Amount.class, AmountShape.class),
+            Map.entry(Counts.class, CountsShape.class),
             Map.entry(Allowance.class, AllowanceShape.class),
             Map.entry(MethodKey.class, MethodShape.class),
             Map.entry(MethodGrowth.class, GrowthShape.class),
@@ -102,6 +105,14 @@ final class Shapes {
     }
 
     private record AmountShape(long difference, @AtLeast(1) long messages) {}
+
+    private record CountsShape(
+            long instructions,
+            long blocks,
+            long bytes,
+
+            @JsonProperty("metrics") @JsonInclude(Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
+            SortedMap<String, Long> extra) {}
 
     private record AllowanceShape(
             @JsonProperty("difference") BigDecimal total,
@@ -206,7 +217,8 @@ final class Shapes {
         @JsonSubTypes.Type(name = "other-unit", value = Obstacle.OtherUnit.class),
         @JsonSubTypes.Type(name = "other-threads", value = Obstacle.OtherThreads.class),
         @JsonSubTypes.Type(name = "later-work", value = Obstacle.LaterWork.class),
-        @JsonSubTypes.Type(name = "other-messages", value = Obstacle.OtherMessages.class)
+        @JsonSubTypes.Type(name = "other-messages", value = Obstacle.OtherMessages.class),
+        @JsonSubTypes.Type(name = "unmeasured-metric", value = Obstacle.UnmeasuredMetric.class)
     })
     private interface ObstacleShape {}
 

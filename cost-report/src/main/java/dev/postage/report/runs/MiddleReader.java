@@ -75,12 +75,7 @@ final class MiddleReader {
             Counts middle = half.getOrDefault(pool, Counts.ZERO);
             Counts earlier = middle.minus(begin.getOrDefault(pool, Counts.ZERO));
             Counts later = counts.minus(middle);
-            both.put(
-                    pool,
-                    new Counts(
-                            2 * Math.min(earlier.instructions(), later.instructions()),
-                            2 * Math.min(earlier.blocks(), later.blocks()),
-                            2 * Math.min(earlier.bytes(), later.bytes())));
+            both.put(pool, earlier.combine(later, (first, second) -> 2 * Math.min(first, second)));
         });
         both.values().removeIf(Counts.ZERO::equals);
         return both;

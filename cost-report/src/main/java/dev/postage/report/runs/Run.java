@@ -3,6 +3,7 @@ package dev.postage.report.runs;
 import dev.postage.agent.counts.Handovers;
 import dev.postage.agent.counts.RawCounts;
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -27,6 +28,7 @@ import java.util.TreeMap;
  * @param coverage what the numbers cover
  * @param fingerprint what they depend on
  * @param handovers work handed to other threads and not followed, by the number of deliveries that had ended
+ * @param extraMetrics the labels of the metrics that were counted besides the standard ones
  */
 public record Run(
         long n,
@@ -40,15 +42,17 @@ public record Run(
         CallPaths paths,
         Coverage coverage,
         Fingerprint fingerprint,
-        SortedMap<Long, Handovers> handovers) {
+        SortedMap<Long, Handovers> handovers,
+        List<String> extraMetrics) {
 
     public Run {
         beginnings = Collections.unmodifiableSortedMap(new TreeMap<>(beginnings));
         threads = Collections.unmodifiableSortedMap(new TreeMap<>(threads));
         handovers = Collections.unmodifiableSortedMap(new TreeMap<>(handovers));
+        extraMetrics = List.copyOf(extraMetrics);
     }
 
-    /** A run that handed nothing over to other threads. */
+    /** A run of the standard metrics that handed nothing over to other threads. */
     public Run(
             long n,
             long deliveries,
@@ -73,7 +77,8 @@ public record Run(
                 paths,
                 coverage,
                 fingerprint,
-                new TreeMap<>());
+                new TreeMap<>(),
+                List.of());
     }
 
     /** A run whose middle is not known. */
@@ -143,7 +148,8 @@ public record Run(
                 paths,
                 coverage,
                 fingerprint.with(more),
-                handovers);
+                handovers,
+                extraMetrics);
     }
 
     /**
@@ -165,7 +171,8 @@ public record Run(
                         paths,
                         coverage,
                         fingerprint,
-                        handovers));
+                        handovers,
+                        extraMetrics));
     }
 
     /** Whether it handed work to other threads that is missing from its counts. */

@@ -93,7 +93,8 @@ final class RunReader {
                 paths(whole, window),
                 coverage(),
                 new Fingerprint(counts.fingerprint()),
-                handovers(exit, window.isPresent()));
+                handovers(exit, window.isPresent()),
+                List.of());
     }
 
     private SortedMap<Long, Handovers> handovers(Snapshot exit, boolean marked) {

@@ -173,8 +173,7 @@ final class SnapshotSums {
     }
 
     static Counts inRange(Counts counts) throws RunException {
-        boolean tooHigh = counts.instructions() > HIGHEST || counts.blocks() > HIGHEST || counts.bytes() > HIGHEST;
-        if (counts.anyNegative() || tooHigh) {
+        if (counts.any(value -> value < 0 || value > HIGHEST)) {
             throw inconsistent("a counter is below 0 or above " + HIGHEST);
         }
         return counts;

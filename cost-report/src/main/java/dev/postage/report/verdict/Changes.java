@@ -2,7 +2,6 @@ package dev.postage.report.verdict;
 
 import dev.postage.report.baseline.Recorded;
 import dev.postage.report.cost.Cost;
-import dev.postage.report.cost.Metric;
 import java.util.List;
 
 /**
@@ -21,15 +20,14 @@ public record Changes(List<MethodGrowth> methods, List<TypeGrowth> types) {
     }
 
     static Changes between(Recorded before, Cost cost) {
-        boolean moved = !Movement.metrics(cost, before, 1).isEmpty()
-                || !Movement.metrics(cost, before, -1).isEmpty();
-        if (!moved && !cost.repeatable()) {
+        BaselineDiff diff = new BaselineDiff(before, cost);
+        if (!diff.moved() && !cost.repeatable()) {
             return NONE;
         }
-        List<Metric> metrics = List.of(Metric.values());
+
         return new Changes(
-                MethodGrowths.moved(before.methods(), before.methodsLikeThese(cost.methods()), metrics),
-                TypeGrowths.moved(before.types(), before.typesLikeThese(cost.types()), metrics));
+                Rankings.moved(diff.methods(), MethodGrowth::more, diff.metrics()),
+                Rankings.moved(diff.types(), TypeGrowth::more, diff.metrics()));
     }
 
     /** Whether there is anything to tell. */

@@ -8,7 +8,7 @@ import dev.postage.report.cost.Exactness;
 import dev.postage.report.cost.Expectation;
 import dev.postage.report.cost.Linearity;
 import dev.postage.report.cost.Measure;
-import dev.postage.report.cost.Metric;
+import dev.postage.report.cost.MetricId;
 import dev.postage.report.cost.Phase;
 import dev.postage.report.runs.Fingerprint;
 import java.util.List;
@@ -67,7 +67,14 @@ public final class Judge {
         Optional<Recorded> comparable = known.flatMap(Judge::recorded).filter(recorded -> inPartAlone);
         Optional<OtherBuild> build = comparable.flatMap(recorded -> OtherBuild.between(recorded, cost));
         List<LimitCheck> checks = limits.applied().stream()
-                .map(limit -> LimitChecks.check(limit, cost, comparable, build))
+                .filter(limit -> cost.metrics().contains(limit.measure().id()))
+                .map(limit -> LimitChecks.check(
+                        limit,
+                        cost,
+                        comparable.filter(recorded -> recorded.figures()
+                                .metrics()
+                                .contains(limit.measure().id())),
+                        build))
                 .toList();
         Verdict verdict = new VerdictChoice(cost, known, comparable, build, checks, obstacles).verdict();
         Stream<LimitCheck> skipped = comparable.stream()
@@ -134,18 +141,16 @@ public final class Judge {
             if (broken.isEmpty()) {
                 return Optional.empty();
             }
-            List<Metric> metrics = broken.stream()
+            List<MetricId> metrics = broken.stream()
                     .map(check -> check.limit().measure())
                     .filter(measure -> measure.phase() != Phase.COLD)
-                    .map(Measure::metric)
+                    .map(Measure::id)
                     .distinct()
                     .toList();
-            List<MethodGrowth> grown = comparable
-                    .map(recorded ->
-                            MethodGrowths.most(recorded.methods(), recorded.methodsLikeThese(cost.methods()), metrics))
+            Optional<BaselineDiff> diff = comparable.map(recorded -> new BaselineDiff(recorded, cost));
+            List<MethodGrowth> grown = diff.map(both -> Rankings.most(both.methods(), MethodGrowth::more, metrics))
                     .orElse(List.of());
-            List<TypeGrowth> types = comparable
-                    .map(recorded -> TypeGrowths.most(recorded.types(), recorded.typesLikeThese(cost.types()), metrics))
+            List<TypeGrowth> types = diff.map(both -> Rankings.most(both.types(), TypeGrowth::more, metrics))
                     .orElse(List.of());
             return Optional.of(new Verdict.Breach(broken, grown, types));
         }
@@ -191,9 +196,9 @@ public final class Judge {
                 return Optional.empty();
             }
             return comparable.flatMap(recorded -> {
-                List<Metric> lower = Movement.metrics(cost, recorded, -1);
-                boolean onlyLower =
-                        !lower.isEmpty() && Movement.metrics(cost, recorded, 1).isEmpty();
+                BaselineDiff diff = new BaselineDiff(recorded, cost);
+                List<MetricId> lower = diff.moved(-1);
+                boolean onlyLower = !lower.isEmpty() && diff.moved(1).isEmpty();
                 return onlyLower ? Optional.of(new Verdict.Improved(lower)) : Optional.empty();
             });
         }

@@ -3,7 +3,6 @@ package dev.postage.report.verdict;
 import dev.postage.report.baseline.Baseline;
 import dev.postage.report.baseline.Recorded;
 import dev.postage.report.cost.Cost;
-import dev.postage.report.cost.Metric;
 import java.util.List;
 import java.util.Optional;
 
@@ -52,9 +51,7 @@ public record Judged(
         if (verdict instanceof Verdict.Breach breach) {
             return breach.grown();
         }
-        return comparable()
-                .map(recorded -> MethodGrowths.most(
-                        recorded.methods(), recorded.methodsLikeThese(cost.methods()), List.of(Metric.values())))
+        return diff().map(diff -> Rankings.most(diff.methods(), MethodGrowth::more, diff.metrics()))
                 .orElse(List.of());
     }
 
@@ -63,12 +60,15 @@ public record Judged(
      * where {@link #grown()} is.
      */
     public List<MethodGrowth> grownOwn() {
-        return comparable()
-                .filter(recorded -> verdict instanceof Verdict.Breach && !grown().isEmpty())
-                .map(recorded -> MethodGrowths.mostOf(
-                        new OwnMethods(cost.runs().fingerprint()),
-                        recorded.methods(),
-                        recorded.methodsLikeThese(cost.methods())))
+        OwnMethods own = new OwnMethods(cost.runs().fingerprint());
+        // by all metrics, because a method that makes the JDK allocate more grows only in instructions
+        return diff().filter(diff -> verdict instanceof Verdict.Breach && !grown().isEmpty())
+                .map(diff -> Rankings.most(
+                        diff.methods().stream()
+                                .filter(growth -> own.test(growth.method()))
+                                .toList(),
+                        MethodGrowth::more,
+                        diff.metrics()))
                 .orElse(List.of());
     }
 
@@ -84,9 +84,11 @@ public record Judged(
      * @param most how many of each metric at most
      */
     public List<MethodGrowth> changed(int most) {
-        return comparable()
-                .map(recorded ->
-                        MethodGrowths.changed(recorded.methods(), recorded.methodsLikeThese(cost.methods()), most))
+        return diff().map(diff -> Rankings.movedByEach(diff.methods(), MethodGrowth::more, diff.metrics(), most))
                 .orElse(List.of());
+    }
+
+    private Optional<BaselineDiff> diff() {
+        return comparable().map(recorded -> new BaselineDiff(recorded, cost));
     }
 }

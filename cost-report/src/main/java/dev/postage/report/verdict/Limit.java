@@ -1,9 +1,7 @@
 package dev.postage.report.verdict;
 
 import dev.postage.report.cost.Measure;
-import dev.postage.report.cost.Metric;
-import dev.postage.report.cost.Phase;
-import java.math.BigDecimal;
+import dev.postage.report.cost.MetricId;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -31,7 +29,14 @@ public record Limit(Measure measure, Bound bound, Origin origin) {
 
     /** The limits that hold against a baseline when no other is set: 5 % for instructions, 0 for blocks. */
     public static List<Limit> builtIn() {
-        return List.of(builtIn(Metric.INSTRUCTIONS, 5), builtIn(Metric.BLOCKS, 0));
+        return defaultsFor(MetricId.standard());
+    }
+
+    /** The default limits that a baseline saved today gets for these metrics. */
+    public static List<Limit> defaultsFor(List<MetricId> metrics) {
+        return metrics.stream()
+                .flatMap(metric -> metric.type().defaultLimit().map(growth -> builtIn(metric, growth)).stream())
+                .toList();
     }
 
     /** These limits, followed by the default limits that none of them replaces. */
@@ -45,8 +50,11 @@ public record Limit(Measure measure, Bound bound, Origin origin) {
         return bound instanceof Bound.Growth;
     }
 
-    private static Limit builtIn(Metric metric, int percent) {
-        Bound bound = new Bound.Growth(BigDecimal.valueOf(percent), BigDecimal.ZERO);
-        return new Limit(new Measure(Phase.STEADY, metric), bound, new Origin.BuiltIn());
+    private static Limit builtIn(MetricId metric, String growth) {
+        try {
+            return parse(metric.label() + "<=" + growth, new Origin.BuiltIn());
+        } catch (LimitException e) {
+            throw new IllegalStateException("the default limit of " + metric.label() + " is malformed", e);
+        }
     }
 }

@@ -6,6 +6,7 @@ import dev.postage.report.cost.Cost;
 import dev.postage.report.cost.Expectation;
 import dev.postage.report.cost.Measure;
 import dev.postage.report.cost.Metric;
+import dev.postage.report.cost.MetricId;
 import dev.postage.report.cost.Phase;
 import dev.postage.report.runs.Observations;
 import dev.postage.report.verdict.LimitCheck.Outcome;
@@ -52,8 +53,7 @@ final class LimitChecks {
             // undecided
             Recorded now = Recorded.of(cost);
             allowed = allowed.wider(Math.max(
-                    now.spread().width(measure.metric()),
-                    comparable.get().spread().width(measure.metric())));
+                    now.spread().width(measure.id()), comparable.get().spread().width(measure.id())));
             outcome = allowed.permits(now.lowest(measure)) ? Outcome.HELD : Outcome.BROKEN;
         } else {
             outcome = outcome(allowed, cost, comparable.get(), limit);
@@ -78,7 +78,7 @@ final class LimitChecks {
 
     /** Whether the outcome would be the same with what the JDK's classes cost in the baseline, as far as that can be told. */
     private static boolean stays(Outcome outcome, Allowance allowed, Cost cost, Measure measure, OtherBuild build) {
-        Metric metric = measure.metric();
+        MetricId metric = measure.id();
         if (build.same(metric)) {
             return true;
         }

@@ -1,12 +1,12 @@
 package dev.postage.report.verdict;
 
 import dev.postage.report.cost.Measure;
+import dev.postage.report.cost.MetricId;
 import dev.postage.report.cost.Phase;
 import dev.postage.report.runs.Glob;
 import java.math.BigDecimal;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
 /** Reads limits and says precisely what is wrong with those that are none. */
 final class LimitParser {
@@ -28,22 +28,28 @@ final class LimitParser {
     static ScopedLimit scoped(String text) throws LimitException {
         // the last one, because the name of a test may contain "<=" too
         int end = text.lastIndexOf(AT_MOST);
-        int colon = end < 0 ? text.lastIndexOf(':') : text.lastIndexOf(':', end);
+        int colon = text.lastIndexOf(':', end < 0 ? text.length() : beforeArgument(text, end));
         if (colon < 0) {
-            throw new LimitException(text, 0, "no ':' found, expected SCENARIO:METRIC<=VALUE, as in '*:blocks<=160'");
+            throw new LimitException(text, 0, "no ':' found, expected SCENARIO:METRIC<=VALUE, as in '*:objects<=160'");
         }
         if (colon == 0) {
             throw new LimitException(
-                    text, 0, "no scenario before ':' found, expected a name or a pattern, as in '*:blocks<=160'");
+                    text, 0, "no scenario before ':' found, expected a name or a pattern, as in '*:objects<=160'");
         }
         Limit limit = new LimitParser(text, colon + 1, new Origin.CommandLine(text)).limit();
         return new ScopedLimit(new Glob(text.substring(0, colon)), limit);
     }
 
+    /** Skips a metric's argument, so that the colons of a mistaken {@code Class::method} do not end the scenario's name. */
+    private static int beforeArgument(String text, int operator) {
+        int open = text.lastIndexOf('(', operator);
+        return open >= 0 && text.substring(0, operator).strip().endsWith(")") ? open : operator;
+    }
+
     Limit limit() throws LimitException {
         int operator = text.indexOf(AT_MOST, start);
         if (operator < 0) {
-            throw failure(start, "no '<=' found, expected METRIC<=VALUE, as in 'blocks<=160'");
+            throw failure(start, "no '<=' found, expected METRIC<=VALUE, as in 'objects<=160'");
         }
         Measure measure = measure(text.substring(start, operator).strip());
         int valueStart = operator + AT_MOST.length();
@@ -54,12 +60,9 @@ final class LimitParser {
     }
 
     private Measure measure(String label) throws LimitException {
-        // as most people say
-        return Measure.labelled(label.replace("objects", "blocks"))
-                .orElseThrow(() -> failure(
-                        start,
-                        "metric '" + label + "' found, expected one of "
-                                + Measure.all().stream().map(Measure::label).collect(Collectors.joining(", "))));
+        return Measure.labelled(label)
+                .orElseThrow(() ->
+                        failure(start, MetricId.unknown(label) + "; put 'cold.' or 'run.' in front for a whole run"));
     }
 
     private Bound bound(int valueStart, Measure measure) throws LimitException {
@@ -77,7 +80,7 @@ final class LimitParser {
         if (measure.phase() != Phase.STEADY && value.contains(".")) {
             throw failure(
                     valueStart,
-                    "value '" + value + "' found, expected a whole number: " + measure.label()
+                    "value '" + value + "' found, expected a whole number: " + text.substring(start, text.indexOf(AT_MOST, start)).strip()
                             + " is a total, not a number per message");
         }
         return new Bound.AtMost(new BigDecimal(value));

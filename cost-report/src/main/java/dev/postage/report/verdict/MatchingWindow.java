@@ -15,13 +15,8 @@ final class MatchingWindow {
         return cost.otherWindow()
                 .filter(other ->
                         other.figures().messages() == baseline.figures().messages())
-                .filter(other -> moved(cost, baseline) && isRecordedOver(other, cost, baseline))
+                .filter(other -> new BaselineDiff(baseline, cost).moved() && isRecordedOver(other, cost, baseline))
                 .orElse(cost);
-    }
-
-    private static boolean moved(Cost cost, Recorded baseline) {
-        return !Movement.metrics(cost, baseline, 1).isEmpty()
-                || !Movement.metrics(cost, baseline, -1).isEmpty();
     }
 
     /** A baseline does not name its window, but it only has a spread if its JVMs differed. */

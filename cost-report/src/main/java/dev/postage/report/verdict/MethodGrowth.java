@@ -26,7 +26,6 @@ public record MethodGrowth(MethodKey method, Counts before, Counts now, Optional
 
     /** Whether it costs more in any metric. */
     public boolean grew() {
-        Counts more = more();
-        return more.instructions() > 0 || more.blocks() > 0 || more.bytes() > 0;
+        return more().any(growth -> growth > 0);
     }
 }

@@ -5,6 +5,7 @@ import dev.postage.report.baseline.Recorded.CoverageSize;
 import dev.postage.report.cost.Cost;
 import dev.postage.report.cost.Expectation;
 import dev.postage.report.cost.Figures;
+import dev.postage.report.cost.MetricId;
 import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.Coverage;
 import dev.postage.report.runs.Fingerprint;
@@ -41,6 +42,10 @@ final class Obstacles {
         otherThreads(cost).ifPresent(obstacles::add);
         laterWork(cost).ifPresent(obstacles::add);
         recorded.ifPresent(before -> addDifferences(before, cost, obstacles));
+        limits.stream()
+                .flatMap(limit -> unmeasured(limit, recorded, cost).stream())
+                .distinct()
+                .forEach(obstacles::add);
         return List.copyOf(obstacles);
     }
 
@@ -77,6 +82,16 @@ final class Obstacles {
                 ? Optional.of(
                         new Verdict.Obstacle.LaterWork(later, cost.figures().messages()))
                 : Optional.empty();
+    }
+
+    private static Optional<Verdict.Obstacle> unmeasured(Limit limit, Optional<Recorded> recorded, Cost cost) {
+        MetricId metric = limit.measure().id();
+        if (!cost.metrics().contains(metric)) {
+            return Optional.of(new Verdict.Obstacle.UnmeasuredMetric(metric.label(), false));
+        }
+        return recorded.filter(before ->
+                        limit.needsBaseline() && !before.figures().metrics().contains(metric))
+                .map(before -> new Verdict.Obstacle.UnmeasuredMetric(metric.label(), true));
     }
 
     private static boolean isMuch(Counts others, Figures figures) {

@@ -3,6 +3,7 @@ package dev.postage.report.verdict;
 import dev.postage.report.baseline.Recorded;
 import dev.postage.report.cost.Cost;
 import dev.postage.report.cost.Metric;
+import dev.postage.report.cost.MetricId;
 import dev.postage.report.cost.Owners;
 import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.Fingerprint;
@@ -66,26 +67,29 @@ public record OtherBuild(String java, Counts more, Counts less) {
         Map<MethodKey, Counts> later = before.methodsLikeThese(cost.methods());
         Set<MethodKey> methods = new TreeSet<>(earlier.keySet());
         methods.addAll(later.keySet());
+        List<String> shared = new BaselineDiff(before, cost)
+                .metrics().stream().map(MetricId::label).toList();
         Counts more = Counts.ZERO;
         Counts less = Counts.ZERO;
         for (MethodKey method : methods) {
             if (owners.ownerOf(method.className()).equals(Owners.JDK)) {
-                Counts change =
-                        later.getOrDefault(method, Counts.ZERO).minus(earlier.getOrDefault(method, Counts.ZERO));
-                more = more.plus(above(change));
-                less = less.plus(above(Counts.ZERO.minus(change)));
+                Counts change = later.getOrDefault(method, Counts.ZERO)
+                        .minus(earlier.getOrDefault(method, Counts.ZERO))
+                        .retaining(shared);
+                more = more.plus(change.positivePart());
+                less = less.plus(Counts.ZERO.minus(change).positivePart());
             }
         }
         return new OtherBuild(before.fingerprint().entries().getOrDefault(VERSION, "unknown"), more, less);
     }
 
-    private static Counts above(Counts change) {
-        return new Counts(
-                Math.max(0, change.instructions()), Math.max(0, change.blocks()), Math.max(0, change.bytes()));
+    /** Whether the classes of the JDK cost the same by this metric, so that the build makes no difference. */
+    public boolean same(MetricId metric) {
+        return metric.of(more) == 0 && metric.of(less) == 0;
     }
 
-    /** Whether the classes of the JDK cost the same by this metric, so that the build makes no difference. */
+    /** Whether the build makes no difference to a standard metric. */
     public boolean same(Metric metric) {
-        return metric.of(more) == 0 && metric.of(less) == 0;
+        return same((MetricId) metric);
     }
 }

@@ -1,6 +1,6 @@
 package dev.postage.report.verdict;
 
-import dev.postage.report.cost.Metric;
+import dev.postage.report.cost.MetricId;
 import dev.postage.report.runs.Counts;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
@@ -19,9 +19,9 @@ final class Rankings {
      *
      * @param more how much one has grown; what has not is left out
      */
-    static <T> List<T> most(List<T> all, Function<T, Counts> more, List<Metric> metrics) {
+    static <T> List<T> most(List<T> all, Function<T, Counts> more, List<MetricId> metrics) {
         List<List<T>> rankings =
-                metrics.stream().map(metric -> ranking(all, more, metric)).toList();
+                metrics.stream().map(metric -> ranking(all, more, metric, MOST)).toList();
         Set<T> most = new LinkedHashSet<>();
         int longest = rankings.stream().mapToInt(List::size).max().orElse(0);
         for (int rank = 0; rank < longest && most.size() < MOST; rank++) {
@@ -35,20 +35,24 @@ final class Rankings {
     }
 
     /** The same of what has changed in either direction. */
-    static <T> List<T> moved(List<T> all, Function<T, Counts> more, List<Metric> metrics) {
-        return most(all, each -> size(more.apply(each)), metrics);
+    static <T> List<T> moved(List<T> all, Function<T, Counts> more, List<MetricId> metrics) {
+        return most(all, each -> more.apply(each).map(Math::abs), metrics);
     }
 
-    private static Counts size(Counts more) {
-        return new Counts(Math.abs(more.instructions()), Math.abs(more.blocks()), Math.abs(more.bytes()));
+    /** For each metric in turn, up to {@code limit} items that changed most in it, in either direction. */
+    static <T> List<T> movedByEach(List<T> all, Function<T, Counts> more, List<MetricId> metrics, int limit) {
+        return metrics.stream()
+                .flatMap(metric -> ranking(all, each -> more.apply(each).map(Math::abs), metric, limit).stream())
+                .distinct()
+                .toList();
     }
 
-    private static <T> List<T> ranking(List<T> all, Function<T, Counts> more, Metric metric) {
+    private static <T> List<T> ranking(List<T> all, Function<T, Counts> more, MetricId metric, int limit) {
         return all.stream()
                 .filter(each -> metric.of(more.apply(each)) > 0)
                 .sorted(Comparator.comparingLong((T each) -> metric.of(more.apply(each)))
                         .reversed())
-                .limit(MOST)
+                .limit(limit)
                 .toList();
     }
 }

@@ -3,7 +3,7 @@ package dev.postage.report.verdict;
 import dev.postage.report.baseline.Baseline;
 import dev.postage.report.cost.Exactness;
 import dev.postage.report.cost.Linearity;
-import dev.postage.report.cost.Metric;
+import dev.postage.report.cost.MetricId;
 import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.Coverage;
 import dev.postage.report.runs.Fingerprint;
@@ -25,7 +25,7 @@ public sealed interface Verdict {
      *
      * @param metrics those that are lower, at least one
      */
-    record Improved(List<Metric> metrics) implements Verdict {
+    record Improved(List<MetricId> metrics) implements Verdict {
         public Improved {
             metrics = List.copyOf(metrics);
         }
@@ -93,9 +93,9 @@ public sealed interface Verdict {
     /** A reason not to compare. */
     sealed interface Obstacle {
 
-        /** Whether the numbers are those of a part of the work alone: what this part breaks is broken all the same. */
+        /** Whether part of the cost can still be compared, so that a limit broken by that part counts as broken. */
         default boolean ofAPart() {
-            return this instanceof OtherThreads || this instanceof LaterWork;
+            return this instanceof OtherThreads || this instanceof LaterWork || this instanceof UnmeasuredMetric;
         }
 
         /**
@@ -175,5 +175,13 @@ public sealed interface Verdict {
          * @param now messages now
          */
         record OtherMessages(long before, long now) implements Obstacle {}
+
+        /**
+         * A limit needs a metric that was not measured.
+         *
+         * @param metric the metric's label
+         * @param inBaseline true if the baseline lacks it, false if this measurement does
+         */
+        record UnmeasuredMetric(String metric, boolean inBaseline) implements Obstacle {}
     }
 }

@@ -50,8 +50,8 @@ final class LimitTest {
             delimiter = '|',
             value = {
                 "blocks<160 | 1 | no '<=' found, expected METRIC<=VALUE",
-                "block<=160 | 1 | metric 'block' found, expected one of instructions, blocks, bytes, cold.instructions",
-                "<=160 | 1 | metric '' found",
+                "block<=160 | 1 | unknown metric 'block': use one of instructions, objects, bytes, calls(package.Class#method)",
+                "<=160 | 1 | unknown metric ''",
                 "blocks<= | 9 | value '' found, expected a number",
                 "blocks<=many | 9 | value 'many' found, expected a number such as 160",
                 "blocks<= 1e9 | 10 | value '1e9' found",
@@ -78,7 +78,7 @@ final class LimitTest {
                 "blocks<=160 | 1 | no ':' found, expected SCENARIO:METRIC<=VALUE",
                 ":blocks<=160 | 1 | no scenario before ':' found",
                 "raw:blocks | 5 | no '<=' found",
-                "raw:block<=1 | 5 | metric 'block' found"
+                "raw:block<=1 | 5 | unknown metric 'block'"
             })
     void saysWhatIsWrongOnTheCommandLine(String text, int character, String part) {
         assertThatExceptionOfType(LimitException.class)

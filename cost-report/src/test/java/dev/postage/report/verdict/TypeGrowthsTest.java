@@ -23,7 +23,7 @@ final class TypeGrowthsTest {
             new Allocation(4, 64));
 
     private static List<String> names(Metric... metrics) {
-        return TypeGrowths.most(BEFORE, NOW, List.of(metrics)).stream()
+        return Rankings.most(TypeGrowths.all(BEFORE, NOW), TypeGrowth::more, List.of(metrics)).stream()
                 .map(TypeGrowth::type)
                 .toList();
     }
@@ -34,13 +34,16 @@ final class TypeGrowthsTest {
         assertThat(names(Metric.BYTES)).containsExactly("byte[]", "app.Order", "app.New");
         assertThat(names(Metric.BLOCKS, Metric.BYTES)).containsExactly("app.Order", "byte[]", "app.New");
         assertThat(names(Metric.INSTRUCTIONS)).isEmpty();
-        assertThat(TypeGrowths.most(BEFORE, NOW, List.of(Metric.BLOCKS)).get(0).more())
+        assertThat(Rankings.most(TypeGrowths.all(BEFORE, NOW), TypeGrowth::more, List.of(Metric.BLOCKS))
+                        .get(0)
+                        .more())
                 .isEqualTo(new Counts(0, 20, 480));
     }
 
     @Test
     void aBaselineWithoutTypesTellsNoGrowth() {
-        assertThat(TypeGrowths.most(Map.of(), NOW, List.of(Metric.BLOCKS))).isEmpty();
+        assertThat(Rankings.most(TypeGrowths.all(Map.of(), NOW), TypeGrowth::more, List.of(Metric.BLOCKS)))
+                .isEmpty();
     }
 
     /** Its clones would seem to be new ones. */
@@ -48,9 +51,11 @@ final class TypeGrowthsTest {
     void aBaselineThatDoesNotNameTheTypesOfClonesTellsNoGrowth() {
         Map<String, Allocation> unnamed = new TreeMap<>(BEFORE);
         unnamed.put(UNNAMED, new Allocation(7, 168));
-        assertThat(TypeGrowths.most(unnamed, NOW, List.of(Metric.BLOCKS))).isEmpty();
+        assertThat(Rankings.most(TypeGrowths.all(unnamed, NOW), TypeGrowth::more, List.of(Metric.BLOCKS)))
+                .isEmpty();
         Map<String, Allocation> still = new TreeMap<>(NOW);
         still.put(UNNAMED, new Allocation(7, 168));
-        assertThat(TypeGrowths.most(unnamed, still, List.of(Metric.BLOCKS))).hasSize(3);
+        assertThat(Rankings.most(TypeGrowths.all(unnamed, still), TypeGrowth::more, List.of(Metric.BLOCKS)))
+                .hasSize(3);
     }
 }

@@ -49,6 +49,13 @@ public final class ObstacleWords {
                             + " instructions a message.",
                     "  Leave the delivery point out, so that whole runs are compared, or name the method that does this work.");
         }
+        if (obstacle instanceof Obstacle.UnmeasuredMetric unmeasured) {
+            return List.of(
+                    unmeasured.inBaseline()
+                            ? "  Baseline " + baseline + " does not have " + unmeasured.metric()
+                                    + ", so its growth cannot be checked. Save the baseline again."
+                            : "  " + unmeasured.metric() + " was not measured, so its limit cannot be checked.");
+        }
         Obstacle.OtherMessages messages = (Obstacle.OtherMessages) obstacle;
         return List.of("  Measured over " + Words.counted(messages.now(), "message") + ", baseline " + baseline
                 + " over " + Numbers.whole(messages.before()));

@@ -6,6 +6,7 @@ import dev.postage.report.cost.Disturbance;
 import dev.postage.report.cost.Exactness;
 import dev.postage.report.cost.MethodSpread;
 import dev.postage.report.cost.Metric;
+import dev.postage.report.cost.MetricId;
 import dev.postage.report.cost.Races;
 import dev.postage.report.document.Certainty.Range;
 import dev.postage.report.document.Measured;
@@ -106,7 +107,7 @@ public final class SpreadWords {
 
     /** A limit between the lowest and the highest value. */
     public static String undecided(Measured measured, LimitCheck check) {
-        Metric metric = check.limit().measure().metric();
+        MetricId metric = check.limit().measure().id();
         return LimitWords.limit(check.limit()) + " allows "
                 + Numbers.decimal(check.allowed().map(Numbers::value).orElseThrow()) + ", measured was "
                 + measured.certainty()

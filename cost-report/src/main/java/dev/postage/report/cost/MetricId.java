@@ -1,0 +1,64 @@
+package dev.postage.report.cost;
+
+import dev.postage.report.runs.Counts;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Identifies a metric: one of the three standard ones, which every result has, or an extra one such as
+ * {@code calls(com.acme.Prices#lookUp)}. Immutable; two IDs with the same label are equal.
+ */
+public sealed interface MetricId permits Metric, ExtraMetric {
+    /** Instructions, objects and bytes. */
+    static List<MetricId> standard() {
+        return List.of(Metric.values());
+    }
+
+    /** The metric with this label or display name; empty if there is none. */
+    static Optional<MetricId> parse(String text) {
+        return standard().stream()
+                .filter(metric ->
+                        metric.label().equals(text) || metric.displayName().equals(text))
+                .findFirst()
+                .or(() -> Stream.of(MetricType.values())
+                        .filter(type -> type.matches(text))
+                        .findFirst()
+                        .map(type -> new ExtraMetric(type, text)));
+    }
+
+    /**
+     * The standard metrics, followed by those with these labels in alphabetical order.
+     *
+     * @throws IllegalArgumentException if a label is not that of a metric
+     */
+    static List<MetricId> standardAnd(Collection<String> extraLabels) {
+        Stream<MetricId> extra = extraLabels.stream()
+                .sorted()
+                .map(label -> parse(label).orElseThrow(() -> new IllegalArgumentException(unknown(label))));
+        return Stream.concat(standard().stream(), extra).distinct().toList();
+    }
+
+    /** The error message for a text that {@link #parse} rejects. */
+    static String unknown(String text) {
+        return "unknown metric '" + text + "': use one of "
+                + Stream.of(MetricType.values()).map(MetricType::syntax).collect(Collectors.joining(", "));
+    }
+
+    /** Its entry in the registry. */
+    MetricType type();
+
+    /** The name in limits, baselines and JSON. */
+    String label();
+
+    /** The name that people read. */
+    String displayName();
+
+    /** This metric's value in the counts. */
+    long of(Counts counts);
+
+    /** Counts that hold this value for this metric and zero for all others. */
+    Counts counts(long value);
+}
