@@ -1,16 +1,16 @@
 package dev.postage.agent;
 
-import dev.postage.agent.boot.PostageCall;
 import dev.postage.agent.boot.PostageHooks;
+import dev.postage.agent.boot.PostageSuspendCall;
 import dev.postage.agent.boot.PostageThread;
 import dev.postage.agent.boot.PostageWaits;
 import dev.postage.agent.collect.AllocatedBytes;
 import dev.postage.agent.collect.CoverageLog;
-import dev.postage.agent.collect.Marks;
-import dev.postage.agent.collect.PointCosts;
-import dev.postage.agent.collect.Reserve;
-import dev.postage.agent.contact.Contacts;
-import dev.postage.agent.pin.MethodOrder;
+import dev.postage.agent.collect.HeapReserve;
+import dev.postage.agent.collect.InvocationCosts;
+import dev.postage.agent.collect.SnapshotRecorder;
+import dev.postage.agent.contact.ContactTracker;
+import dev.postage.agent.determinism.MethodOrder;
 import java.lang.instrument.Instrumentation;
 import java.lang.reflect.Method;
 import java.time.Duration;
@@ -25,26 +25,26 @@ final class AgentHooks extends PostageHooks {
 
     private final Instrumentation instrumentation;
     private final AllocatedBytes allocated;
-    private final Marks marks;
-    private final PointCosts points;
-    private final Transformer transformer;
+    private final SnapshotRecorder marks;
+    private final InvocationCosts points;
+    private final CountingTransformer transformer;
     private final CoverageLog coverage;
-    private final MadeTypes types;
-    private final Optional<Contacts> contacts;
+    private final RuntimeTypeRegistry types;
+    private final Optional<ContactTracker> contacts;
     private final Thread main = Thread.currentThread();
-    private final Reserve forTheEnd = new Reserve();
+    private final HeapReserve forTheEnd = new HeapReserve();
     /** By name: by class would give the class an identity hash code, and the program's objects other ones. */
     private volatile Map<String, Cloning> clones = new HashMap<>();
 
     AgentHooks(
             Instrumentation instrumentation,
             AllocatedBytes allocated,
-            Marks marks,
-            PointCosts points,
-            Transformer transformer,
+            SnapshotRecorder marks,
+            InvocationCosts points,
+            CountingTransformer transformer,
             CoverageLog coverage,
-            MadeTypes types,
-            Optional<Contacts> contacts) {
+            RuntimeTypeRegistry types,
+            Optional<ContactTracker> contacts) {
         this.instrumentation = instrumentation;
         this.allocated = allocated;
         this.marks = marks;
@@ -77,7 +77,7 @@ final class AgentHooks extends PostageHooks {
     }
 
     @Override
-    protected void enters(PostageThread state, int classNumber, int method, Object self, PostageCall call) {
+    protected void enters(PostageThread state, int classNumber, int method, Object self, PostageSuspendCall call) {
         try {
             points.enters(state, classNumber, method, self, call);
         } catch (RuntimeException | Error e) {
@@ -104,7 +104,7 @@ final class AgentHooks extends PostageHooks {
     }
 
     @Override
-    protected void completes(PostageCall call, boolean thrown) {
+    protected void completes(PostageSuspendCall call, boolean thrown) {
         try {
             points.completes(call, thrown);
         } catch (RuntimeException | Error e) {
@@ -140,7 +140,7 @@ final class AgentHooks extends PostageHooks {
 
     @Override
     protected void useUpNumbers() {
-        HashNumbers.useUp();
+        IdentityHashCodes.useUp();
     }
 
     @Override

@@ -1,7 +1,7 @@
 package dev.postage.agent;
 
-import dev.postage.agent.weave.DeliveryPoint;
-import dev.postage.agent.weave.Unit;
+import dev.postage.agent.instrument.CountingUnit;
+import dev.postage.agent.instrument.DeliveryPoint;
 import java.lang.management.ManagementFactory;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
@@ -41,7 +41,7 @@ record AgentOptions(
         List<Pattern> threads,
         List<Pattern> excluded,
         boolean pinned,
-        Optional<Unit> unit,
+        Optional<CountingUnit> unit,
         boolean tree,
         Optional<Path> woven,
         Optional<Path> jdk,
@@ -97,7 +97,7 @@ record AgentOptions(
     }
 
     /** What decides how a class is woven. The texts of records would be made by method handles. */
-    String weaving(Unit counted) {
+    String weaving(CountingUnit counted) {
         StringBuilder text = new StringBuilder(jdkWeaving(counted));
         for (DeliveryPoint delivery : deliveries) {
             text.append(", ").append(delivery.text());
@@ -115,7 +115,7 @@ record AgentOptions(
     }
 
     /** What decides how a class without a delivery point is woven. */
-    String jdkWeaving(Unit counted) {
+    String jdkWeaving(CountingUnit counted) {
         return (pinned ? "pinned, " : "not pinned, ")
                 .concat(tree ? "by call path, " : "")
                 .concat(timed ? "time by work, " : "")
@@ -163,7 +163,7 @@ record AgentOptions(
         private boolean pinned;
         private boolean tree;
         private boolean treeOfDeliveries;
-        private Optional<Unit> unit = Optional.empty();
+        private Optional<CountingUnit> unit = Optional.empty();
         private Optional<Path> woven = Optional.empty();
         private Optional<Path> jdk = Optional.empty();
         private boolean follows;
@@ -253,8 +253,8 @@ record AgentOptions(
                     "option " + key + "=" + value + " found, " + one + " or " + other + " expected: choose one");
         }
 
-        private static Unit unit(String value) {
-            for (Unit unit : Unit.values()) {
+        private static CountingUnit unit(String value) {
+            for (CountingUnit unit : CountingUnit.values()) {
                 if (unit.word().equals(value)) {
                     return unit;
                 }

@@ -1,6 +1,6 @@
 package dev.postage.agent;
 
-import dev.postage.agent.collect.Claim;
+import dev.postage.agent.collect.CountsFileLock;
 import dev.postage.agent.collect.OtherAgents;
 import java.io.IOException;
 import java.lang.instrument.Instrumentation;
@@ -31,21 +31,21 @@ public final class AgentStart {
         } catch (IllegalArgumentException e) {
             return e.getMessage();
         }
-        Optional<String> owner = Claim.refused(options.out());
+        Optional<String> owner = CountsFileLock.refused(options.out());
         if (owner.isPresent()) {
             System.err.println("postage agent, note: this JVM is not counted, because the counts file " + options.out()
                     + " is that of " + owner.get() + ": to count this one, name another file with out=FILE");
             return null;
         }
         try {
-            OwnClasses own = new OwnClasses();
+            AgentClassGuard own = new AgentClassGuard();
             instrumentation.addTransformer(own, true);
             BootClasses.define(instrumentation);
             // to a JVM that is not Postage's a native agent may attach unseen
             if (options.pinned() && !OtherAgents.anyIn(VM.getRuntimeArguments())) {
                 own.startsAlone();
             }
-            Wiring.start(options, instrumentation);
+            AgentInstaller.start(options, instrumentation);
             return null;
         } catch (IOException | ReflectiveOperationException | RuntimeException | LinkageError e) {
             return "it could not start: " + e;

@@ -1,6 +1,6 @@
 package dev.postage.agent;
 
-import dev.postage.agent.boot.PostageLocals;
+import dev.postage.agent.boot.PostageThreadSeeds;
 import java.lang.reflect.Field;
 import java.security.SecureRandom;
 import java.util.Random;
@@ -17,7 +17,7 @@ final class FreshSeeds {
 
     static void applyIfAsked() throws NoSuchFieldException {
         if (Boolean.getBoolean("java.util.secureRandomSeed")) {
-            PostageLocals.freshSeeds = true;
+            PostageThreadSeeds.freshSeeds = true;
             long seed = new SecureRandom().nextLong() | 1;
             Unsafe unsafe = Unsafe.getUnsafe();
             Field field = Random.class.getDeclaredField("seedUniquifier");

@@ -1,6 +1,6 @@
 package dev.postage.agent;
 
-import dev.postage.agent.pin.BasePatch;
+import dev.postage.agent.determinism.JavaBasePatch;
 import java.io.IOException;
 import java.nio.file.Path;
 
@@ -11,6 +11,6 @@ public final class PatchWriter {
 
     /** Writes into the folder that is the only argument, which must exist. */
     public static void main(String[] arguments) throws IOException {
-        new BasePatch(Path.of(arguments[0])).write();
+        new JavaBasePatch(Path.of(arguments[0])).write();
     }
 }

@@ -3,7 +3,7 @@ package dev.postage.agent;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
-import dev.postage.agent.weave.DeliveryPoint;
+import dev.postage.agent.instrument.DeliveryPoint;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;

@@ -110,15 +110,15 @@ final class LayersTest {
     void renderersAreFunctionsOfDocuments() {
         String[] model = packages("document", "points", "verdict", "cost", "runs");
         onlyUses("render.text", with(model, "org.jline.utils"));
-        onlyUses("render.table", with(model, ROOT + "render.text"));
-        onlyUses("render.markdown", with(with(model, ROOT + "render.text"), ROOT + "render.table"));
+        onlyUses("render.terminal", with(model, ROOT + "render.text"));
+        onlyUses("render.markdown", with(with(model, ROOT + "render.text"), ROOT + "render.terminal"));
         onlyUses("render.html", with(model, ROOT + "render.text"));
         onlyUses("render.chart", with(model, ROOT + "render.text"));
         onlyUses("render.json", model);
         onlyUses(
                 "render.ci",
                 with(
-                        with(with(with(model, ROOT + "render.text"), ROOT + "render.table"), "javax.xml.stream"),
+                        with(with(with(model, ROOT + "render.text"), ROOT + "render.terminal"), "javax.xml.stream"),
                         "com.fasterxml.jackson.."));
     }
 
@@ -149,7 +149,7 @@ final class LayersTest {
     void throughputRunsKnowTheirResultsAndHowToStartPrograms() {
         String jackson = "com.fasterxml.jackson..";
         onlyUses("bench.result", "org.apache.commons.statistics.distribution", jackson);
-        onlyUses("bench.page", packages("bench.result", "render.table"));
+        onlyUses("bench.page", packages("bench.result", "render.terminal"));
         onlyUses("bench", with(packages("bench.result", "launch"), jackson));
     }
 

@@ -1,7 +1,7 @@
 package dev.postage.gradle;
 
 import dev.postage.plugin.PostageException;
-import dev.postage.plugin.Scenarios;
+import dev.postage.plugin.ScenarioCommands;
 import javax.inject.Inject;
 import org.gradle.api.file.DirectoryProperty;
 import org.gradle.api.file.FileCollection;
@@ -48,7 +48,7 @@ public abstract class CheckTask extends PostageTask {
     protected abstract ObjectFactory getObjects();
 
     @Override
-    void run(Scenarios scenarios) throws PostageException {
+    void run(ScenarioCommands scenarios) throws PostageException {
         scenarios
                 .check(getResults().get().getAsFile().toPath(), "gradle " + PostagePlugin.SAVE_BASELINE)
                 .require();

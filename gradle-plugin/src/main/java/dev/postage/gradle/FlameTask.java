@@ -1,8 +1,8 @@
 package dev.postage.gradle;
 
 import dev.postage.plugin.PostageException;
+import dev.postage.plugin.ScenarioCommands;
 import dev.postage.plugin.ScenarioSearch;
-import dev.postage.plugin.Scenarios;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
@@ -40,7 +40,7 @@ public abstract class FlameTask extends PostageTask {
     }
 
     @Override
-    void run(Scenarios scenarios) throws PostageException {
+    void run(ScenarioCommands scenarios) throws PostageException {
         if (!getScenario().isPresent()) {
             throw new InvalidUserDataException("Name a scenario: gradle " + getName() + " --scenario NAME");
         }

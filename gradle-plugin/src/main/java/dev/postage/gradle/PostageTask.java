@@ -1,8 +1,8 @@
 package dev.postage.gradle;
 
-import dev.postage.plugin.Options;
+import dev.postage.plugin.PluginOptions;
 import dev.postage.plugin.PostageException;
-import dev.postage.plugin.Scenarios;
+import dev.postage.plugin.ScenarioCommands;
 import java.nio.file.Path;
 import java.util.Optional;
 import javax.inject.Inject;
@@ -74,22 +74,22 @@ public abstract class PostageTask extends DefaultTask {
         }
     }
 
-    abstract void run(Scenarios scenarios) throws PostageException;
+    abstract void run(ScenarioCommands scenarios) throws PostageException;
 
-    final Scenarios scenarios() {
-        Options options = options();
+    final ScenarioCommands scenarios() {
+        PluginOptions options = options();
         Optional<Path> toolchain = Optional.ofNullable(getJavaLauncher().getOrNull())
                 .map(launcher ->
                         launcher.getMetadata().getInstallationPath().getAsFile().toPath());
-        return new Scenarios(
+        return new ScenarioCommands(
                 EmbeddedCommand.in(getCacheDirectory().get(), options.directory(), getLogger()),
                 options,
                 getClasspath().getAsPath(),
                 toolchain);
     }
 
-    final Options options() {
-        return new Options(
+    final PluginOptions options() {
+        return new PluginOptions(
                 getLayout().getProjectDirectory().getAsFile().toPath(),
                 Optional.ofNullable(getConfig().getOrNull())
                         .map(file -> file.getAsFile().toPath()),

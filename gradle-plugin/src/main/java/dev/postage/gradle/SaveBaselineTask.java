@@ -1,7 +1,7 @@
 package dev.postage.gradle;
 
 import dev.postage.plugin.PostageException;
-import dev.postage.plugin.Scenarios;
+import dev.postage.plugin.ScenarioCommands;
 import org.gradle.api.tasks.UntrackedTask;
 
 /** Measures the scenarios of {@code postage.yaml} and saves their costs as the baseline for {@link CheckTask}. */
@@ -11,7 +11,7 @@ public abstract class SaveBaselineTask extends PostageTask {
     public SaveBaselineTask() {}
 
     @Override
-    void run(Scenarios scenarios) throws PostageException {
+    void run(ScenarioCommands scenarios) throws PostageException {
         scenarios.saveBaseline();
     }
 }

@@ -22,8 +22,8 @@ final class BaselineEntries {
      */
     static List<String> names() throws IOException {
         TreeSet<String> names = new TreeSet<>();
-        if (Files.isDirectory(Places.baselines())) {
-            try (DirectoryStream<Path> files = Files.newDirectoryStream(Places.baselines(), "*.txt")) {
+        if (Files.isDirectory(OutputDirectories.baselines())) {
+            try (DirectoryStream<Path> files = Files.newDirectoryStream(OutputDirectories.baselines(), "*.txt")) {
                 for (Path file : files) {
                     names.addAll(namesIn(file));
                 }

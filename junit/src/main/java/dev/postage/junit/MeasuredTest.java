@@ -51,7 +51,7 @@ public final class MeasuredTest {
         System.setProperty(MESSAGES, Long.toString(messages));
         // before a framework redirects it
         PrintStream out = new PrintStream(System.out, true, StandardCharsets.UTF_8);
-        Outcome outcome = new Outcome(messages);
+        FailureListener outcome = new FailureListener(messages);
         try {
             LauncherFactory.create(configuration()).execute(request(arguments[0]), outcome);
         } catch (RuntimeException | Error e) {

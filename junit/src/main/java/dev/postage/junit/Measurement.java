@@ -1,7 +1,7 @@
 package dev.postage.junit;
 
+import dev.postage.junit.InvocationSelector.Match;
 import dev.postage.junit.PostageCommand.Answer;
-import dev.postage.junit.Selection.Match;
 import java.io.IOException;
 import java.lang.reflect.Method;
 import java.nio.file.Files;
@@ -72,11 +72,11 @@ final class Measurement {
     /** Tries each way of finding the test's arguments in the measured JVM. */
     private Answer ofSelectedArguments() throws IOException, InterruptedException {
         Answer answer = attempt(List.of());
-        if (answer.failedWith(Outcome.NO_SUCH_ARGUMENTS)) {
+        if (answer.failedWith(FailureListener.NO_SUCH_ARGUMENTS)) {
             match = Match.LABEL;
             answer = attempt(List.of());
         }
-        if (answer.failedWith(Outcome.NO_SUCH_ARGUMENTS)) {
+        if (answer.failedWith(FailureListener.NO_SUCH_ARGUMENTS)) {
             Optional<Path> abandoned = resultFile(".json");
             if (abandoned.isPresent()) {
                 Files.deleteIfExists(abandoned.get());
@@ -90,11 +90,11 @@ final class Measurement {
 
     /** A test that passed here and cannot pass there may depend on this JVM's assertions or locale. */
     private Answer withFallbacks(Answer first) throws IOException, InterruptedException {
-        if (first.failedWith(Outcome.NONE_PASSED)) {
+        if (first.failedWith(FailureListener.NONE_PASSED)) {
             for (List<String> settings :
-                    LauncherSettings.fallbacks(context.getRequiredTestClass(), TestProgram.jvmOptions())) {
+                    LauncherSettings.fallbacks(context.getRequiredTestClass(), TestCommandLine.jvmOptions())) {
                 Answer answer = attempt(settings);
-                if (!answer.failedWith(Outcome.NONE_PASSED)) {
+                if (!answer.failedWith(FailureListener.NONE_PASSED)) {
                     return answer;
                 }
             }
@@ -105,7 +105,7 @@ final class Measurement {
     private Answer attempt(List<String> settings) throws IOException, InterruptedException {
         Path folder = Files.createTempDirectory("postage-junit");
         try {
-            TestProgram program = TestProgram.of(context, new Selection(invocations, match), folder);
+            TestCommandLine program = TestCommandLine.of(context, new InvocationSelector(invocations, match), folder);
             Answer answer = command(program).withAll("setting", settings).run();
             return new Answer(answer.exitCode(), answer.text() + program.note());
         } finally {
@@ -118,7 +118,7 @@ final class Measurement {
         }
     }
 
-    private PostageCommand command(TestProgram program) {
+    private PostageCommand command(TestCommandLine program) {
         String body = CountedMethods.body(context.getRequiredTestMethod());
         ClassLoader loader = context.getRequiredTestClass().getClassLoader();
         List<String> inside = Stream.of(wanted.inside())
@@ -136,7 +136,9 @@ final class Measurement {
                 .withAll("inside", inside.isEmpty() ? List.of(body) : inside)
                 .withAll("limit", limits())
                 .withAll("obsolete", run.obsolete())
-                .with("baseline.name", Places.fileName(name.className().replace('$', '.')))
+                .with(
+                        "baseline.name",
+                        OutputDirectories.fileName(name.className().replace('$', '.')))
                 .with("baseline.record", mode == CostMode.RECORD || mode == CostMode.COMPARE)
                 .with("baseline.renew", mode == CostMode.RENEW)
                 .with("baseline.compare", mode == CostMode.COMPARE)
@@ -146,8 +148,9 @@ final class Measurement {
     }
 
     private Optional<Path> resultFile(String extension) {
-        String stem = Places.fileName(name.className() + "." + name.method() + name.labels());
-        return Places.results(context.getRequiredTestClass()).map(folder -> folder.resolve(stem + extension));
+        String stem = OutputDirectories.fileName(name.className() + "." + name.method() + name.labels());
+        return OutputDirectories.results(context.getRequiredTestClass())
+                .map(folder -> folder.resolve(stem + extension));
     }
 
     /** The stack trace points at the test, because the frames of this class would help nobody. */

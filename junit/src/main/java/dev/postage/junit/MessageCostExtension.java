@@ -21,14 +21,14 @@ import org.junit.platform.commons.support.AnnotationSupport;
 
 /**
  * In the test JVM, runs a test with {@link MessageCost} as usual and then has it measured. In the measured JVM, leaves it to
- * {@link Messages}.
+ * {@link MessageLoop}.
  */
 final class MessageCostExtension
         implements TestTemplateInvocationContextProvider, ExecutionCondition, BeforeEachCallback {
 
     @Override
     public ConditionEvaluationResult evaluateExecutionCondition(ExtensionContext context) {
-        return Messages.of(context)
+        return MessageLoop.of(context)
                 .map(messages -> messages.select(context))
                 .orElse(ConditionEvaluationResult.enabled("not the measured JVM"));
     }
@@ -36,19 +36,19 @@ final class MessageCostExtension
     @Override
     public boolean supportsTestTemplate(ExtensionContext context) {
         requireSingleTest(context);
-        return Messages.of(context).isPresent() || !Templates.isParameterized(context.getRequiredTestMethod());
+        return MessageLoop.of(context).isPresent() || !TestTemplates.isParameterized(context.getRequiredTestMethod());
     }
 
     @Override
     public Stream<TestTemplateInvocationContext> provideTestTemplateInvocationContexts(ExtensionContext context) {
-        return Messages.of(context)
+        return MessageLoop.of(context)
                 .map(messages -> messages.invocations(context))
-                .orElseGet(() -> Stream.of(new Messages.Message()));
+                .orElseGet(() -> Stream.of(new MessageLoop.Message()));
     }
 
     @Override
     public void beforeEach(ExtensionContext context) {
-        if (Messages.of(context).isPresent()) {
+        if (MessageLoop.of(context).isPresent()) {
             return;
         }
         Optional<MessageCost> wanted =

@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 /** Finds the baseline entries whose test was renamed, moved or deleted. In doubt, an entry is not obsolete. Threads: one. */
 final class ObsoleteEntries {
     private final Class<?> anyTest;
-    private final Sources sources = new Sources();
+    private final SourceClasses sources = new SourceClasses();
 
     /** @param anyTest a test class that is running */
     ObsoleteEntries(Class<?> anyTest) {

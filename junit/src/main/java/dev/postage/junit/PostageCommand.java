@@ -23,7 +23,7 @@ final class PostageCommand {
 
     PostageCommand() {
         with("directory", Path.of("").toAbsolutePath());
-        with("baseline.folder", Places.baselines());
+        with("baseline.folder", OutputDirectories.baselines());
     }
 
     /** Adds a property to the request. */

@@ -32,7 +32,7 @@ final class TestRun implements CloseableResource, AutoCloseable {
         try {
             this.obsolete = new ObsoleteEntries(anyTest).among(BaselineEntries.names());
         } catch (IOException e) {
-            throw new UncheckedIOException("cannot read the baselines in " + Places.baselines(), e);
+            throw new UncheckedIOException("cannot read the baselines in " + OutputDirectories.baselines(), e);
         }
     }
 
@@ -51,12 +51,12 @@ final class TestRun implements CloseableResource, AutoCloseable {
     TestName register(ExtensionContext test) {
         List<ExtensionContext> contexts = Invocation.contextsAround(test);
         // without a template of its own, the last invocation is the one that @MessageCost has made
-        int parameterized = contexts.size() - (Templates.isParameterized(test.getRequiredTestMethod()) ? 0 : 1);
+        int parameterized = contexts.size() - (TestTemplates.isParameterized(test.getRequiredTestMethod()) ? 0 : 1);
         List<Invocation> invocations = new ArrayList<>();
         StringBuilder possible = new StringBuilder();
         for (ExtensionContext context : contexts.subList(0, parameterized)) {
             ExtensionContext template = context.getParent().orElseThrow();
-            List<Invocation> all = templates.computeIfAbsent(template.getUniqueId(), id -> Templates.all(template));
+            List<Invocation> all = templates.computeIfAbsent(template.getUniqueId(), id -> TestTemplates.all(template));
             Invocation own = Invocation.of(context);
             boolean unique = all.stream()
                             .filter(other -> other.label().equals(own.label()))

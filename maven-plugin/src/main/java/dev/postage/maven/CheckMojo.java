@@ -1,9 +1,9 @@
 package dev.postage.maven;
 
 import dev.postage.plugin.BuildReport;
-import dev.postage.plugin.Outcome;
+import dev.postage.plugin.CommandResult;
 import dev.postage.plugin.PostageException;
-import dev.postage.plugin.Scenarios;
+import dev.postage.plugin.ScenarioCommands;
 import java.nio.file.Path;
 import java.util.List;
 import javax.inject.Inject;
@@ -30,8 +30,8 @@ public final class CheckMojo extends PostageMojo {
     }
 
     @Override
-    void run(Scenarios scenarios) throws PostageException {
-        Outcome outcome = scenarios.check(results(project()), "mvn postage:save-baseline");
+    void run(ScenarioCommands scenarios) throws PostageException {
+        CommandResult outcome = scenarios.check(results(project()), "mvn postage:save-baseline");
         report(scenarios, List.of(project())).addToJobSummary();
         // each module rewrites the page, so that it exists even if a later module fails; -T runs modules concurrently
         synchronized (CheckMojo.class) {
@@ -48,7 +48,7 @@ public final class CheckMojo extends PostageMojo {
     }
 
     /** The results that these modules have written during this build. */
-    private BuildReport report(Scenarios scenarios, List<MavenProject> modules) throws PostageException {
+    private BuildReport report(ScenarioCommands scenarios, List<MavenProject> modules) throws PostageException {
         long start = session().getStartTime().toInstant().toEpochMilli();
         BuildReport report = new BuildReport(scenarios.command());
         for (MavenProject module : modules) {

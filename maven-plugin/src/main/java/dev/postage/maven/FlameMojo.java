@@ -1,8 +1,8 @@
 package dev.postage.maven;
 
 import dev.postage.plugin.PostageException;
+import dev.postage.plugin.ScenarioCommands;
 import dev.postage.plugin.ScenarioSearch;
-import dev.postage.plugin.Scenarios;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -36,7 +36,7 @@ public final class FlameMojo extends PostageMojo {
     }
 
     @Override
-    void run(Scenarios scenarios) throws PostageException {
+    void run(ScenarioCommands scenarios) throws PostageException {
         List<String> names = scenarios.flame(scenario, results(project()));
         long modules = session().getProjects().stream().filter(this::runsIn).count();
         new ScenarioSearch(scenario, modules, reported()).report(name(project()), names);

@@ -1,10 +1,10 @@
 package dev.postage.maven;
 
 import dev.postage.plugin.BuildLog;
-import dev.postage.plugin.Options;
+import dev.postage.plugin.PluginOptions;
 import dev.postage.plugin.PostageCommand;
 import dev.postage.plugin.PostageException;
-import dev.postage.plugin.Scenarios;
+import dev.postage.plugin.ScenarioCommands;
 import java.io.File;
 import java.nio.file.Path;
 import java.util.List;
@@ -89,7 +89,7 @@ abstract class PostageMojo extends AbstractMojo {
         }
     }
 
-    abstract void run(Scenarios scenarios) throws PostageException;
+    abstract void run(ScenarioCommands scenarios) throws PostageException;
 
     /** Called instead of {@link #run} when the goal is skipped. */
     void skipped() {}
@@ -115,16 +115,16 @@ abstract class PostageMojo extends AbstractMojo {
         return (namesakes > 1 ? module.getGroupId() + ":" : "") + module.getArtifactId();
     }
 
-    private Scenarios scenarios() throws MojoExecutionException {
+    private ScenarioCommands scenarios() throws MojoExecutionException {
         Path directory = project.getBasedir().toPath();
         BuildLog log = new BuildLog(System.out::println, getLog()::info, getLog()::warn);
-        Options options = new Options(
+        PluginOptions options = new PluginOptions(
                 directory,
                 Optional.ofNullable(config).map(File::toPath),
                 Optional.ofNullable(baseline),
                 arguments == null ? List.of() : arguments);
         Path jar = artifacts.get("dev.postage:postage").getFile().toPath();
-        return new Scenarios(new PostageCommand(jar, directory, log), options, classPath(), toolchainHome());
+        return new ScenarioCommands(new PostageCommand(jar, directory, log), options, classPath(), toolchainHome());
     }
 
     private String classPath() throws MojoExecutionException {

@@ -1,7 +1,7 @@
 package dev.postage.maven;
 
 import dev.postage.plugin.PostageException;
-import dev.postage.plugin.Scenarios;
+import dev.postage.plugin.ScenarioCommands;
 import javax.inject.Inject;
 import org.apache.maven.plugins.annotations.Execute;
 import org.apache.maven.plugins.annotations.LifecyclePhase;
@@ -20,7 +20,7 @@ public final class SaveBaselineMojo extends PostageMojo {
     }
 
     @Override
-    void run(Scenarios scenarios) throws PostageException {
+    void run(ScenarioCommands scenarios) throws PostageException {
         scenarios.saveBaseline();
     }
 }

@@ -57,7 +57,7 @@ public final class BuildReport {
      * @throws PostageException if the page could not be written
      */
     public void writePage(Path page) throws PostageException {
-        Scenarios.create(page.getParent());
+        ScenarioCommands.create(page.getParent());
         deletePage(page);
         // the exit code is the verdict on the results, which their own goals, tasks and tests have already acted on
         merge(List.of("-o", page.toString()), PostageCommand.NO_JOB_SUMMARY);

@@ -25,12 +25,12 @@ public record PostageCommand(Path jar, Path directory, BuildLog log) {
     /** Overrides for a command whose results {@link BuildReport} adds to GitHub's job summary at another time. */
     static final Map<String, String> NO_JOB_SUMMARY = Map.of(JOB_SUMMARY, "");
 
-    Outcome run(List<String> arguments, Map<String, String> overrides) throws PostageException {
+    CommandResult run(List<String> arguments, Map<String, String> overrides) throws PostageException {
         return run(arguments, overrides, log.output());
     }
 
     /** Runs the command to its end, and stops it if the calling thread is interrupted. */
-    Outcome run(List<String> arguments, Map<String, String> overrides, Consumer<String> output)
+    CommandResult run(List<String> arguments, Map<String, String> overrides, Consumer<String> output)
             throws PostageException {
         Process process = start(arguments, overrides);
         try {
@@ -38,7 +38,7 @@ public record PostageCommand(Path jar, Path directory, BuildLog log) {
             for (Optional<String> line = lines.take(); line.isPresent(); line = lines.take()) {
                 output.accept(line.get());
             }
-            return new Outcome(process.waitFor());
+            return new CommandResult(process.waitFor());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new PostageException("The build was interrupted while Postage was running.", e);

@@ -52,7 +52,7 @@ public final class PostageClock {
     /** Lets time begin; to be called once, before a thread asks. */
     public static void begin() {
         origin = System.nanoTime();
-        PostageLocals.begin();
+        PostageThreadSeeds.begin();
         PostageAdders.begin();
     }
 

@@ -42,7 +42,7 @@ public final class PostageContacts {
     // constants are interned, and String.equals is instrumented code
     @SuppressWarnings("ReferenceEquality")
     public static void drawsRandom(String className) {
-        if (!on || PostageLocals.freshSeeds) {
+        if (!on || PostageThreadSeeds.freshSeeds) {
             return;
         }
         for (int i = 0; i < DRAWING.length && DRAWING[i] != className; i++) {

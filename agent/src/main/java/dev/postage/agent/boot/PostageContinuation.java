@@ -17,10 +17,10 @@ final class PostageContinuation extends WeakReference<Object> {
     boolean inside;
 
     /** The call in which it was created, or null. */
-    PostageCall call;
+    PostageSuspendCall call;
 
     /** The call whose result it is waiting for, or null. */
-    volatile PostageCall awaited;
+    volatile PostageSuspendCall awaited;
 
     private final int hash;
     private PostageContinuation next;

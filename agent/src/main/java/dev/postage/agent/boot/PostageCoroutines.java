@@ -16,7 +16,7 @@ public final class PostageCoroutines {
             return;
         }
         PostageThread state = PostageThreads.current().proper();
-        PostageCall call = currentCall(state);
+        PostageSuspendCall call = currentCall(state);
         boolean inside = state.insideDepth > (state.slice == null ? 0 : state.slice.borrowedDepth);
         if (!inside && call == null) {
             return;
@@ -38,9 +38,9 @@ public final class PostageCoroutines {
         }
         PostageContinuation entry = deliver(continuation, result);
         PostageThread state = PostageThreads.current().proper();
-        PostageSlice slice = new PostageSlice(state, entry == null ? null : pending(entry.call));
+        PostageCoroutineSlice slice = new PostageCoroutineSlice(state, entry == null ? null : pending(entry.call));
         reenter(state, slice.call);
-        if (slice.call != null && slice.call.classNumber == PostageCall.KOTEST && slice.call.body == null) {
+        if (slice.call != null && slice.call.classNumber == PostageSuspendCall.KOTEST && slice.call.body == null) {
             slice.call.body = userClassName(continuation);
         }
         state.slice = slice;
@@ -62,7 +62,7 @@ public final class PostageCoroutines {
             return;
         }
         PostageThread state = PostageThreads.current().proper();
-        PostageSlice slice = state.slice;
+        PostageCoroutineSlice slice = state.slice;
         if (slice != null) {
             PostageInside.setDepth(state, slice.insideDepth);
             leave(state, slice);
@@ -87,14 +87,14 @@ public final class PostageCoroutines {
     public static void callBegins(Object completion, Object self, int classNumber, int method, boolean delivery) {
         calls = true;
         PostageThread state = PostageThreads.current().proper();
-        PostageCall around = pending(currentCall(state));
+        PostageSuspendCall around = pending(currentCall(state));
         if (completion == null || isCallOf(around, classNumber, method)) {
-            state.slice = new PostageSlice(state, around);
+            state.slice = new PostageCoroutineSlice(state, around);
             return;
         }
         begin(
                 state,
-                new PostageCall(around, classNumber, method, delivery && state.deliveryDepth == 0, self),
+                new PostageSuspendCall(around, classNumber, method, delivery && state.deliveryDepth == 0, self),
                 completion);
     }
 
@@ -110,27 +110,27 @@ public final class PostageCoroutines {
         Object testCase = state.kotestCase;
         state.kotestCase = null;
         // nothing is around it: a nested test is no part of its container
-        begin(state, new PostageCall(null, PostageCall.KOTEST, 0, false, testCase), completion);
+        begin(state, new PostageSuspendCall(null, PostageSuspendCall.KOTEST, 0, false, testCase), completion);
     }
 
     /** An exception leaves the method that calls test bodies, though not necessarily from that call. */
     public static void kotestThrows() {
-        PostageSlice slice = PostageThreads.current().proper().slice;
-        if (slice != null && slice.completion != null && slice.call.classNumber == PostageCall.KOTEST) {
+        PostageCoroutineSlice slice = PostageThreads.current().proper().slice;
+        if (slice != null && slice.completion != null && slice.call.classNumber == PostageSuspendCall.KOTEST) {
             callThrows();
         }
     }
 
     /** A nested test is registered, which makes the running Kotest test a container. */
     public static void kotestNests() {
-        PostageCall call = currentCall(PostageThreads.current().proper());
-        if (call != null && call.classNumber == PostageCall.KOTEST) {
+        PostageSuspendCall call = currentCall(PostageThreads.current().proper());
+        if (call != null && call.classNumber == PostageSuspendCall.KOTEST) {
             call.container = true;
         }
     }
 
-    private static void begin(PostageThread state, PostageCall call, Object completion) {
-        state.slice = new PostageSlice(state, call);
+    private static void begin(PostageThread state, PostageSuspendCall call, Object completion) {
+        state.slice = new PostageCoroutineSlice(state, call);
         state.slice.completion = completion;
         // before the function runs, because another thread may complete it before this one has returned
         call.tailCaller = await(completion, call);
@@ -152,7 +152,7 @@ public final class PostageCoroutines {
 
     private static void callEnds(boolean suspended, boolean thrown) {
         PostageThread state = PostageThreads.current().proper();
-        PostageSlice slice = state.slice;
+        PostageCoroutineSlice slice = state.slice;
         leave(state, slice);
         if (slice.completion != null && !suspended) {
             await(slice.completion, slice.call.tailCaller);
@@ -161,11 +161,11 @@ public final class PostageCoroutines {
     }
 
     /** Makes the continuation wait for the call, and returns the call that it was waiting for until now. */
-    private static PostageCall await(Object continuation, PostageCall call) {
+    private static PostageSuspendCall await(Object continuation, PostageSuspendCall call) {
         PostageThread muted = PostageThreads.mute();
         try {
             PostageContinuation entry = PostageContinuation.of(continuation);
-            PostageCall before = entry.awaited;
+            PostageSuspendCall before = entry.awaited;
             entry.awaited = call;
             return before;
         } finally {
@@ -182,18 +182,18 @@ public final class PostageCoroutines {
         } finally {
             PostageThreads.unmute(muted);
         }
-        PostageCall awaited = entry == null ? null : entry.awaited;
+        PostageSuspendCall awaited = entry == null ? null : entry.awaited;
         if (awaited != null) {
             entry.awaited = null;
             boolean thrown = isNamed(result, "kotlin.Result$Failure");
-            for (PostageCall call = awaited; call != null; call = call.tailCaller) {
+            for (PostageSuspendCall call = awaited; call != null; call = call.tailCaller) {
                 complete(call, thrown);
             }
         }
         return entry;
     }
 
-    private static void complete(PostageCall call, boolean thrown) {
+    private static void complete(PostageSuspendCall call, boolean thrown) {
         call.completed = true;
         call.self = null;
         if (!call.container) {
@@ -202,7 +202,7 @@ public final class PostageCoroutines {
     }
 
     /** Enters the call and those around it, outermost first, unless the thread is in them already. */
-    private static void reenter(PostageThread state, PostageCall call) {
+    private static void reenter(PostageThread state, PostageSuspendCall call) {
         if (call == null || isRunning(state, call)) {
             return;
         }
@@ -214,7 +214,7 @@ public final class PostageCoroutines {
         PostageDeliveries.enters(state, call.classNumber, call.method, call.self, call);
     }
 
-    private static void leave(PostageThread state, PostageSlice slice) {
+    private static void leave(PostageThread state, PostageCoroutineSlice slice) {
         // not by state.execution, which stays as it is if the agent runs out of memory
         for (PostageExecution open = state.execution; open != null && open != slice.execution; open = open.around) {
             PostageDeliveries.leaves(state, false);
@@ -223,21 +223,21 @@ public final class PostageCoroutines {
         state.slice = slice.around;
     }
 
-    private static PostageCall currentCall(PostageThread state) {
+    private static PostageSuspendCall currentCall(PostageThread state) {
         return state.slice == null ? null : state.slice.call;
     }
 
     /** The innermost of the call and those around it that has not completed; a coroutine may outlive the call that launched it. */
-    private static PostageCall pending(PostageCall innermost) {
-        PostageCall call = innermost;
+    private static PostageSuspendCall pending(PostageSuspendCall innermost) {
+        PostageSuspendCall call = innermost;
         while (call != null && call.completed) {
             call = call.around;
         }
         return call;
     }
 
-    private static boolean isRunning(PostageThread state, PostageCall wanted) {
-        for (PostageCall call = currentCall(state); call != null; call = call.around) {
+    private static boolean isRunning(PostageThread state, PostageSuspendCall wanted) {
+        for (PostageSuspendCall call = currentCall(state); call != null; call = call.around) {
             if (call == wanted) {
                 return true;
             }
@@ -245,8 +245,8 @@ public final class PostageCoroutines {
         return false;
     }
 
-    private static boolean isCallOf(PostageCall innermost, int classNumber, int method) {
-        for (PostageCall call = innermost; call != null; call = pending(call.around)) {
+    private static boolean isCallOf(PostageSuspendCall innermost, int classNumber, int method) {
+        for (PostageSuspendCall call = innermost; call != null; call = pending(call.around)) {
             if (call.classNumber == classNumber && call.method == method) {
                 return true;
             }

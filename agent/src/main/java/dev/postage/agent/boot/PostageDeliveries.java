@@ -104,7 +104,7 @@ public final class PostageDeliveries {
     }
 
     /** A call of a suspend function has its result, on any thread. */
-    static void completes(PostageCall call, boolean thrown) {
+    static void completes(PostageSuspendCall call, boolean thrown) {
         if (apart) {
             PostageThread muted = PostageThreads.mute();
             try {
@@ -118,7 +118,7 @@ public final class PostageDeliveries {
         }
     }
 
-    static void enters(PostageThread state, int classNumber, int method, Object self, PostageCall call) {
+    static void enters(PostageThread state, int classNumber, int method, Object self, PostageSuspendCall call) {
         if (apart) {
             PostageThread muted = PostageThreads.mute();
             try {

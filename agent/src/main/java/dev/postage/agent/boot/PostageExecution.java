@@ -15,10 +15,10 @@ public final class PostageExecution {
     public long[] counted;
 
     /** The call of a suspend function that this is one slice of; null for an ordinary method. */
-    public PostageCall call;
+    public PostageSuspendCall call;
 
     /** The path that the thread was on, and how many methods beyond paths it was inside of. */
-    PostageNode path;
+    PostageTreeNode path;
 
     int outside;
 

@@ -27,7 +27,8 @@ public abstract class PostageHooks {
      * @param self whose method it is; null where the class that declares it tells
      * @param call for a suspend function, the call that begins or resumes; otherwise null
      */
-    protected abstract void enters(PostageThread state, int classNumber, int method, Object self, PostageCall call);
+    protected abstract void enters(
+            PostageThread state, int classNumber, int method, Object self, PostageSuspendCall call);
 
     /** The test method at this slot of the class's page has this name in its source code. */
     protected abstract void named(int classNumber, int method, String name);
@@ -44,7 +45,7 @@ public abstract class PostageHooks {
      *
      * @param thrown whether that is an exception
      */
-    protected abstract void completes(PostageCall call, boolean thrown);
+    protected abstract void completes(PostageSuspendCall call, boolean thrown);
 
     /** Whether {@code clone()} called on an instance of the class, looked up from that class upwards, is {@code Object.clone}. */
     protected abstract boolean clonesByObject(Class<?> from);

@@ -22,7 +22,7 @@ public final class PostageLoaders {
         PostageDate.class,
         PostageWaits.class,
         PostageContacts.class,
-        PostageLocals.class,
+        PostageThreadSeeds.class,
         PostageAdders.class,
         PostageLoaders.class
     };

@@ -15,7 +15,7 @@ final class PostagePaths {
         if (tree == null) {
             return unread(slots);
         }
-        PostageNode callee = tree.current.recent;
+        PostageTreeNode callee = tree.current.recent;
         if (callee == null || callee.method != method || callee.classNumber != classNumber) {
             callee = tree.called(classNumber, method, slots);
         }
@@ -41,7 +41,7 @@ final class PostagePaths {
         if (tree == null) {
             return;
         }
-        PostageNode callee = tree.current;
+        PostageTreeNode callee = tree.current;
         if (callee.counts == counts && counts[0] > 0) {
             tree.current = callee.caller;
         } else {

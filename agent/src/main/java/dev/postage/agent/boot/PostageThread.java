@@ -96,7 +96,7 @@ public final class PostageThread {
     boolean ranTask;
 
     /** The innermost slice of a coroutine that the thread is running, or null. */
-    PostageSlice slice;
+    PostageCoroutineSlice slice;
 
     /** The Kotest test case whose body the thread is about to call, or null. */
     Object kotestCase;
@@ -136,6 +136,6 @@ public final class PostageThread {
     /** The thread's number. The VM's would be one of those that the program's objects get, in the order they ask. */
     @Override
     public int hashCode() {
-        return thread == null ? 0 : (int) PostageTable.idOf(thread);
+        return thread == null ? 0 : (int) PostageThreadTable.idOf(thread);
     }
 }

@@ -41,17 +41,17 @@ public final class PostageThreads {
      * @param allocated bytes each has allocated so far, by the VM's own account
      */
     public static void begin(Thread[] threads, long[] allocated) {
-        PostageTable.clear();
-        PostageEnded.clear();
+        PostageThreadTable.clear();
+        PostageEndedThreads.clear();
         PostageTree.begin();
         PostageThread own = null;
         for (int i = 0; i < threads.length; i++) {
             PostageThread state = PostagePages.counters(threads[i]);
-            PostageTable.place(state);
+            PostageThreadTable.place(state);
             state.agentBytes = 0;
             state.allocatedBefore = allocated[i];
             own = threads[i] == Thread.currentThread() ? state : own;
-            PostageTable.place(PostageInside.outside(state));
+            PostageThreadTable.place(PostageInside.outside(state));
         }
         last = NOBODY;
         PostageDeliveries.start();
@@ -107,13 +107,13 @@ public final class PostageThreads {
     }
 
     private static void install(PostageThread state) {
-        PostageTable.place(state);
+        PostageThreadTable.place(state);
         last = state;
     }
 
     /** Forgets a thread that has ended. */
     static void forget(PostageThread state) {
-        PostageTable.remove(state.thread);
+        PostageThreadTable.remove(state.thread);
         if (last.thread == state.thread) {
             last = NOBODY;
         }
@@ -121,11 +121,11 @@ public final class PostageThreads {
 
     /** The counters of a thread that may have ended; null when it has counted nothing or is forgotten. */
     static PostageThread of(Thread thread) {
-        PostageThread state = PostageTable.find(thread);
+        PostageThread state = PostageThreadTable.find(thread);
         return state == null ? null : state.proper();
     }
 
-    /** Every thread that has counted and is in no sum of ended threads yet, each once; for who has {@link PostageEnded#SUM}. */
+    /** Every thread that has counted and is in no sum of ended threads yet, each once; for who has {@link PostageEndedThreads#SUM}. */
     public static PostageThread[] all() {
         return all(false);
     }
@@ -147,8 +147,8 @@ public final class PostageThreads {
         Thread self = Thread.currentThread();
         try {
             PostageLock.TABLES.acquire();
-            int number = PostageTable.copy(into, table);
-            return table ? number : PostageEnded.copy(into, number);
+            int number = PostageThreadTable.copy(into, table);
+            return table ? number : PostageEndedThreads.copy(into, number);
         } finally {
             if (PostageLock.TABLES.holder == self) {
                 PostageLock.TABLES.holder = null;
@@ -165,16 +165,16 @@ public final class PostageThreads {
     @DontInline
     private static PostageThread find() {
         Thread thread = Thread.currentThread();
-        PostageThread state = PostageTable.find(thread);
+        PostageThread state = PostageThreadTable.find(thread);
         if (state == null) {
-            state = PostageTable.findWithoutId(thread);
+            state = PostageThreadTable.findWithoutId(thread);
         }
         if (state == null) {
             state = PostagePages.counters(thread);
-            PostageTable.place(state);
+            PostageThreadTable.place(state);
             if (PostageInside.on) {
                 state = PostageInside.outside(state);
-                PostageTable.place(state);
+                PostageThreadTable.place(state);
             }
         }
         last = state;

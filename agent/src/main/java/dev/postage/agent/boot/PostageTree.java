@@ -27,7 +27,7 @@ public final class PostageTree {
     /** Whether paths begin with delivery points; to be set before anything is counted. */
     public static boolean ofPoints;
 
-    /** Size of a {@link PostageNode} in bytes, without its counters. */
+    /** Size of a {@link PostageTreeNode} in bytes, without its counters. */
     public static long nodeBytes;
 
     /** Size of a {@link PostageTree} in bytes, without what it refers to. */
@@ -38,7 +38,7 @@ public final class PostageTree {
     private static boolean delivering;
 
     /** Each path behind the one it goes on from; longer than there are paths. */
-    public PostageNode[] nodes = new PostageNode[32];
+    public PostageTreeNode[] nodes = new PostageTreeNode[32];
 
     /** How many paths there are. */
     public volatile int number;
@@ -47,16 +47,16 @@ public final class PostageTree {
     private int reserved;
 
     /** The path that the thread is on. */
-    PostageNode current;
+    PostageTreeNode current;
 
     /** Pays for what is allocated; null when the agent does, at work. */
     private final PostageThread owner;
 
     /** Where methods are counted that were called beyond the limits; null before there are any. */
-    private PostageNode beyond;
+    private PostageTreeNode beyond;
 
     /** The same methods by their hash codes, with free places between them: there are thousands, called in any order. */
-    private PostageNode[] outsiders = new PostageNode[0];
+    private PostageTreeNode[] outsiders = new PostageTreeNode[0];
 
     private int outsiderNumber;
 
@@ -70,7 +70,7 @@ public final class PostageTree {
     private boolean resumed;
 
     /** The path from which the first of them was called. */
-    private PostageNode inside;
+    private PostageTreeNode inside;
 
     PostageTree(PostageThread owner) {
         this.owner = owner;
@@ -117,11 +117,11 @@ public final class PostageTree {
     }
 
     /** The path on which the method is that the current one calls, for the first time or after another one. */
-    PostageNode called(int classNumber, int method, int slots) {
+    PostageTreeNode called(int classNumber, int method, int slots) {
         if (outside > 0 && !resumes()) {
             return calledOutside(classNumber, method, slots);
         }
-        PostageNode callee = find(current, classNumber, method);
+        PostageTreeNode callee = find(current, classNumber, method);
         if (callee == null) {
             if (current.depth >= LONGEST || !reserve()) {
                 return calledOutside(classNumber, method, slots);
@@ -146,8 +146,8 @@ public final class PostageTree {
         return true;
     }
 
-    private PostageNode calledOutside(int classNumber, int method, int slots) {
-        PostageNode callee = outsider(classNumber, method);
+    private PostageTreeNode calledOutside(int classNumber, int method, int slots) {
+        PostageTreeNode callee = outsider(classNumber, method);
         if (callee == null) {
             callee = addOutsider(classNumber, method, slots);
         }
@@ -164,33 +164,33 @@ public final class PostageTree {
      * @param counts the method's
      */
     long[] made(long[] counts, int classNumber) {
-        PostageNode maker = current.counts == counts ? current : counts[0] < 0 ? null : at(counts);
+        PostageTreeNode maker = current.counts == counts ? current : counts[0] < 0 ? null : at(counts);
         if (maker == null || counts[0] < 0) {
             return madeOutside(classNumber).counts;
         }
-        PostageNode below = find(maker, classNumber, 0);
+        PostageTreeNode below = find(maker, classNumber, 0);
         if (below == null) {
             below = reserve() ? add(maker, classNumber, 0, 2) : madeOutside(classNumber);
         }
         return below.counts;
     }
 
-    private PostageNode madeOutside(int classNumber) {
-        PostageNode below = outsider(classNumber, 0);
+    private PostageTreeNode madeOutside(int classNumber) {
+        PostageTreeNode below = outsider(classNumber, 0);
         return below == null ? addOutsider(classNumber, 0, 2) : below;
     }
 
-    private PostageNode addOutsider(int classNumber, int method, int slots) {
+    private PostageTreeNode addOutsider(int classNumber, int method, int slots) {
         if (beyond == null) {
             beyond = add(nodes[0], LIMIT_REACHED, 0, 0);
         }
-        PostageNode callee = add(beyond, classNumber, method, slots);
+        PostageTreeNode callee = add(beyond, classNumber, method, slots);
         callee.counts[0] = -callee.counts[0];
         keepOutsider(callee);
         return callee;
     }
 
-    private PostageNode outsider(int classNumber, int method) {
+    private PostageTreeNode outsider(int classNumber, int method) {
         if (outsiders.length == 0) {
             return null;
         }
@@ -198,9 +198,9 @@ public final class PostageTree {
         return outsiders[place];
     }
 
-    private void keepOutsider(PostageNode callee) {
+    private void keepOutsider(PostageTreeNode callee) {
         if (++outsiderNumber * 2 > outsiders.length) {
-            PostageNode[] larger = new PostageNode[outsiders.length == 0 ? 1024 : outsiders.length * 2];
+            PostageTreeNode[] larger = new PostageTreeNode[outsiders.length == 0 ? 1024 : outsiders.length * 2];
             pay(PostageCounters.arrayBytes(larger.length, 1));
             for (int i = 0; i < outsiders.length; i++) {
                 if (outsiders[i] != null) {
@@ -213,7 +213,7 @@ public final class PostageTree {
     }
 
     /** Where the method is, or the free place for it; the length is a power of two. */
-    private static int place(PostageNode[] table, int classNumber, int method) {
+    private static int place(PostageTreeNode[] table, int classNumber, int method) {
         int place = (classNumber * 0x9E3779B9 + method * 31) >>> 7 & table.length - 1;
         while (table[place] != null && (table[place].method != method || table[place].classNumber != classNumber)) {
             place = place + 1 & table.length - 1;
@@ -222,12 +222,12 @@ public final class PostageTree {
     }
 
     /** Among what a path has called; the search begins with the last one, behind which stands what was called next before. */
-    private static PostageNode find(PostageNode caller, int classNumber, int method) {
-        PostageNode last = caller.recent;
+    private static PostageTreeNode find(PostageTreeNode caller, int classNumber, int method) {
+        PostageTreeNode last = caller.recent;
         if (last == null) {
             return null;
         }
-        PostageNode callee = last;
+        PostageTreeNode callee = last;
         do {
             if (callee.method == method && callee.classNumber == classNumber) {
                 return callee;
@@ -237,15 +237,15 @@ public final class PostageTree {
         return null;
     }
 
-    private PostageNode add(PostageNode caller, int classNumber, int method, int slots) {
+    private PostageTreeNode add(PostageTreeNode caller, int classNumber, int method, int slots) {
         int place = number;
         if (place == nodes.length) {
-            PostageNode[] larger = new PostageNode[place * 2];
+            PostageTreeNode[] larger = new PostageTreeNode[place * 2];
             System.arraycopy(nodes, 0, larger, 0, place);
             pay(PostageCounters.arrayBytes(larger.length, 1));
             nodes = larger;
         }
-        PostageNode callee = new PostageNode(caller, classNumber, method, new long[slots + 1]);
+        PostageTreeNode callee = new PostageTreeNode(caller, classNumber, method, new long[slots + 1]);
         pay(nodeBytes + PostageCounters.arrayBytes(slots + 1, 11));
         // from here on nothing is called, for which there might be no room on the stack
         callee.counts[0] = place;
@@ -297,7 +297,7 @@ public final class PostageTree {
             }
             return;
         }
-        PostageNode ended = at(counts);
+        PostageTreeNode ended = at(counts);
         if (ended != null) {
             outside = leastOutside;
             current = ended.caller;
@@ -306,7 +306,7 @@ public final class PostageTree {
 
     /** A method goes on after an exception: whatever it had called has ended. */
     void caught(long[] counts) {
-        PostageNode left = counts[0] < 0 ? null : at(counts);
+        PostageTreeNode left = counts[0] < 0 ? null : at(counts);
         if (left != null) {
             outside = leastOutside;
             current = left;
@@ -314,19 +314,19 @@ public final class PostageTree {
     }
 
     /** The path with these counters; null when it is of another tree, as where a method was entered before counting began. */
-    private PostageNode at(long[] counts) {
-        PostageNode found = counts[0] < number ? nodes[(int) counts[0]] : null;
+    private PostageTreeNode at(long[] counts) {
+        PostageTreeNode found = counts[0] < number ? nodes[(int) counts[0]] : null;
         return found != null && found.counts == counts ? found : null;
     }
 
     /** Adds the paths of a thread that has ended: all of them, or nothing to any count when memory is at its end. */
     public void add(PostageTree ended) {
         int before = number;
-        PostageNode[] places = new PostageNode[ended.number];
+        PostageTreeNode[] places = new PostageTreeNode[ended.number];
         places[0] = nodes[0];
         for (int i = 1; i < places.length; i++) {
-            PostageNode path = ended.nodes[i];
-            PostageNode caller = places[numberOf(path.caller)];
+            PostageTreeNode path = ended.nodes[i];
+            PostageTreeNode caller = places[numberOf(path.caller)];
             places[i] = path(caller, path.classNumber, path.method, path.counts.length - 1);
         }
         for (int i = 1; i < places.length; i++) {
@@ -336,8 +336,8 @@ public final class PostageTree {
     }
 
     /** The path that goes on from one of this tree with a method, made where there is none; for sums. */
-    public PostageNode path(PostageNode from, int classNumber, int method, int slots) {
-        PostageNode there = find(from, classNumber, method);
+    public PostageTreeNode path(PostageTreeNode from, int classNumber, int method, int slots) {
+        PostageTreeNode there = find(from, classNumber, method);
         return there == null ? add(from, classNumber, method, slots) : there;
     }
 
@@ -348,7 +348,7 @@ public final class PostageTree {
     }
 
     /** The place of a path among the {@link #nodes} of its tree. */
-    public static int numberOf(PostageNode path) {
+    public static int numberOf(PostageTreeNode path) {
         long number = path.counts[0];
         return (int) (number < 0 ? -number : number);
     }

@@ -1,6 +1,6 @@
 package dev.postage.agent.collect;
 
-import dev.postage.agent.boot.PostageEnded;
+import dev.postage.agent.boot.PostageEndedThreads;
 import dev.postage.agent.boot.PostageThread;
 import dev.postage.agent.counts.ThreadCounts;
 import java.util.ArrayList;
@@ -13,8 +13,8 @@ final class EndedThreads {
     private static final int MOST_NAMES = 10_000;
     private static final String OTHERS = "(other ended threads)";
 
-    /** By name; for who has {@link PostageEnded#SUM}. */
-    private final Map<String, ThreadImage> sums = new LinkedHashMap<>();
+    /** By name; for who has {@link PostageEndedThreads#SUM}. */
+    private final Map<String, ThreadSnapshot> sums = new LinkedHashMap<>();
 
     /**
      * Adds the counters of a thread, unless somebody else is adding up and will find it. Called by carriers too, so that
@@ -23,34 +23,35 @@ final class EndedThreads {
     void add(PostageThread state, AllocatedBytes allocated) {
         // for a virtual thread, which its carrier ends, the VM keeps no number
         boolean known = state.thread == Thread.currentThread();
-        PostageEnded.add(state, known ? Image.allocated(state, allocated) : ThreadCounts.VM_BYTES_UNKNOWN);
+        PostageEndedThreads.add(
+                state, known ? CounterSnapshot.allocated(state, allocated) : ThreadCounts.VM_BYTES_UNKNOWN);
         addWaiting();
     }
 
     /** Until {@link #release} the sums stand still: threads that end wait, so that none is in a sum and elsewhere too. */
     void hold() {
-        while (!PostageEnded.SUM.tryAcquire()) {
+        while (!PostageEndedThreads.SUM.tryAcquire()) {
             Thread.onSpinWait();
         }
     }
 
     /** The sums, for who {@linkplain #hold holds} them. */
-    List<ThreadImage> sums() {
+    List<ThreadSnapshot> sums() {
         return new ArrayList<>(sums.values());
     }
 
     /** Ends what {@link #hold} began. */
     void release() {
-        PostageEnded.SUM.release();
+        PostageEndedThreads.SUM.release();
         addWaiting();
     }
 
     /** Asks again after giving the lock back: a thread may have come that found it taken. */
     private void addWaiting() {
         boolean waiting = true;
-        while (waiting && PostageEnded.first() != null) {
+        while (waiting && PostageEndedThreads.first() != null) {
             try {
-                waiting = PostageEnded.SUM.tryAcquire();
+                waiting = PostageEndedThreads.SUM.tryAcquire();
                 if (waiting) {
                     addAll();
                 }
@@ -58,24 +59,24 @@ final class EndedThreads {
                 // whoever comes next tries again; this thread's own end must not fail
                 return;
             } finally {
-                PostageEnded.SUM.release();
+                PostageEndedThreads.SUM.release();
             }
         }
     }
 
     private void addAll() {
-        for (PostageThread state = PostageEnded.first(); state != null; state = PostageEnded.first()) {
-            String name = Image.name(state);
+        for (PostageThread state = PostageEndedThreads.first(); state != null; state = PostageEndedThreads.first()) {
+            String name = CounterSnapshot.name(state);
             sum(sums.size() < MOST_NAMES || sums.containsKey(name) ? name : OTHERS)
                     .add(state);
-            PostageEnded.removeFirst();
+            PostageEndedThreads.removeFirst();
         }
     }
 
-    private ThreadImage sum(String name) {
-        ThreadImage sum = sums.get(name);
+    private ThreadSnapshot sum(String name) {
+        ThreadSnapshot sum = sums.get(name);
         if (sum == null) {
-            sum = new ThreadImage(name);
+            sum = new ThreadSnapshot(name);
             sums.put(name, sum);
         }
         return sum;

@@ -33,12 +33,12 @@ public final class ExitWriter implements Runnable {
     private final Fingerprint fingerprint;
     private final SiteRegistry registry;
     private final CoverageLog coverage;
-    private final Marks marks;
-    private final PointCosts points;
+    private final SnapshotRecorder marks;
+    private final InvocationCosts points;
     /** Those the JVM was started with. */
     private final Properties properties = (Properties) System.getProperties().clone();
 
-    private final Reserve reserve = new Reserve();
+    private final HeapReserve reserve = new HeapReserve();
     private final FileOutputStream errors = new FileOutputStream(FileDescriptor.err);
     private final byte[] full;
 
@@ -53,8 +53,8 @@ public final class ExitWriter implements Runnable {
             Fingerprint fingerprint,
             SiteRegistry registry,
             CoverageLog coverage,
-            Marks marks,
-            PointCosts points) {
+            SnapshotRecorder marks,
+            InvocationCosts points) {
         this.vm = vm;
         this.out = out;
         this.threads = List.copyOf(threads);
@@ -71,7 +71,7 @@ public final class ExitWriter implements Runnable {
         try {
             write();
             // where it stays, a reader knows that the counts of this JVM are missing
-            Claim.release(out);
+            CountsFileLock.release(out);
         } catch (IOException e) {
             say(e.getMessage());
         } catch (SecurityException e) {
@@ -94,7 +94,7 @@ public final class ExitWriter implements Runnable {
             // the program's may be gone, or throw when they are read
             System.setProperties(properties);
             // the program may have deleted it
-            Claim.makeFolder(out);
+            CountsFileLock.makeFolder(out);
             CountsWriter.write(counts(), out);
         } finally {
             System.setProperties(ofProgram);
@@ -131,13 +131,13 @@ public final class ExitWriter implements Runnable {
     }
 
     private RawCounts counts() {
-        List<Image> images = marks.finish();
+        List<CounterSnapshot> images = marks.finish();
         missed();
         overflowed();
-        Naming naming = new Naming(registry.entries(), new TypeSizes(vm, coverage));
-        PathNaming paths = new PathNaming(naming, threads);
+        NameResolver naming = new NameResolver(registry.entries(), new TypeSizes(vm, coverage));
+        PathCountsBuilder paths = new PathCountsBuilder(naming, threads);
         List<Snapshot> snapshots = new ArrayList<>();
-        for (Image image : images) {
+        for (CounterSnapshot image : images) {
             snapshots.add(naming.snapshot(image, threads));
         }
         if (marks.pathsOfDeliveries) {
@@ -158,9 +158,9 @@ public final class ExitWriter implements Runnable {
                 points.counts());
     }
 
-    private static List<String> deliverers(Image exit) {
+    private static List<String> deliverers(CounterSnapshot exit) {
         Set<String> names = new LinkedHashSet<>();
-        for (ThreadImage thread : exit.threads()) {
+        for (ThreadSnapshot thread : exit.threads()) {
             if (thread.delivers) {
                 names.add(thread.name);
             }

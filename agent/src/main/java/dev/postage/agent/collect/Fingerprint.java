@@ -16,7 +16,7 @@ public final class Fingerprint {
     private final Instrumentation vm;
     private final String pinned;
     private final String unit;
-    private final Execution execution;
+    private final CompilerSettings execution;
     private final SortedMap<String, String> properties = new TreeMap<>();
 
     /**
@@ -29,7 +29,7 @@ public final class Fingerprint {
         this.vm = vm;
         this.pinned = pinned;
         this.unit = unit;
-        this.execution = new Execution(System.getProperty("java.vm.info", ""));
+        this.execution = new CompilerSettings(System.getProperty("java.vm.info", ""));
         for (String property : PROPERTIES) {
             properties.put(property, System.getProperty(property, "unknown"));
         }

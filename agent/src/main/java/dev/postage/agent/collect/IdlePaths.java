@@ -1,7 +1,7 @@
 package dev.postage.agent.collect;
 
-import dev.postage.agent.boot.PostageNode;
 import dev.postage.agent.boot.PostageTree;
+import dev.postage.agent.boot.PostageTreeNode;
 import java.util.HashMap;
 import java.util.Map;
 
@@ -10,15 +10,15 @@ final class IdlePaths {
     private IdlePaths() {}
 
     /** Notes them in both images. A thread that has ended in between has its counts on other paths then, and none is idle. */
-    static void find(Image earlier, Image later) {
-        Map<PostageNode, PathImage> byRoot = new HashMap<>();
-        for (ThreadImage thread : earlier.threads()) {
+    static void find(CounterSnapshot earlier, CounterSnapshot later) {
+        Map<PostageTreeNode, CallTreeSnapshot> byRoot = new HashMap<>();
+        for (ThreadSnapshot thread : earlier.threads()) {
             if (thread.paths.number > 0) {
                 byRoot.put(thread.paths.nodes[0], thread.paths);
             }
         }
-        for (ThreadImage thread : later.threads()) {
-            PathImage before = thread.paths.number > 0 ? byRoot.get(thread.paths.nodes[0]) : null;
+        for (ThreadSnapshot thread : later.threads()) {
+            CallTreeSnapshot before = thread.paths.number > 0 ? byRoot.get(thread.paths.nodes[0]) : null;
             if (before != null) {
                 before.idle = idle(before, thread.paths);
                 thread.paths.idle = before.idle;
@@ -27,7 +27,7 @@ final class IdlePaths {
     }
 
     /** Paths are only added, each behind its caller: those that both have stand in the same places. */
-    private static boolean[] idle(PathImage before, PathImage after) {
+    private static boolean[] idle(CallTreeSnapshot before, CallTreeSnapshot after) {
         boolean[] idle = new boolean[after.number];
         int place = 0;
         for (int i = 1; i < before.number; i++) {

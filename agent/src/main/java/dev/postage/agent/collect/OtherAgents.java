@@ -69,7 +69,7 @@ public final class OtherAgents {
     }
 
     private static boolean isOwn(String argument) {
-        return argument.startsWith(JAVA) && OwnJar.is(path(argument));
+        return argument.startsWith(JAVA) && AgentJarDetector.is(path(argument));
     }
 
     /** The VM starts native agents before all others, wherever they stand. */

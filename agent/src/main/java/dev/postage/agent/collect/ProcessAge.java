@@ -21,9 +21,9 @@ final class ProcessAge {
      */
     static long ms(long ofVmMs) {
         try {
-            String process = ShortFile.text("/proc/self/stat");
+            String process = SmallFileReader.text("/proc/self/stat");
             String[] values = process.substring(process.lastIndexOf(')') + 1).split(" ", START + 2);
-            String upSeconds = ShortFile.text("/proc/uptime").split(" ", 2)[0];
+            String upSeconds = SmallFileReader.text("/proc/uptime").split(" ", 2)[0];
             long upTicks = Long.parseLong(upSeconds.replace(".", ""));
             return Math.max(ofVmMs, (upTicks - Long.parseLong(values[START]) - 1) * TICK_MS);
         } catch (IOException | RuntimeException e) {

@@ -21,12 +21,12 @@ public final class CountsReader {
      */
     public static RawCounts read(Path file) throws IOException {
         byte[] octets = octets(file);
-        Cursor cursor = new Cursor(octets, 0, octets.length);
+        BlockInput cursor = new BlockInput(octets, 0, octets.length);
         checkHead(cursor);
         RawCountsBuilder builder = new RawCountsBuilder();
         int blocks = cursor.position();
         int end = checkBlocks(cursor, octets);
-        Cursor again = new Cursor(octets, blocks, end);
+        BlockInput again = new BlockInput(octets, blocks, end);
         while (again.remaining() > 0) {
             int type = again.octet("a block type");
             int length = again.count("octets of a block", 1);
@@ -47,7 +47,7 @@ public final class CountsReader {
         }
     }
 
-    private static void checkHead(Cursor cursor) throws CountsFormatException {
+    private static void checkHead(BlockInput cursor) throws CountsFormatException {
         if (!cursor.startsWith(CountsFormat.magic())) {
             throw new CountsFormatException(
                     0, "no counts file found: the eight octets a counts file begins with are missing");
@@ -61,7 +61,7 @@ public final class CountsReader {
     }
 
     /** Walks over the blocks without looking inside; answers where the end block begins. */
-    private static int checkBlocks(Cursor cursor, byte[] octets) throws CountsFormatException {
+    private static int checkBlocks(BlockInput cursor, byte[] octets) throws CountsFormatException {
         while (true) {
             int start = cursor.position();
             int type = cursor.octet("a block or the end block (the run may have been killed, or the disk be full)");
@@ -74,7 +74,7 @@ public final class CountsReader {
         }
     }
 
-    private static void checkEnd(Cursor cursor, int length, byte[] octets) throws CountsFormatException {
+    private static void checkEnd(BlockInput cursor, int length, byte[] octets) throws CountsFormatException {
         int start = cursor.position();
         if (length != CountsFormat.CHECKSUM_LENGTH) {
             throw new CountsFormatException(

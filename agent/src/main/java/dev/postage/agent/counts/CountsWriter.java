@@ -18,7 +18,7 @@ import java.util.zip.CRC32;
 public final class CountsWriter {
     private final OutputStream out;
     private final CRC32 checksum = new CRC32();
-    private final Payload payload = new Payload();
+    private final BlockOutput payload = new BlockOutput();
 
     private CountsWriter(OutputStream out) {
         this.out = out;
@@ -263,7 +263,7 @@ public final class CountsWriter {
     }
 
     private void head(int type, int length) throws IOException {
-        Payload head = new Payload();
+        BlockOutput head = new BlockOutput();
         head.octet(type);
         head.number(length);
         emit(head.octets(), head.length());

@@ -5,10 +5,10 @@ final class PathReader {
     /** Octets a path has at least: two indexes and its numbers. */
     private static final int SHORTEST = 2 + PathCounts.NUMBERS;
 
-    private final Cursor payload;
+    private final BlockInput payload;
     private final int methodNames;
 
-    PathReader(Cursor payload, int methodNames) {
+    PathReader(BlockInput payload, int methodNames) {
         this.payload = payload;
         this.methodNames = methodNames;
     }

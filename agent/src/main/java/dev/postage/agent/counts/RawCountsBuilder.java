@@ -18,7 +18,7 @@ final class RawCountsBuilder {
     private Optional<List<String>> deliverers = Optional.empty();
     private Optional<List<PointCounts>> points = Optional.empty();
 
-    void block(int type, Cursor payload) throws CountsFormatException {
+    void block(int type, BlockInput payload) throws CountsFormatException {
         int start = payload.position();
         switch (type) {
             case CountsFormat.FINGERPRINT -> fingerprint = once(fingerprint, fingerprint(payload), start);
@@ -58,13 +58,13 @@ final class RawCountsBuilder {
                 points.orElse(List.of()));
     }
 
-    private Snapshot snapshot(Cursor payload, int start) throws CountsFormatException {
+    private Snapshot snapshot(BlockInput payload, int start) throws CountsFormatException {
         int methodCount = present(methods, "methods", start).size();
         int typeCount = present(types, "types", start).size();
         return new SnapshotReader(payload, methodCount, typeCount).snapshot();
     }
 
-    private void handovers(Cursor payload, int start) throws CountsFormatException {
+    private void handovers(BlockInput payload, int start) throws CountsFormatException {
         if (snapshots.isEmpty()) {
             throw new CountsFormatException(start, "no snapshot block found before this point");
         }
@@ -87,7 +87,7 @@ final class RawCountsBuilder {
         return value.get();
     }
 
-    private static SortedMap<String, String> fingerprint(Cursor payload) throws CountsFormatException {
+    private static SortedMap<String, String> fingerprint(BlockInput payload) throws CountsFormatException {
         int count = payload.count("fingerprint entries", 2);
         SortedMap<String, String> entries = new TreeMap<>();
         for (int i = 0; i < count; i++) {
@@ -101,7 +101,7 @@ final class RawCountsBuilder {
         return entries;
     }
 
-    private static Coverage coverage(Cursor payload) throws CountsFormatException {
+    private static Coverage coverage(BlockInput payload) throws CountsFormatException {
         return new Coverage(
                 payload.number("classes counted"),
                 payload.number("methods counted"),
@@ -111,7 +111,7 @@ final class RawCountsBuilder {
                 uncounted(payload, "failed classes"));
     }
 
-    private static List<Coverage.Uncounted> uncounted(Cursor payload, String what) throws CountsFormatException {
+    private static List<Coverage.Uncounted> uncounted(BlockInput payload, String what) throws CountsFormatException {
         int count = payload.count(what, 2);
         List<Coverage.Uncounted> classes = new ArrayList<>(count);
         for (int i = 0; i < count; i++) {
@@ -120,7 +120,7 @@ final class RawCountsBuilder {
         return classes;
     }
 
-    private static List<MethodName> methods(Cursor payload) throws CountsFormatException {
+    private static List<MethodName> methods(BlockInput payload) throws CountsFormatException {
         int count = payload.count("methods", 3);
         List<MethodName> methods = new ArrayList<>(count);
         for (int i = 0; i < count; i++) {
@@ -130,7 +130,7 @@ final class RawCountsBuilder {
         return methods;
     }
 
-    private static String className(Cursor payload, List<MethodName> before) throws CountsFormatException {
+    private static String className(BlockInput payload, List<MethodName> before) throws CountsFormatException {
         int start = payload.position();
         long kind = payload.number("the class of a method");
         if (kind == 1) {
@@ -142,7 +142,7 @@ final class RawCountsBuilder {
         return before.get(before.size() - 1).className();
     }
 
-    private static List<PointCounts> points(Cursor payload) throws CountsFormatException {
+    private static List<PointCounts> points(BlockInput payload) throws CountsFormatException {
         int count = payload.count("delivery points", 18);
         List<PointCounts> points = new ArrayList<>(count);
         for (int i = 0; i < count; i++) {
@@ -162,17 +162,17 @@ final class RawCountsBuilder {
         return points;
     }
 
-    private static void sourceNames(Cursor payload, List<PointCounts> points) throws CountsFormatException {
+    private static void sourceNames(BlockInput payload, List<PointCounts> points) throws CountsFormatException {
         for (int i = 0; i < points.size(); i++) {
             points.set(i, points.get(i).named(payload.text("a source name")));
         }
     }
 
-    private static PointCounts.Cost cost(Cursor payload) throws CountsFormatException {
+    private static PointCounts.Cost cost(BlockInput payload) throws CountsFormatException {
         return new PointCounts.Cost(payload.number("instructions"), payload.number("blocks"), payload.number("bytes"));
     }
 
-    private static List<String> texts(Cursor payload, String all, String each) throws CountsFormatException {
+    private static List<String> texts(BlockInput payload, String all, String each) throws CountsFormatException {
         int count = payload.count(all, 1);
         List<String> texts = new ArrayList<>(count);
         for (int i = 0; i < count; i++) {

@@ -5,11 +5,11 @@ import java.util.List;
 
 /** Reads one snapshot block; an index into a list of names that is not there never leaves this class. */
 final class SnapshotReader {
-    private final Cursor payload;
+    private final BlockInput payload;
     private final int methodNames;
     private final int typeNames;
 
-    SnapshotReader(Cursor payload, int methodNames, int typeNames) {
+    SnapshotReader(BlockInput payload, int methodNames, int typeNames) {
         this.payload = payload;
         this.methodNames = methodNames;
         this.typeNames = typeNames;

@@ -32,12 +32,12 @@ public record FastMode(List<String> intrinsics) {
      */
     public static FastMode of(Path home, int feature) throws InterpreterOnlyException {
         if (!knows(feature)) {
-            return new FastMode(IntrinsicsOff.of(VmLibrary.in(home)));
+            return new FastMode(DisabledIntrinsics.of(LibJvm.in(home)));
         }
         List<String> listed = intrinsics(feature);
         try {
-            VmLibrary vm = VmLibrary.in(home);
-            return new FastMode(vm.intrinsics().containsAll(listed) ? listed : IntrinsicsOff.of(vm));
+            LibJvm vm = LibJvm.in(home);
+            return new FastMode(vm.intrinsics().containsAll(listed) ? listed : DisabledIntrinsics.of(vm));
         } catch (InterpreterOnlyException unreadable) {
             return new FastMode(listed);
         }

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.postage.agent.counts.CountsReader;
 import dev.postage.agent.counts.RawCounts;
-import dev.postage.agent.flags.ChildFlags;
+import dev.postage.agent.flags.MeasuredJvmFlags;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -28,7 +28,7 @@ record ChildRun(TestJdk jdk, List<String> flags, List<String> agentOptions, Stri
      * all objects, because chains in hash tables hang on it, and the agent's own objects would shift it.
      */
     static final List<String> COMMON_FLAGS = Stream.concat(
-                    Mode.words(ChildFlags.of(List.of(), List.of())).stream(),
+                    Mode.words(MeasuredJvmFlags.of(List.of(), List.of())).stream(),
                     Stream.of("-Xverify:all", "-XX:hashCode=2"))
             .toList();
 

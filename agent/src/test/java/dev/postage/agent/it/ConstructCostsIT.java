@@ -30,7 +30,7 @@ class ConstructCostsIT {
 
     private final TestJdk jdk = TestJdk.tested();
 
-    private KeptAnswers kept;
+    private RecordedAnswers kept;
     private ConstructRun run;
     private SteadyCosts oracle;
 
@@ -39,8 +39,8 @@ class ConstructCostsIT {
         Path classes = Files.createDirectory(folder.resolve("classes"));
         ConstructClasses.compile(jdk, classes);
         run = new ConstructRun(jdk, classes, folder);
-        kept = KeptAnswers.read(PACKAGE, jdk.feature());
-        boolean hold = kept.holdFor(jdk.build(), run.state().digest()) && !KeptAnswers.refreshing();
+        kept = RecordedAnswers.read(PACKAGE, jdk.feature());
+        boolean hold = kept.holdFor(jdk.build(), run.state().digest()) && !RecordedAnswers.refreshing();
         oracle = hold
                 ? new SteadyCosts(stated(), new TreeMap<>())
                 : SteadyCosts.of(run.underOracle(), ConstructRun.TIMES);
@@ -72,12 +72,13 @@ class ConstructCostsIT {
 
     @Test
     void equalsWhatIsWrittenDown() throws IOException {
-        if (KeptAnswers.refreshing()) {
+        if (RecordedAnswers.refreshing()) {
             boolean inComments = StatedCost.holds(jdk.feature());
             if (inComments) {
                 ConstructComments.write(jdk.feature(), oracle.costs());
             }
-            kept = new KeptAnswers(jdk.build(), run.state().digest(), inComments ? new TreeMap<>() : oracle.costs());
+            kept = new RecordedAnswers(
+                    jdk.build(), run.state().digest(), inComments ? new TreeMap<>() : oracle.costs());
             kept.write(PACKAGE, jdk.feature());
         }
         // costs of library calls change with the JDK's version

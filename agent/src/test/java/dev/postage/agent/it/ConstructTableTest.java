@@ -72,7 +72,7 @@ class ConstructTableTest {
     @Test
     void isWrittenDown() throws IOException {
         String page = CostsPage.of(
-                ConstructFile.of(25), KeptAnswers.read("constructs", 21).costs());
+                ConstructFile.of(25), RecordedAnswers.read("constructs", 21).costs());
         if (Boolean.getBoolean("golden.refresh")) {
             Files.writeString(PAGE, page);
         }

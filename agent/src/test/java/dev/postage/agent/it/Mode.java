@@ -1,9 +1,9 @@
 package dev.postage.agent.it;
 
-import dev.postage.agent.flags.ChildFlags;
 import dev.postage.agent.flags.FastMode;
 import dev.postage.agent.flags.Flag;
 import dev.postage.agent.flags.InterpreterOnlyException;
+import dev.postage.agent.flags.MeasuredJvmFlags;
 import java.util.List;
 import java.util.TreeSet;
 
@@ -13,7 +13,7 @@ enum Mode {
     INTERPRETER {
         @Override
         List<String> flags(int feature) {
-            return words(ChildFlags.interpreted());
+            return words(MeasuredJvmFlags.interpreted());
         }
 
         @Override

@@ -41,7 +41,7 @@ final class PinnedBase {
                                     + ",pin=on,unit=instructions,woven=" + woven,
                             "-cp",
                             ChildRun.AGENT.toString(),
-                            "dev.postage.agent.JdkLoader"));
+                            "dev.postage.agent.JdkClassPreloader"));
         }
         return woven;
     }

@@ -28,8 +28,8 @@ final class ProgramAnswers {
         this.jdk = jdk;
         this.folder = folder;
         this.fixed = new CountedState(OracleRun.flags(jdk), files(jdk)).digest();
-        KeptAnswers found = KeptAnswers.read(PACKAGE, jdk.feature());
-        boolean hold = found.holdFor(jdk.build(), fixed) && !KeptAnswers.refreshing();
+        RecordedAnswers found = RecordedAnswers.read(PACKAGE, jdk.feature());
+        boolean hold = found.holdFor(jdk.build(), fixed) && !RecordedAnswers.refreshing();
         this.kept = hold ? found.costs() : new TreeMap<>();
         if (!hold) {
             System.out.println("The independent count runs: what is kept of it is not for " + jdk.build()
@@ -59,7 +59,7 @@ final class ProgramAnswers {
             counts = OracleRun.of(jdk, subject, Files.createTempDirectory(folder, "oracle"));
             assertSettled(counts, subject.units());
             taken.put(subject, counts);
-            if (KeptAnswers.refreshing() && taken.keySet().containsAll(Subject.all())) {
+            if (RecordedAnswers.refreshing() && taken.keySet().containsAll(Subject.all())) {
                 keep();
             }
         }
@@ -77,6 +77,6 @@ final class ProgramAnswers {
         for (Subject subject : Subject.all()) {
             costs.put(subject.toString(), of(subject));
         }
-        new KeptAnswers(jdk.build(), fixed, costs).write(PACKAGE, jdk.feature());
+        new RecordedAnswers(jdk.build(), fixed, costs).write(PACKAGE, jdk.feature());
     }
 }

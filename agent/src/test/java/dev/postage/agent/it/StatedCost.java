@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
 record StatedCost(Cost on17, Cost on25) {
     private static final Pattern NUMBERS = Pattern.compile("(\\d+)|(\\d+) \\| (\\d+)");
 
-    /** Whether comments hold costs on this JDK; those on others stand in a file of their own, see {@link KeptAnswers}. */
+    /** Whether comments hold costs on this JDK; those on others stand in a file of their own, see {@link RecordedAnswers}. */
     static boolean holds(int feature) {
         return feature == 17 || feature == 25;
     }

@@ -40,7 +40,7 @@ public record BaselineFile(String name, boolean exists, SortedMap<String, Record
     public BaselineFile keeping(BaselineFile earlier) {
         TreeMap<String, Recorded> all = new TreeMap<>(earlier.scenarios);
         scenarios.forEach(
-                (scenario, now) -> all.merge(scenario, now, (before, same) -> new Renewal(before, now).recorded()));
+                (scenario, now) -> all.merge(scenario, now, (before, same) -> new EntryUpdate(before, now).recorded()));
         return new BaselineFile(name, exists, all);
     }
 

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 
 /**
  * The folder of baseline files, one text file per name, made to be reviewed. Each is replaced as a whole or not at all. What
- * {@link Details} keeps beside them is for comparisons on the same machine.
+ * {@link DetailFiles} keeps beside them is for comparisons on the same machine.
  */
 public final class Baselines {
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,99}");
@@ -107,7 +107,7 @@ public final class Baselines {
         Path file = file(name);
         try {
             BaselineFile kept = new BaselineReader(name, file.toString()).read(TextFile.octets(file));
-            return new Details(folder).completed(kept);
+            return new DetailFiles(folder).completed(kept);
         } catch (NoSuchFileException e) {
             return BaselineFile.missing(name);
         }
@@ -140,7 +140,7 @@ public final class Baselines {
      */
     public void delete(String name) throws IOException {
         Files.deleteIfExists(file(name));
-        new Details(folder).write(BaselineFile.missing(name));
+        new DetailFiles(folder).write(BaselineFile.missing(name));
     }
 
     /**
@@ -164,7 +164,7 @@ public final class Baselines {
         Path file = file(baseline.name());
         Files.createDirectories(folder);
         OutputFile.write(file, OutlineWriter.text(baseline));
-        new Details(folder).write(baseline);
+        new DetailFiles(folder).write(baseline);
         return file;
     }
 }

@@ -99,7 +99,7 @@ final class OutlineSection {
      * @throws IllegalArgumentException if a number is missing or out of its range
      */
     Recorded recorded(Map<String, String> common) {
-        long messages = PerMessage.read(words("messages").get(0), 1);
+        long messages = PerMessageFormat.read(words("messages").get(0), 1);
         if (messages < 1) {
             throw new IllegalArgumentException(
                     "has " + messages + " messages, expected at least 1: save the baseline again");
@@ -120,7 +120,7 @@ final class OutlineSection {
         for (List<String> words : named) {
             String name = Token.read(words.get(1));
             if (words.get(0).equals("package")) {
-                methods.put(Outline.ofPackage(name), counts(words.subList(2, 5), messages));
+                methods.put(PackageSummary.ofPackage(name), counts(words.subList(2, 5), messages));
             } else if (words.get(0).equals("method")) {
                 MethodKey method = new MethodKey(name, Token.read(words.get(2)), Token.read(words.get(3)));
                 methods.put(method, counts(words.subList(4, 7), messages));
@@ -133,8 +133,10 @@ final class OutlineSection {
         TreeMap<String, Allocation> types = new TreeMap<>();
         for (List<String> words : named) {
             if (words.get(0).equals("type")) {
-                long blocks = PerMessage.read(words.get(2), messages);
-                types.put(Token.read(words.get(1)), new Allocation(blocks, PerMessage.read(words.get(3), messages)));
+                long blocks = PerMessageFormat.read(words.get(2), messages);
+                types.put(
+                        Token.read(words.get(1)),
+                        new Allocation(blocks, PerMessageFormat.read(words.get(3), messages)));
             }
         }
         return types;
@@ -164,8 +166,8 @@ final class OutlineSection {
 
     private static Counts counts(List<String> words, long messages) {
         return new Counts(
-                PerMessage.read(words.get(0), messages),
-                PerMessage.read(words.get(1), messages),
-                PerMessage.read(words.get(2), messages));
+                PerMessageFormat.read(words.get(0), messages),
+                PerMessageFormat.read(words.get(1), messages),
+                PerMessageFormat.read(words.get(2), messages));
     }
 }

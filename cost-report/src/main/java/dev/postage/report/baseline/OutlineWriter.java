@@ -87,20 +87,20 @@ final class OutlineWriter {
         recorded.types()
                 .forEach((type, allocated) -> line(
                         "type",
-                        Token.written(type) + " " + PerMessage.written(allocated.blocks(), messages) + " "
-                                + PerMessage.written(allocated.bytes(), messages)));
+                        Token.written(type) + " " + PerMessageFormat.written(allocated.blocks(), messages) + " "
+                                + PerMessageFormat.written(allocated.bytes(), messages)));
         fingerprint(recorded.fingerprint(), common);
     }
 
     /** Those of the program first. */
     private void methods(SortedMap<MethodKey, Counts> methods, long messages) {
         methods.forEach((method, counts) -> {
-            if (!Outline.isPackage(method)) {
+            if (!PackageSummary.isPackage(method)) {
                 line("method", names(method) + " " + each(counts, messages));
             }
         });
         methods.forEach((method, counts) -> {
-            if (Outline.isPackage(method)) {
+            if (PackageSummary.isPackage(method)) {
                 line("package", Token.written(method.className()) + " " + each(counts, messages));
             }
         });
@@ -144,8 +144,8 @@ final class OutlineWriter {
     }
 
     private static String each(Counts counts, long messages) {
-        return PerMessage.written(counts.instructions(), messages) + " "
-                + PerMessage.written(counts.blocks(), messages) + " "
-                + PerMessage.written(counts.bytes(), messages);
+        return PerMessageFormat.written(counts.instructions(), messages) + " "
+                + PerMessageFormat.written(counts.blocks(), messages) + " "
+                + PerMessageFormat.written(counts.bytes(), messages);
     }
 }

@@ -101,36 +101,36 @@ public record Recorded(
 
     /** Later methods in the way in which these are kept, so that the two can be compared name by name. */
     public SortedMap<MethodKey, Counts> methodsLikeThese(Map<MethodKey, Counts> later) {
-        return Outline.methodsLike(methods, later);
+        return PackageSummary.methodsLike(methods, later);
     }
 
     /** Later types in the way in which these are kept. */
     public SortedMap<String, Allocation> typesLikeThese(Map<String, Allocation> later) {
-        return Outline.typesLike(types, later);
+        return PackageSummary.typesLike(types, later);
     }
 
     /** What a method cost; empty when only its package is known. */
     public Optional<Counts> method(MethodKey method) {
-        return Outline.like(methods, method).equals(method)
+        return PackageSummary.like(methods, method).equals(method)
                 ? Optional.of(methods.getOrDefault(method, Counts.ZERO))
                 : Optional.empty();
     }
 
     /** What was allocated of a type; empty when only its package is known, or no type at all. */
     public Optional<Allocation> type(String type) {
-        return !types.isEmpty() && Outline.like(types, type).equals(type)
+        return !types.isEmpty() && PackageSummary.like(types, type).equals(type)
                 ? Optional.of(types.getOrDefault(type, Allocation.ZERO))
                 : Optional.empty();
     }
 
     /** Whether the method belongs to the measured program, and not to a library or the JDK. */
     public boolean isOwn(MethodKey method) {
-        return !Outline.isPackage(method) && new Outline(fingerprint).isOwn(method.className());
+        return !PackageSummary.isPackage(method) && new PackageSummary(fingerprint).isOwn(method.className());
     }
 
     /** Whether each method and type is known by its own name. */
     boolean isWhole() {
-        return !Outline.isOutline(methods, types);
+        return !PackageSummary.isOutline(methods, types);
     }
 
     /** The same with methods and types as a file keeps them that people review. */
@@ -138,7 +138,7 @@ public record Recorded(
         if (!isWhole()) {
             return this;
         }
-        Outline outline = new Outline(fingerprint);
+        PackageSummary outline = new PackageSummary(fingerprint);
         return with(outline.methods(methods), outline.types(types));
     }
 

@@ -1,13 +1,13 @@
 package dev.postage.report.cli;
 
-import dev.postage.report.bench.Watcher;
+import dev.postage.report.bench.ProgressListener;
 import me.tongfei.progressbar.ConsoleProgressBarConsumer;
 import me.tongfei.progressbar.ProgressBar;
 import me.tongfei.progressbar.ProgressBarBuilder;
 import me.tongfei.progressbar.ProgressBarStyle;
 
 /** Tells a person how far throughput runs are, and how much time is left; nothing where nobody looks. */
-interface BenchProgress extends Watcher, AutoCloseable {
+interface BenchProgress extends ProgressListener, AutoCloseable {
 
     @Override
     void close();

@@ -51,8 +51,8 @@ record Console(
         return new Console(
                 stream(FileDescriptor.out),
                 stream(FileDescriptor.err),
-                Terminals.OUT.isTerminal(),
-                Terminals.ERR.isTerminal(),
+                StandardStream.OUT.isTerminal(),
+                StandardStream.ERR.isTerminal(),
                 UserLocale.environment(),
                 Path.of("").toAbsolutePath());
     }
@@ -76,7 +76,7 @@ record Console(
     int width() {
         // shells keep the variable to themselves, and others set it for what they start
         return columns(environment.getOrDefault("COLUMNS", ""))
-                .or(() -> errIsTerminal ? columns(Terminals.ERR.size()) : Optional.empty())
+                .or(() -> errIsTerminal ? columns(StandardStream.ERR.size()) : Optional.empty())
                 .orElse(USUAL_WIDTH);
     }
 

@@ -1,6 +1,6 @@
 package dev.postage.report.cli;
 
-import dev.postage.report.releases.ShellWords;
+import dev.postage.report.releases.ShellQuoting;
 import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -77,7 +77,7 @@ record Invocation(List<String> launcher, List<String> arguments) {
 
     @Override
     public String toString() {
-        return ShellWords.join(
+        return ShellQuoting.join(
                 Stream.concat(launcher.stream(), arguments.stream()).toList());
     }
 }

@@ -102,8 +102,8 @@ final class JvmOptions {
     }
 
     /** What tells how a measurement goes on, in a way that fits beside what the programs print. */
-    Progress progress(Console console) {
-        return showsOutput ? Progress.lines(console) : Progress.bar(console);
+    ConsoleProgress progress(Console console) {
+        return showsOutput ? ConsoleProgress.lines(console) : ConsoleProgress.bar(console);
     }
 
     private ChildJvm jvm(Console console, Optional<String> recorded) throws LaunchException {

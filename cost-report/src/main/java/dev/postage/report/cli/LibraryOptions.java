@@ -2,15 +2,15 @@ package dev.postage.report.cli;
 
 import dev.postage.report.launch.Cleanup;
 import dev.postage.report.launch.LaunchException;
-import dev.postage.report.launch.RunFolder;
 import dev.postage.report.launch.ScenarioPlan;
+import dev.postage.report.launch.TempFolder;
 import dev.postage.report.releases.Dependency;
 import dev.postage.report.releases.Library;
 import dev.postage.report.releases.Maven;
 import dev.postage.report.releases.Repositories;
-import dev.postage.report.upgrade.LibraryUser;
-import dev.postage.report.upgrade.Meter;
-import dev.postage.report.upgrade.Releases;
+import dev.postage.report.upgrade.ClientProgram;
+import dev.postage.report.upgrade.ProgramMeter;
+import dev.postage.report.upgrade.ReleaseMeasurements;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -52,18 +52,19 @@ final class LibraryOptions {
      *
      * @param named the releases that the user has named, which are checked here
      */
-    Releases releases(String name, List<String> named, ScenarioPlan plan, Meter meter, Console console, Cleanup cleanup)
+    ReleaseMeasurements releases(
+            String name, List<String> named, ScenarioPlan plan, ProgramMeter meter, Console console, Cleanup cleanup)
             throws LaunchException {
         Library library = parsed(name, Library::parse);
         named.forEach(release -> parsed(release, text -> Dependency.release(library, text)));
         List<Dependency> dependencies =
                 others.stream().map(other -> parsed(other, Dependency::parse)).toList();
         Maven maven = Maven.installed(console.environment(), console.directory());
-        return new Releases(
-                new LibraryUser(library, plan, sources, preparation),
-                new Repositories(library, dependencies, maven, RunFolder.make(cleanup), cleanup),
+        return new ReleaseMeasurements(
+                new ClientProgram(library, plan, sources, preparation),
+                new Repositories(library, dependencies, maven, TempFolder.make(cleanup), cleanup),
                 meter,
-                RunFolder.make(cleanup),
+                TempFolder.make(cleanup),
                 cleanup);
     }
 

@@ -7,9 +7,9 @@ import dev.postage.report.files.TextFile;
 import dev.postage.report.render.chart.CostChart;
 import dev.postage.report.render.ci.BenchmarkJson;
 import dev.postage.report.render.ci.JUnitXml;
-import dev.postage.report.render.html.ReportPage;
-import dev.postage.report.render.markdown.ReportMarkdown;
-import dev.postage.report.render.table.ReportTable;
+import dev.postage.report.render.html.HtmlReport;
+import dev.postage.report.render.markdown.MarkdownReport;
+import dev.postage.report.render.terminal.TerminalReport;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -111,11 +111,11 @@ final class Merge implements Callable<Integer> {
         ReportDocument report = ReportDocument.merged(reports);
         if (!quiet) {
             console.summary()
-                    .printAllButLastLine(console.out(), ReportTable.render(report, console.coloured(console.out())));
+                    .printAllButLastLine(console.out(), TerminalReport.render(report, console.coloured(console.out())));
         }
-        write(page, ReportPage.render(report, List.of()));
+        write(page, HtmlReport.render(report, List.of()));
         write(json, report.json());
-        String comment = ReportMarkdown.render(report);
+        String comment = MarkdownReport.render(report);
         write(markdown, comment);
         new JobSummary(console).add(comment);
         write(chart, CostChart.svg("What one message costs, in instructions", reports));

@@ -62,7 +62,7 @@ final class Postage implements Runnable {
 
     private static int executed(Console console, Cleanup cleanup, String... arguments) {
         try (cleanup) {
-            for (PassedOn command : PassedOn.values()) {
+            for (DelegatedCommand command : DelegatedCommand.values()) {
                 if (arguments.length > 0 && arguments[0].equals(command.word())) {
                     return command.run(List.of(arguments).subList(1, arguments.length), console, cleanup);
                 }
@@ -73,23 +73,23 @@ final class Postage implements Runnable {
 
     static CommandLine commandLine(Console console, Cleanup cleanup) {
         CommandLine line = new CommandLine(new Postage())
-                .addSubcommand(new BenchCode(console, cleanup))
-                .addSubcommand(new Count(console, cleanup))
-                .addSubcommand(new Init(console, cleanup))
-                .addSubcommand(new Flame(console, cleanup))
-                .addSubcommand(new PageCommand(console))
+                .addSubcommand(new BenchCodeCommand(console, cleanup))
+                .addSubcommand(new CountCommand(console, cleanup))
+                .addSubcommand(new InitCommand(console, cleanup))
+                .addSubcommand(new FlameCommand(console, cleanup))
+                .addSubcommand(new ReportCommand(console))
                 .addSubcommand(new Read(console))
-                .addSubcommand(new Bench(console, cleanup))
-                .addSubcommand(new Profile(console, cleanup))
-                .addSubcommand(new Upgrade(console, cleanup))
+                .addSubcommand(new BenchCommand(console, cleanup))
+                .addSubcommand(new ProfileCommand(console, cleanup))
+                .addSubcommand(new UpgradeCommand(console, cleanup))
                 .addSubcommand(new Merge(console))
-                .addSubcommand(new ListScenarios(console))
+                .addSubcommand(new ListScenariosCommand(console))
                 .addSubcommand(new TestMethod(console, cleanup, System.in));
-        for (PassedOn command : PassedOn.values()) {
+        for (DelegatedCommand command : DelegatedCommand.values()) {
             line.addSubcommand(command.word(), command.listed());
         }
         ExitCodeHelp.add(line);
-        Failures failures = new Failures(console);
+        FailureHandler failures = new FailureHandler(console);
         return line.setOut(new PrintWriter(console.out(), true, StandardCharsets.UTF_8))
                 .setErr(new PrintWriter(console.err(), true, StandardCharsets.UTF_8))
                 .setColorScheme(CommandLine.Help.defaultColorScheme(
@@ -111,7 +111,7 @@ final class Postage implements Runnable {
     @Override
     public void run() {
         throw new ParameterException(
-                spec.commandLine(), "no command found, expected one of " + Failures.commands(spec.commandLine()));
+                spec.commandLine(), "no command found, expected one of " + FailureHandler.commands(spec.commandLine()));
     }
 
     /** The version with which Maven has packed this class. */

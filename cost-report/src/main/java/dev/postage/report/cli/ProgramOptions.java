@@ -2,7 +2,7 @@ package dev.postage.report.cli;
 
 import dev.postage.report.launch.Clock;
 import dev.postage.report.launch.Inputs;
-import dev.postage.report.launch.JavaWords;
+import dev.postage.report.launch.JavaArguments;
 import dev.postage.report.launch.LaunchException;
 import dev.postage.report.launch.Program;
 import dev.postage.report.launch.ScenarioPlan;
@@ -96,7 +96,7 @@ final class ProgramOptions {
      * @param words what was typed after {@code --}
      */
     ScenarioPlan plan(List<String> words, Console console) {
-        String name = new JavaWords(words)
+        String name = new JavaArguments(words)
                 .entry()
                 .orElseThrow(() -> wrong("no class or jar found after '--', expected"
                         + " what is typed after 'java', as in: " + example()));

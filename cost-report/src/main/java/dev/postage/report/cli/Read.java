@@ -12,8 +12,8 @@ import dev.postage.report.points.PointJudge;
 import dev.postage.report.points.PointReport;
 import dev.postage.report.points.PointsReader;
 import dev.postage.report.render.markdown.PointMarkdown;
-import dev.postage.report.render.table.PointTable;
-import dev.postage.report.render.text.Words;
+import dev.postage.report.render.terminal.PointTable;
+import dev.postage.report.render.text.PlainText;
 import dev.postage.report.verdict.LimitException;
 import dev.postage.report.verdict.ScopedLimit;
 import java.io.IOException;
@@ -141,7 +141,7 @@ final class Read implements Callable<Integer> {
         CountedPoints counted = PointsReader.read(found);
         if (counted.points().isEmpty()) {
             throw new IOException("no test and no delivery point found in "
-                    + Words.counted(found.size(), "counts file")
+                    + PlainText.counted(found.size(), "counts file")
                     + ", expected one that ran: name others to the agent with test=package.Class#method or"
                     + " delivery=package.Class#method; it tells none apart with apart=off or pin=on");
         }

@@ -5,11 +5,11 @@ import dev.postage.report.baseline.Baselines;
 import dev.postage.report.cost.Cost;
 import dev.postage.report.document.ReportDocument;
 import dev.postage.report.files.OutputFile;
-import dev.postage.report.render.markdown.ReportMarkdown;
-import dev.postage.report.render.table.RenewalTable;
-import dev.postage.report.render.table.ReportTable;
+import dev.postage.report.render.markdown.MarkdownReport;
+import dev.postage.report.render.terminal.RenewalTable;
+import dev.postage.report.render.terminal.TerminalReport;
+import dev.postage.report.verdict.BaselineUpdate;
 import dev.postage.report.verdict.Judged;
-import dev.postage.report.verdict.Renewed;
 import dev.postage.report.verdict.Report;
 import dev.postage.report.verdict.Verdict;
 import java.io.IOException;
@@ -57,17 +57,17 @@ final class ReportWriter {
         ReportDocument document = ReportDocument.of(report);
         boolean jsonOnOut = wanted.json().filter(STANDARD_OUTPUT::equals).isPresent();
         PrintStream table = jsonOnOut ? console.err() : console.out();
-        console.summary().printAllButLastLine(table, ReportTable.render(document, console.coloured(table)));
+        console.summary().printAllButLastLine(table, TerminalReport.render(document, console.coloured(table)));
         if (wanted.renews()) {
             String name = wanted.baseline().orElseThrow();
             BaselineFile before = baselines.read(name);
-            List<Renewed> renewed = report.judged().stream()
-                    .map(judged -> Renewed.of(before, judged.cost()))
+            List<BaselineUpdate> renewed = report.judged().stream()
+                    .map(judged -> BaselineUpdate.of(before, judged.cost()))
                     .toList();
             table.print(RenewalTable.render(name, renewed, console.coloured(table)));
         }
         table.flush();
-        String markdown = ReportMarkdown.render(document);
+        String markdown = MarkdownReport.render(document);
         new JobSummary(console).add(markdown);
         if (jsonOnOut) {
             console.out().print(document.json());

@@ -4,12 +4,12 @@ import dev.postage.report.baseline.BaselineFile;
 import dev.postage.report.baseline.Recorded;
 import dev.postage.report.document.ReportDocument;
 import dev.postage.report.files.OutputFile;
-import dev.postage.report.junit.Predecessor;
+import dev.postage.report.junit.RenameDetector;
 import dev.postage.report.junit.TestBaselines;
 import dev.postage.report.junit.TestEntry;
 import dev.postage.report.launch.Cleanup;
 import dev.postage.report.launch.LaunchException;
-import dev.postage.report.render.table.TestText;
+import dev.postage.report.render.terminal.TestOutput;
 import dev.postage.report.verdict.ExitCode;
 import dev.postage.report.verdict.Judge;
 import dev.postage.report.verdict.Judged;
@@ -70,7 +70,7 @@ final class TestMethod implements Callable<Integer> {
         for (TestEntry entry : asked.baselines().entries(asked.removals())) {
             asked.baselines().remove(entry);
             console.out()
-                    .println(TestText.removed(entry.name(), entry.recorded().figures()));
+                    .println(TestOutput.removed(entry.name(), entry.recorded().figures()));
         }
         return 0;
     }
@@ -82,7 +82,7 @@ final class TestMethod implements Callable<Integer> {
         List<String> settings = asked.settings(entry);
         ScenarioResult result = meter.measure(settings, writes);
         if (entry.isEmpty() && result instanceof Judged measured) {
-            entry = new Predecessor(asked.name(), asked.labels(), asked.body(), Recorded.of(measured.cost()))
+            entry = new RenameDetector(asked.name(), asked.labels(), asked.body(), Recorded.of(measured.cost()))
                     .among(asked.baselines().entries(asked.obsolete()));
             if (!asked.settings(entry).equals(settings)) {
                 settings = asked.settings(entry);
@@ -90,8 +90,8 @@ final class TestMethod implements Callable<Integer> {
             }
         }
         int exitCode = result instanceof Judged measured ? conclude(asked, measured, entry) : report(asked, result);
-        Failures.lastLines(console.out(), meter.lastLines());
-        TestText.settings(settings, asked.needsSettings()).ifPresent(console.out()::println);
+        FailureHandler.lastLines(console.out(), meter.lastLines());
+        TestOutput.settings(settings, asked.needsSettings()).ifPresent(console.out()::println);
         return exitCode;
     }
 
@@ -112,7 +112,7 @@ final class TestMethod implements Callable<Integer> {
         int exitCode = report(asked, judged);
         Optional<TestEntry> renamed = entry.filter(found -> !found.name().equals(name));
         if (renamed.isPresent()) {
-            console.out().println(TestText.renamed(renamed.get().name(), exitCode == 0));
+            console.out().println(TestOutput.renamed(renamed.get().name(), exitCode == 0));
             if (exitCode == 0 && mayRecord(asked)) {
                 succeed(asked, measured, renamed.get(), before.orElseThrow());
             }
@@ -152,8 +152,8 @@ final class TestMethod implements Callable<Integer> {
                                 .steady()
                                 .equals(measured.cost().figures().steady()))
                 .ifPresent(entry -> console.out()
-                        .println(
-                                TestText.replaced(entry.name(), entry.recorded().figures())));
+                        .println(TestOutput.replaced(
+                                entry.name(), entry.recorded().figures())));
         write(asked, Recorded.of(measured.cost()), replaced);
         return exitCode;
     }
@@ -192,7 +192,7 @@ final class TestMethod implements Callable<Integer> {
             Files.createDirectories(asked.json().get().toAbsolutePath().getParent());
             OutputFile.write(asked.json().get(), document.json());
         }
-        console.out().print(TestText.render(document));
+        console.out().print(TestOutput.render(document));
         console.out().flush();
         return report.exitCode() == ExitCode.IMPROVED ? 0 : report.exitCode().code();
     }

@@ -1,8 +1,8 @@
 package dev.postage.report.cli;
 
-import dev.postage.report.bench.Effort;
-import dev.postage.report.bench.Offer;
-import dev.postage.report.bench.Stage;
+import dev.postage.report.bench.BenchSettings;
+import dev.postage.report.bench.Capabilities;
+import dev.postage.report.bench.Testbed;
 import dev.postage.report.bench.result.Conditions;
 import dev.postage.report.config.Configuration;
 import dev.postage.report.config.ThroughputPrograms;
@@ -12,7 +12,7 @@ import dev.postage.report.launch.LaunchException;
 import dev.postage.report.launch.PlainJvm;
 import dev.postage.report.launch.Program;
 import dev.postage.report.launch.ScenarioPlan;
-import dev.postage.report.launch.Service;
+import dev.postage.report.launch.ServiceProcess;
 import dev.postage.report.measure.Broker;
 import java.io.IOException;
 import java.time.Duration;
@@ -29,7 +29,7 @@ import picocli.CommandLine.ParameterException;
  * @param stage where runs are made
  * @param consumer the program that is timed
  */
-record ThroughputStage(Stage stage, Program consumer) {
+record ThroughputStage(Testbed stage, Program consumer) {
     /** A RabbitMQ node takes 16 s under load. */
     private static final Duration START_LIMIT = Duration.ofMinutes(2);
 
@@ -47,19 +47,20 @@ record ThroughputStage(Stage stage, Program consumer) {
                         line,
                         "no key 'throughput' found in " + configuration.file()
                                 + ", expected one with a consumer and a feeder: add it"));
-        Optional<Service> broker = Optional.empty();
+        Optional<ServiceProcess> broker = Optional.empty();
         String uri;
         if (choice instanceof Broker.Own own) {
-            Service started = jvm.service("the broker '" + own.name() + "'", own.broker(), START_LIMIT, cleanup);
+            ServiceProcess started = jvm.service("the broker '" + own.name() + "'", own.broker(), START_LIMIT, cleanup);
             broker = Optional.of(started);
             uri = started.greeting();
         } else {
             uri = ((Broker.Address) choice).uri();
         }
         Map<String, String> address = Map.of(ScenarioPlan.BROKER, uri);
-        Service feeder = jvm.service("the feeder", programs.feeder().filled(address), START_LIMIT, cleanup);
-        Service consumer = jvm.service("the consumer", programs.consumer().filled(address), START_LIMIT, cleanup);
-        return new ThroughputStage(new Stage(consumer, feeder, broker), programs.consumer());
+        ServiceProcess feeder = jvm.service("the feeder", programs.feeder().filled(address), START_LIMIT, cleanup);
+        ServiceProcess consumer =
+                jvm.service("the consumer", programs.consumer().filled(address), START_LIMIT, cleanup);
+        return new ThroughputStage(new Testbed(consumer, feeder, broker), programs.consumer());
     }
 
     /**
@@ -67,15 +68,15 @@ record ThroughputStage(Stage stage, Program consumer) {
      *
      * @throws IOException when a file of the class path cannot be read
      */
-    Conditions conditions(Offer offer, Effort effort) throws IOException, InterruptedException {
+    Conditions conditions(Capabilities offer, BenchSettings effort) throws IOException, InterruptedException {
         return new Conditions(
                 Instant.now().truncatedTo(ChronoUnit.SECONDS).toString(),
-                ThisMachine.facts(),
+                MachineInfo.facts(),
                 offer.jdk(),
                 offer.product() + " " + offer.version(),
                 offer.client(),
                 ClassPathDigest.of(consumer),
-                ThisMachine.commit(consumer.directory()),
+                MachineInfo.commit(consumer.directory()),
                 offer.roundTripNs(),
                 effort.prefetch(),
                 effort.runSeconds());

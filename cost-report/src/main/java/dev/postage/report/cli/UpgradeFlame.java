@@ -6,9 +6,9 @@ import dev.postage.report.launch.Cleanup;
 import dev.postage.report.launch.LaunchException;
 import dev.postage.report.measure.Engine;
 import dev.postage.report.measure.TreeShape;
-import dev.postage.report.upgrade.Release;
-import dev.postage.report.upgrade.Releases;
-import dev.postage.report.upgrade.UpgradeBill;
+import dev.postage.report.upgrade.MeasuredRelease;
+import dev.postage.report.upgrade.ReleaseComparison;
+import dev.postage.report.upgrade.ReleaseMeasurements;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -16,10 +16,10 @@ import java.util.Optional;
 import picocli.CommandLine;
 
 /** Draws what has changed from one release to another. */
-record UpgradeFlame(Releases releases, JvmOptions jvm, Console console, Cleanup cleanup, CommandLine line) {
+record UpgradeFlame(ReleaseMeasurements releases, JvmOptions jvm, Console console, Cleanup cleanup, CommandLine line) {
 
     /** @param messages the costs are for */
-    void draw(UpgradeBill bill, Path file, Metric metric, long messages)
+    void draw(ReleaseComparison bill, Path file, Metric metric, long messages)
             throws LaunchException, IOException, InterruptedException {
         FlameOutput output = FlameOutput.of(console.directory().resolve(file), line);
         RecordedTree before = tree(bill.before(), messages);
@@ -33,11 +33,11 @@ record UpgradeFlame(Releases releases, JvmOptions jvm, Console console, Cleanup 
         console.err().println("Wrote " + file);
     }
 
-    private RecordedTree tree(Release release, long messages) throws LaunchException, InterruptedException {
+    private RecordedTree tree(MeasuredRelease release, long messages) throws LaunchException, InterruptedException {
         releases.prepare(release.version());
         Engine engine = jvm.engine(console, ProgramOptions.TIME_LIMIT, Optional.empty(), Optional.empty(), cleanup);
         try (engine;
-                Progress progress = jvm.progress(console)) {
+                ConsoleProgress progress = jvm.progress(console)) {
             return engine.tree(release.plan(), messages, new TreeShape(false, false, false), progress);
         }
     }

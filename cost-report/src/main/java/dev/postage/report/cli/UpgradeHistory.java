@@ -6,10 +6,10 @@ import dev.postage.report.launch.LaunchException;
 import dev.postage.report.launch.ScenarioPlan;
 import dev.postage.report.measure.RunSeries;
 import dev.postage.report.render.markdown.HistoryMarkdown;
-import dev.postage.report.render.table.HistoryTable;
-import dev.postage.report.upgrade.History;
-import dev.postage.report.upgrade.LibraryUser;
-import dev.postage.report.upgrade.Releases;
+import dev.postage.report.render.terminal.HistoryTable;
+import dev.postage.report.upgrade.ClientProgram;
+import dev.postage.report.upgrade.ReleaseHistory;
+import dev.postage.report.upgrade.ReleaseMeasurements;
 import java.io.IOException;
 import java.util.List;
 import picocli.CommandLine;
@@ -17,7 +17,7 @@ import picocli.CommandLine.ParameterException;
 
 /** Shows what a message cost with several releases of a library. */
 record UpgradeHistory(
-        LibraryOptions library, UpgradeOutput output, Console console, Cleanup cleanup, CommandLine line) {
+        LibraryOptions library, UpgradeOutputOptions output, Console console, Cleanup cleanup, CommandLine line) {
     private static final int MINORS = 10;
 
     /**
@@ -25,7 +25,7 @@ record UpgradeHistory(
      *
      * @return 0, or 1 when one of the releases could not be measured: what others cost is no fault
      */
-    int shown(Typed typed, ProgramOptions program, JvmOptions jvm)
+    int shown(PositionalArguments typed, ProgramOptions program, JvmOptions jvm)
             throws LaunchException, IOException, InterruptedException {
         List<String> names = typed.names();
         if (typed.program().isEmpty() || names.isEmpty() || names.size() > 2) {
@@ -35,10 +35,10 @@ record UpgradeHistory(
                             + " program behind it, as in: postage upgrade --history org.yaml:snakeyaml 2.0,2.1,2.2 -- -cp"
                             + " classes com.example.Main {n}");
         }
-        ScenarioPlan asked = program.plan(typed.program().get(), console).called(LibraryUser.VERSION);
+        ScenarioPlan asked = program.plan(typed.program().get(), console).called(ClientProgram.VERSION);
         ScenarioPlan plan = jvm.clock().map(asked::timed).orElse(asked);
         List<String> named = names.size() == 2 ? List.of(names.get(1).split(",", -1)) : List.of();
-        Releases releases = library.releases(
+        ReleaseMeasurements releases = library.releases(
                 names.get(0),
                 named,
                 plan,
@@ -46,7 +46,7 @@ record UpgradeHistory(
                 console,
                 cleanup);
         List<String> versions = named.isEmpty() ? releases.minors(MINORS) : named;
-        ReportDocument document = History.of(releases, versions);
+        ReportDocument document = ReleaseHistory.of(releases, versions);
         String name = names.get(0).replaceFirst("[^:]*:", "");
         console.out().print(HistoryTable.render(name, document, console.coloured(console.out())));
         console.out().flush();

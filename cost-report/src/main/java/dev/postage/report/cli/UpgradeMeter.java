@@ -14,8 +14,8 @@ import dev.postage.report.measure.Engine;
 import dev.postage.report.measure.PlannedScenario;
 import dev.postage.report.measure.Request;
 import dev.postage.report.measure.RunSeries;
-import dev.postage.report.render.text.ObstacleWords;
-import dev.postage.report.upgrade.Meter;
+import dev.postage.report.render.text.IncomparabilityFormatter;
+import dev.postage.report.upgrade.ProgramMeter;
 import dev.postage.report.upgrade.ScenarioMeter;
 import dev.postage.report.verdict.Judge;
 import dev.postage.report.verdict.Judged;
@@ -35,7 +35,7 @@ import picocli.CommandLine;
  * @param series the runs of a program
  */
 record UpgradeMeter(CommandLine line, JvmOptions jvm, RunSeries series, Console console, Cleanup cleanup)
-        implements Meter, ScenarioMeter {
+        implements ProgramMeter, ScenarioMeter {
 
     @Override
     public ScenarioResult measure(ScenarioPlan plan, PrintStream printed) throws LaunchException, InterruptedException {
@@ -65,14 +65,14 @@ record UpgradeMeter(CommandLine line, JvmOptions jvm, RunSeries series, Console 
         List<Long> deliveries = new Choice(line).deliveries(configuration.messages());
         Request request =
                 request(planned, new RunSeries(deliveries, false, 1), configuration.jobs(), configuration.owners());
-        return measured(engine, Jobs.byDefault(request, configuration));
+        return measured(engine, DefaultParallelism.byDefault(request, configuration));
     }
 
     @Override
     public List<String> obstacles(Judged result) {
         return result.verdict() instanceof Verdict.NotComparable verdict
                 ? verdict.obstacles().stream()
-                        .flatMap(obstacle -> ObstacleWords.lines(obstacle, "").stream())
+                        .flatMap(obstacle -> IncomparabilityFormatter.lines(obstacle, "").stream())
                         .toList()
                 : List.of();
     }
@@ -89,7 +89,7 @@ record UpgradeMeter(CommandLine line, JvmOptions jvm, RunSeries series, Console 
 
     private Report measured(Engine engine, Request request) throws LaunchException, InterruptedException {
         try (engine;
-                Progress progress = jvm.progress(console)) {
+                ConsoleProgress progress = jvm.progress(console)) {
             return engine.report(request, progress);
         }
     }

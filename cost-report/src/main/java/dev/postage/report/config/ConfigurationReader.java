@@ -37,8 +37,8 @@ final class ConfigurationReader {
         this.classPath = classPath;
     }
 
-    Configuration configuration(Section top) throws ConfigurationException {
-        Schema schema = top.required("schema", Schema::of);
+    Configuration configuration(YamlMapping top) throws ConfigurationException {
+        SchemaVersion schema = top.required("schema", SchemaVersion::of);
         top.allow(KEYS);
         ProgramReader programs = new ProgramReader(
                 folder(),
@@ -49,14 +49,14 @@ final class ConfigurationReader {
         return new Configuration(
                 file,
                 top.optional("messages", ConfigurationReader::messages).orElse(MESSAGES),
-                top.optional("timeLimit", Values::duration).orElse(TIME_LIMIT),
+                top.optional("timeLimit", ValueParsers::duration).orElse(TIME_LIMIT),
                 top.optional("jobs", ConfigurationReader::jobs).orElse(1),
                 top.optional("owners", ConfigurationReader::owners).orElseGet(Owners::standard),
                 brokers(top, programs),
-                top.optional("feeder", node -> programs.service(Section.section(node))),
-                top.optional("throughput", node -> throughput(Section.section(node), programs)),
+                top.optional("feeder", node -> programs.service(YamlMapping.section(node))),
+                top.optional("throughput", node -> throughput(YamlMapping.section(node), programs)),
                 top.required("scenarios", node -> scenarios(node, new ScenarioReader(programs, schema))),
-                schema == Schema.OPEN && !top.entries().containsKey("jobs"));
+                schema == SchemaVersion.OPEN && !top.entries().containsKey("jobs"));
     }
 
     private Path folder() {
@@ -64,19 +64,19 @@ final class ConfigurationReader {
         return parent == null ? file.toAbsolutePath() : parent;
     }
 
-    private static long messages(Node node) throws ConfigurationException {
-        long messages = Values.number(node);
+    private static long messages(YamlNode node) throws ConfigurationException {
+        long messages = ValueParsers.number(node);
         if (messages < 2) {
-            throw Section.unexpected(
+            throw YamlMapping.unexpected(
                     node, "at least 2: a steady cost is the difference of two runs beside the one of 1");
         }
         return messages;
     }
 
-    private static int jobs(Node node) throws ConfigurationException {
-        long jobs = Values.number(node);
+    private static int jobs(YamlNode node) throws ConfigurationException {
+        long jobs = ValueParsers.number(node);
         if (jobs < 1 || jobs > Configuration.MOST_JOBS) {
-            throw Section.unexpected(
+            throw YamlMapping.unexpected(
                     node,
                     "1 to " + Configuration.MOST_JOBS
                             + ": as many scenarios are measured at once, each in a JVM with 1 GB of heap");
@@ -84,8 +84,8 @@ final class ConfigurationReader {
         return (int) jobs;
     }
 
-    private static Owners owners(Node node) throws ConfigurationException {
-        Map<String, List<String>> owners = Section.section(node).all(Section::texts);
+    private static Owners owners(YamlNode node) throws ConfigurationException {
+        Map<String, List<String>> owners = YamlMapping.section(node).all(YamlMapping::texts);
         try {
             return new Owners(owners);
         } catch (IllegalArgumentException e) {
@@ -93,25 +93,26 @@ final class ConfigurationReader {
         }
     }
 
-    private static ThroughputPrograms throughput(Section section, ProgramReader programs)
+    private static ThroughputPrograms throughput(YamlMapping section, ProgramReader programs)
             throws ConfigurationException {
         section.allow(Set.of("consumer", "feeder"));
         return new ThroughputPrograms(
-                section.required("consumer", node -> programs.service(Section.section(node))),
-                section.required("feeder", node -> programs.service(Section.section(node))));
+                section.required("consumer", node -> programs.service(YamlMapping.section(node))),
+                section.required("feeder", node -> programs.service(YamlMapping.section(node))));
     }
 
-    private static Map<String, Program> brokers(Section top, ProgramReader programs) throws ConfigurationException {
+    private static Map<String, Program> brokers(YamlMapping top, ProgramReader programs) throws ConfigurationException {
         return top.optional(
                         "brokers",
-                        node -> Section.section(node).all(broker -> programs.service(Section.section(broker))))
+                        node -> YamlMapping.section(node).all(broker -> programs.service(YamlMapping.section(broker))))
                 .orElseGet(LinkedHashMap::new);
     }
 
-    private static List<ConfiguredScenario> scenarios(Node node, ScenarioReader reader) throws ConfigurationException {
+    private static List<ConfiguredScenario> scenarios(YamlNode node, ScenarioReader reader)
+            throws ConfigurationException {
         Map<String, Position> names = new HashMap<>();
         List<ConfiguredScenario> scenarios = new ArrayList<>();
-        for (Section section : Section.list(node, Section::section)) {
+        for (YamlMapping section : YamlMapping.list(node, YamlMapping::section)) {
             ConfiguredScenario scenario = reader.scenario(section);
             Position earlier = names.putIfAbsent(scenario.name(), section.position());
             if (earlier != null) {
@@ -123,7 +124,7 @@ final class ConfigurationReader {
             scenarios.add(scenario);
         }
         if (scenarios.isEmpty()) {
-            throw Section.unexpected(node, "at least one scenario");
+            throw YamlMapping.unexpected(node, "at least one scenario");
         }
         return scenarios;
     }

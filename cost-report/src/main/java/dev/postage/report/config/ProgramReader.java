@@ -19,7 +19,7 @@ final class ProgramReader {
     private static final String WILDCARD = "*";
 
     private final Path folder;
-    private final Optional<Node> classPath;
+    private final Optional<YamlNode> classPath;
     private final Optional<String> given;
 
     /**
@@ -27,22 +27,22 @@ final class ProgramReader {
      * @param classPath of programs that have none of their own
      * @param given the same from outside of the file, where that says none
      */
-    ProgramReader(Path folder, Optional<Node> classPath, Optional<String> given) {
+    ProgramReader(Path folder, Optional<YamlNode> classPath, Optional<String> given) {
         this.folder = folder;
         this.classPath = classPath;
         this.given = given;
     }
 
     /** Reads a section that describes nothing but a program, which is spoken with through its standard input. */
-    Program service(Section section) throws ConfigurationException {
+    Program service(YamlMapping section) throws ConfigurationException {
         section.allow(KEYS);
         return program(section);
     }
 
     /** Reads a section that describes a program among other things. */
-    Program program(Section section) throws ConfigurationException {
+    Program program(YamlMapping section) throws ConfigurationException {
         List<String> words = new ArrayList<>(texts(section, "jvm"));
-        Optional<String> main = section.optional("main", Section::text);
+        Optional<String> main = section.optional("main", YamlMapping::text);
         Optional<String> jar = section.optional("jar", this::existing);
         if (main.isPresent() == jar.isPresent()) {
             throw new ConfigurationException(
@@ -59,8 +59,8 @@ final class ProgramReader {
         return new Program(words, folder, inputs(section));
     }
 
-    private static Inputs inputs(Section section) throws ConfigurationException {
-        Optional<String> standardInput = section.optional("stdin", Section::text);
+    private static Inputs inputs(YamlMapping section) throws ConfigurationException {
+        Optional<String> standardInput = section.optional("stdin", YamlMapping::text);
         try {
             return Inputs.of(section.optional("env", ProgramReader::variables).orElse(List.of()), standardInput);
         } catch (IllegalArgumentException e) {
@@ -70,19 +70,19 @@ final class ProgramReader {
     }
 
     /** A list as on the command line, or a section of names and values. */
-    private static List<String> variables(Node node) throws ConfigurationException {
-        return node instanceof Section section
-                ? section.all(Section::text).entrySet().stream()
+    private static List<String> variables(YamlNode node) throws ConfigurationException {
+        return node instanceof YamlMapping section
+                ? section.all(YamlMapping::text).entrySet().stream()
                         .map(variable -> variable.getKey() + "=" + variable.getValue())
                         .toList()
-                : Section.texts(node);
+                : YamlMapping.texts(node);
     }
 
-    private static List<String> texts(Section section, String key) throws ConfigurationException {
-        return section.optional(key, Section::texts).orElse(List.of());
+    private static List<String> texts(YamlMapping section, String key) throws ConfigurationException {
+        return section.optional(key, YamlMapping::texts).orElse(List.of());
     }
 
-    private String classPath(Section section) throws ConfigurationException {
+    private String classPath(YamlMapping section) throws ConfigurationException {
         Optional<List<List<String>>> own = section.optional("classPath", this::entries);
         if (own.isEmpty() && classPath.isEmpty() && given.isPresent()) {
             return given.get();
@@ -98,19 +98,19 @@ final class ProgramReader {
                 File.pathSeparator, entries.stream().flatMap(List::stream).toList());
     }
 
-    private List<List<String>> entries(Node node) throws ConfigurationException {
-        return Section.list(node, this::entry);
+    private List<List<String>> entries(YamlNode node) throws ConfigurationException {
+        return YamlMapping.list(node, this::entry);
     }
 
-    private List<String> entry(Node node) throws ConfigurationException {
-        String text = Section.text(node);
+    private List<String> entry(YamlNode node) throws ConfigurationException {
+        String text = YamlMapping.text(node);
         return text.endsWith("/" + WILDCARD)
                 ? jars(node, text.substring(0, text.length() - 2))
                 : List.of(existing(node));
     }
 
     /** What a JVM makes of a wildcard is in the order of the file system, which differs between machines. */
-    private List<String> jars(Node node, String name) throws ConfigurationException {
+    private List<String> jars(YamlNode node, String name) throws ConfigurationException {
         TreeSet<String> jars = new TreeSet<>();
         try (DirectoryStream<Path> files = Files.newDirectoryStream(folder.resolve(name), "*.jar")) {
             files.forEach(file -> jars.add(name + "/" + file.getFileName()));
@@ -123,18 +123,18 @@ final class ProgramReader {
         return List.copyOf(jars);
     }
 
-    private String existing(Node node) throws ConfigurationException {
-        String text = Section.text(node);
+    private String existing(YamlNode node) throws ConfigurationException {
+        String text = YamlMapping.text(node);
         if (!Files.exists(folder.resolve(text))) {
             throw missing(node);
         }
         return text;
     }
 
-    private ConfigurationException missing(Node node) throws ConfigurationException {
+    private ConfigurationException missing(YamlNode node) throws ConfigurationException {
         return new ConfigurationException(
                 node.position(),
-                "'" + Section.text(node) + "' found at " + node.path() + ", but no such file is in " + folder
+                "'" + YamlMapping.text(node) + "' found at " + node.path() + ", but no such file is in " + folder
                         + ": build it first, or correct the name");
     }
 }

@@ -18,9 +18,9 @@ final class ScenarioReader {
     private static final Set<String> KEYS = keys();
 
     private final ProgramReader programs;
-    private final Schema schema;
+    private final SchemaVersion schema;
 
-    ScenarioReader(ProgramReader programs, Schema schema) {
+    ScenarioReader(ProgramReader programs, SchemaVersion schema) {
         this.programs = programs;
         this.schema = schema;
     }
@@ -44,12 +44,12 @@ final class ScenarioReader {
         return Set.copyOf(keys);
     }
 
-    ConfiguredScenario scenario(Section section) throws ConfigurationException {
+    ConfiguredScenario scenario(YamlMapping section) throws ConfigurationException {
         section.allow(KEYS);
-        String name = section.required("name", Section::text);
-        Expectation expectation = section.optional("expect", node -> Values.word(node, EXPECTATIONS))
+        String name = section.required("name", YamlMapping::text);
+        Expectation expectation = section.optional("expect", node -> ValueParsers.word(node, EXPECTATIONS))
                 .orElse(schema.expectation());
-        Optional<Clock> clock = section.optional("clock", node -> Values.word(node, Clock.values()));
+        Optional<Clock> clock = section.optional("clock", node -> ValueParsers.word(node, Clock.values()));
         ScenarioPlan plan = new ScenarioPlan(
                 name,
                 programs.program(section),
@@ -58,18 +58,18 @@ final class ScenarioReader {
                 texts(section, "exclude"),
                 threads(section),
                 clock.orElse(schema.clock()),
-                section.optional("follow", Values::truth).orElse(false));
-        List<Limit> limits = section.optional("limits", node -> Section.list(node, Values::limit))
+                section.optional("follow", ValueParsers::truth).orElse(false));
+        List<Limit> limits = section.optional("limits", node -> YamlMapping.list(node, ValueParsers::limit))
                 .orElse(List.of());
         return new ConfiguredScenario(
                 new Scenario(name, expectation, placement(section)),
                 plan,
                 limits,
-                section.optional("default", Values::truth).orElse(true),
+                section.optional("default", ValueParsers::truth).orElse(true),
                 clock);
     }
 
-    private ThreadFilter threads(Section section) throws ConfigurationException {
+    private ThreadFilter threads(YamlMapping section) throws ConfigurationException {
         List<String> named = texts(section, "threads");
         boolean byDeliveries = named.isEmpty()
                 && texts(section, "inside").isEmpty()
@@ -77,13 +77,13 @@ final class ScenarioReader {
         return byDeliveries ? schema.delivering() : ThreadFilter.of(named);
     }
 
-    private static List<String> texts(Section section, String key) throws ConfigurationException {
-        return section.optional(key, Section::texts).orElse(List.of());
+    private static List<String> texts(YamlMapping section, String key) throws ConfigurationException {
+        return section.optional(key, YamlMapping::texts).orElse(List.of());
     }
 
-    private static Optional<Scenario.Placement> placement(Section section) throws ConfigurationException {
-        String group = section.optional("group", Section::text).orElse("");
-        return section.optional("loop", node -> Values.word(node, Loop.values()))
+    private static Optional<Scenario.Placement> placement(YamlMapping section) throws ConfigurationException {
+        String group = section.optional("group", YamlMapping::text).orElse("");
+        return section.optional("loop", node -> ValueParsers.word(node, Loop.values()))
                 .map(loop -> new Scenario.Placement(loop, group));
     }
 }

@@ -32,7 +32,7 @@ final class YamlReader {
      *
      * @throws ConfigurationException when it is no YAML, or not one section
      */
-    static Section read(String file, String text) throws ConfigurationException {
+    static YamlMapping read(String file, String text) throws ConfigurationException {
         try (YAMLParser parser = FACTORY.createParser(text)) {
             return new YamlReader(file, text, parser).document();
         } catch (JsonProcessingException e) {
@@ -68,20 +68,20 @@ final class YamlReader {
         return "no YAML, " + said + ": correct the text here";
     }
 
-    private Section document() throws IOException, ConfigurationException {
+    private YamlMapping document() throws IOException, ConfigurationException {
         if (parser.nextToken() != JsonToken.START_OBJECT) {
             throw copied(file, text)
                     .orElseGet(() -> new ConfigurationException(
                             new Position(file, 1, 1), "no key found, expected a section that begins with 'schema: 2'"));
         }
-        Section section = section("");
+        YamlMapping section = section("");
         if (parser.nextToken() != null) {
             throw new ConfigurationException(position(), "a second document found, expected one: remove it");
         }
         return section;
     }
 
-    private Node node(String path) throws IOException, ConfigurationException {
+    private YamlNode node(String path) throws IOException, ConfigurationException {
         if (parser.isCurrentAlias()) {
             throw new ConfigurationException(
                     position(),
@@ -90,20 +90,20 @@ final class YamlReader {
         return switch (parser.currentToken()) {
             case START_OBJECT -> section(path);
             case START_ARRAY -> items(path);
-            case VALUE_NULL -> new Node.Text(position(), path, "");
-            default -> new Node.Text(position(), path, parser.getText());
+            case VALUE_NULL -> new YamlNode.Text(position(), path, "");
+            default -> new YamlNode.Text(position(), path, parser.getText());
         };
     }
 
-    private Section section(String path) throws IOException, ConfigurationException {
+    private YamlMapping section(String path) throws IOException, ConfigurationException {
         Position begin = position();
-        Map<String, Section.Entry> entries = new LinkedHashMap<>();
+        Map<String, YamlMapping.Entry> entries = new LinkedHashMap<>();
         while (parser.nextToken() != JsonToken.END_OBJECT) {
             Position key = position();
             String name = parser.currentName();
             parser.nextToken();
-            Section.Entry entry = new Section.Entry(key, node(path.isEmpty() ? name : path + "." + name));
-            Section.Entry earlier = entries.putIfAbsent(name, entry);
+            YamlMapping.Entry entry = new YamlMapping.Entry(key, node(path.isEmpty() ? name : path + "." + name));
+            YamlMapping.Entry earlier = entries.putIfAbsent(name, entry);
             if (earlier != null) {
                 throw new ConfigurationException(
                         key,
@@ -111,16 +111,16 @@ final class YamlReader {
                                 + earlier.key().line() + ": remove one of them");
             }
         }
-        return new Section(begin, path, entries);
+        return new YamlMapping(begin, path, entries);
     }
 
-    private Node.Items items(String path) throws IOException, ConfigurationException {
+    private YamlNode.Items items(String path) throws IOException, ConfigurationException {
         Position begin = position();
-        List<Node> items = new ArrayList<>();
+        List<YamlNode> items = new ArrayList<>();
         while (parser.nextToken() != JsonToken.END_ARRAY) {
             items.add(node(path + "[" + items.size() + "]"));
         }
-        return new Node.Items(begin, path, items);
+        return new YamlNode.Items(begin, path, items);
     }
 
     private Position position() {

@@ -114,7 +114,7 @@ public record Cost(
      * @throws IllegalArgumentException if there is no measurement or if they differ in numbers of deliveries
      */
     public static Cost of(Scenario scenario, List<RunSet> measurements, Owners owners) {
-        return new CostComputation(measurements, owners).cost(scenario);
+        return new CostCalculator(measurements, owners).cost(scenario);
     }
 
     /**
@@ -126,7 +126,8 @@ public record Cost(
         if (!(exactness instanceof Exactness.Differing differing)) {
             return this;
         }
-        List<Exactness.Suspect> more = new NativeSuspects(called).of(differing.methods(), methods.keySet());
+        List<Exactness.Suspect> more =
+                new NativeNondeterminismSources(called).of(differing.methods(), methods.keySet());
         return new Cost(
                 scenario,
                 figures,
@@ -198,7 +199,7 @@ public record Cost(
      * passed, or only once, has hardly a part in it.
      */
     public SortedMap<String, Counts> others() {
-        return OtherThreads.of(runs);
+        return BackgroundWork.of(runs);
     }
 
     /**
@@ -206,7 +207,7 @@ public record Cost(
      * a larger run has more of it, over the messages of the steady cost. The end of the program has a small part in it.
      */
     public Counts later() {
-        return LaterWork.of(runs);
+        return DeferredWork.of(runs);
     }
 
     /** The metrics that were measured, the standard ones first. */

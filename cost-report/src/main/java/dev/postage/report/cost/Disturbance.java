@@ -24,7 +24,7 @@ public record Disturbance(long deliveries, Counts more, Optional<MethodSpread> m
         return new Disturbance(
                 disturbed.n(),
                 disturbed.measured().total().minus(peer.measured().total()),
-                Races.named(differing, Suspects.of(peer.measured(), differing)).stream()
+                RaceDetector.named(differing, NondeterminismSources.of(peer.measured(), differing)).stream()
                         .findFirst());
     }
 }

@@ -72,7 +72,7 @@ public record Linearity(long first, long messages, Counts earlier, Counts later,
     }
 
     private static MethodChange change(MethodKey method, Counts earlier, Counts later, boolean repeatable) {
-        Cause cause = repeatable ? GrowthCauses.of(method, earlier, later) : Causes.of(method);
+        Cause cause = repeatable ? GrowthClassifier.of(method, earlier, later) : CauseClassifier.of(method);
         return new MethodChange(method, earlier, later, cause);
     }
 

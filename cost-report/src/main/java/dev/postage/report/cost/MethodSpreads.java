@@ -31,7 +31,7 @@ final class MethodSpreads {
         List<Counts> counts = measurements.stream()
                 .map(tally -> tally.methods().getOrDefault(method, Counts.ZERO))
                 .toList();
-        return new MethodSpread(method, each(counts, Math::min), each(counts, Math::max), Causes.of(method));
+        return new MethodSpread(method, each(counts, Math::min), each(counts, Math::max), CauseClassifier.of(method));
     }
 
     /** The lowest or highest of each metric. */

@@ -30,7 +30,7 @@ final class Parts {
                 run.measured().minus(ends.get(2)));
         Exactness.Comparison comparison =
                 new Exactness.Comparison(1, 1, OptionalLong.empty(), OptionalLong.of(run.n()));
-        return Comparisons.differing(comparison, quarter, parts)
+        return ExactnessCheck.differing(comparison, quarter, parts)
                 .map(Exactness.class::cast)
                 .orElseGet(() -> new Exactness.Identical(comparison));
     }

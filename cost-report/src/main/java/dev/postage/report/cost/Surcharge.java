@@ -15,7 +15,7 @@ public record Surcharge(Cost upper, Cost lower) {
      * messages and count in the same unit.
      */
     public static List<Surcharge> of(List<Cost> costs) {
-        return SurchargePairs.of(costs);
+        return LoopPairs.of(costs);
     }
 
     /** The metrics that were measured for both loops. */

@@ -52,7 +52,7 @@ public record Causes(
      * @param baseline what it cost in the baseline, if there is a comparable one
      */
     public record MethodCost(
-            @JsonUnwrapped @JsonProperty(Shapes.METHOD) MethodKey method,
+            @JsonUnwrapped @JsonProperty(JsonMixIns.METHOD) MethodKey method,
             @JsonUnwrapped Counts now,
             @JsonInclude(Include.NON_ABSENT) Optional<Counts> baseline) {}
 

@@ -63,17 +63,18 @@ final class DocumentMapper {
     }
 
     private static SimpleModule values() {
-        WholeReader<Long> whole = new WholeReader<>(Long::valueOf, 0L);
-        WholeReader<Integer> small = new WholeReader<>(number -> (int) Math.min(number, Integer.MAX_VALUE), 0);
+        IntegerDeserializer<Long> whole = new IntegerDeserializer<>(Long::valueOf, 0L);
+        IntegerDeserializer<Integer> small =
+                new IntegerDeserializer<>(number -> (int) Math.min(number, Integer.MAX_VALUE), 0);
         SimpleModule module = new SimpleModule("report")
                 .addDeserializer(Long.TYPE, whole)
                 .addDeserializer(Long.class, whole)
                 .addDeserializer(Integer.TYPE, small)
-                .addDeserializer(OptionalLong.class, new WholeReader<>(OptionalLong::of, OptionalLong.empty()))
-                .addDeserializer(BigDecimal.class, new DecimalReader())
-                .addDeserializer(Measure.class, LabelReader.measures())
-                .addDeserializer(Cause.class, LabelReader.causes());
-        Shapes.addTo(module);
+                .addDeserializer(OptionalLong.class, new IntegerDeserializer<>(OptionalLong::of, OptionalLong.empty()))
+                .addDeserializer(BigDecimal.class, new DecimalDeserializer())
+                .addDeserializer(Measure.class, LabelDeserializer.measures())
+                .addDeserializer(Cause.class, LabelDeserializer.causes());
+        JsonMixIns.addTo(module);
         return module;
     }
 }

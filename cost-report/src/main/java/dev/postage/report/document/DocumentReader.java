@@ -47,7 +47,7 @@ final class DocumentReader {
         try {
             return DocumentMapper.JSON.treeToValue(root, type);
         } catch (JsonMappingException e) {
-            throw new Mismatch(root, e).exception();
+            throw new MappingError(root, e).exception();
         } catch (JsonProcessingException e) {
             throw new IllegalStateException("a tree in memory could not be read", e);
         }

@@ -91,7 +91,7 @@ public record ReportDocument(
 
     /** What was measured and judged. */
     public static ReportDocument of(Report report) {
-        return Assembly.document(report);
+        return DocumentBuilder.document(report);
     }
 
     /** The same with another name for the baseline. */
@@ -118,7 +118,7 @@ public record ReportDocument(
      * @param reports in their order, by what tells apart scenarios of one name; at least one
      */
     public static ReportDocument merged(Map<String, ReportDocument> reports) {
-        return new Merger(reports).merged();
+        return new DocumentMerger(reports).merged();
     }
 
     /**

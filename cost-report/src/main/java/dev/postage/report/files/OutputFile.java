@@ -67,7 +67,7 @@ public final class OutputFile {
     }
 
     private static void replaceOrFill(Path file, Octets octets) throws IOException {
-        if (OutputPlace.of(file) instanceof OutputPlace.File replaced) {
+        if (OutputTarget.of(file) instanceof OutputTarget.File replaced) {
             replace(replaced.path(), octets);
             return;
         }
@@ -101,7 +101,7 @@ public final class OutputFile {
         if (Files.isDirectory(file)) {
             throw new IOException(file + " is a folder, expected the name of a file: add one");
         }
-        if (OutputPlace.of(file) instanceof OutputPlace.File replaced) {
+        if (OutputTarget.of(file) instanceof OutputTarget.File replaced) {
             requireFolder(file, replaced.path().getParent());
         } else if (!Files.isWritable(file)) {
             throw new IOException(

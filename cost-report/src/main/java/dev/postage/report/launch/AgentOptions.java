@@ -34,7 +34,7 @@ public record AgentOptions(Path jar, boolean byPath, boolean wholeRun) {
      * @param base where classes of the JDK have been woven, for the unit of the flags that are ours
      * @param realDate whether the program is known to need the real date
      */
-    String flag(ScenarioPlan plan, long deliveries, RunFiles files, PinnedBase base, boolean realDate) {
+    String flag(ScenarioPlan plan, long deliveries, AgentFiles files, PatchedJdk base, boolean realDate) {
         List<String> options = new ArrayList<>();
         options.add("out=" + files.counts());
         plan.deliveryPoints().forEach(point -> options.add("delivery=" + point));
@@ -59,7 +59,7 @@ public record AgentOptions(Path jar, boolean byPath, boolean wholeRun) {
             options.add(wholeRun || !plan.hasDeliveryPoint() ? BY_PATH : "tree=deliveries");
         }
         options.add("woven=" + files.woven());
-        if (!new JavaWords(plan.program().words()).steerCompilers()) {
+        if (!new JavaArguments(plan.program().words()).steerCompilers()) {
             options.add("jdk=" + base.woven());
         }
         return flag(options);

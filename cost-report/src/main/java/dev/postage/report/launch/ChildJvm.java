@@ -1,6 +1,6 @@
 package dev.postage.report.launch;
 
-import dev.postage.agent.flags.ChildFlags;
+import dev.postage.agent.flags.MeasuredJvmFlags;
 import dev.postage.agent.flags.StartFlags;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -45,17 +45,17 @@ public record ChildJvm(JavaHome java, Mode mode, AgentOptions agent, HugePages p
      * @throws LaunchException when something that the program is to get is not there
      */
     Command measured(
-            ScenarioPlan plan, Program program, long deliveries, RunFiles files, PinnedBase base, boolean realDate)
+            ScenarioPlan plan, Program program, long deliveries, AgentFiles files, PatchedJdk base, boolean realDate)
             throws LaunchException {
         List<String> words = new ArrayList<>();
         words.add(java.executable().toString());
         List<String> options =
-                new ArrayList<>(HiddenOptions.inVariables(program.inputs().environment(environment)));
+                new ArrayList<>(IndirectOptions.inVariables(program.inputs().environment(environment)));
         // inherited options override Postage's flags without changing them, because a baseline has to match those
         List<String> own =
                 program.words().subList(plan.inherited(), program.words().size());
-        options.addAll(HiddenOptions.expanded(new JavaWords(own).options(), program.directory()));
-        ChildFlags.of(mode.flags(java), options).forEach(flag -> words.add(flag.word()));
+        options.addAll(IndirectOptions.expanded(new JavaArguments(own).options(), program.directory()));
+        MeasuredJvmFlags.of(mode.flags(java), options).forEach(flag -> words.add(flag.word()));
         words.addAll(pages.words());
         if (plan.clock() == Clock.WORK) {
             StartFlags.all().forEach(flag -> words.add(flag.word()));

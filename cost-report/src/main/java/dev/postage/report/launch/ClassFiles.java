@@ -66,7 +66,7 @@ public final class ClassFiles implements Function<String, Set<MethodKey>> {
     private List<Place> places() {
         if (places.isEmpty()) {
             List<Place> found = new ArrayList<>();
-            new JavaWords(program.words()).classPath().forEach(entry -> add(entry, found));
+            new JavaArguments(program.words()).classPath().forEach(entry -> add(entry, found));
             places = Optional.of(found);
         }
         return places.get();

@@ -53,7 +53,7 @@ public final class ClassPathDigest {
     }
 
     private static void write(Program program, OutputStream content) throws IOException {
-        for (String entry : new JavaWords(program.words()).classPath()) {
+        for (String entry : new JavaArguments(program.words()).classPath()) {
             write(program.directory(), entry, content);
         }
     }

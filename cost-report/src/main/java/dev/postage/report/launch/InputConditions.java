@@ -31,7 +31,7 @@ final class InputConditions {
                     inputs.variables().entrySet().stream()
                             .map(variable -> variable.getKey()
                                     + variable.getValue()
-                                            .map(value -> "=" + Digest.of(value))
+                                            .map(value -> "=" + ShortDigest.of(value))
                                             .orElse(""))
                             .collect(Collectors.joining(" ")));
         }
@@ -48,7 +48,7 @@ final class InputConditions {
             return "a file for each run";
         }
         try (InputStream file = Files.newInputStream(directory.resolve(name))) {
-            return Digest.of(file);
+            return ShortDigest.of(file);
         }
     }
 }

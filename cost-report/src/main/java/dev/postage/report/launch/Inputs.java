@@ -39,7 +39,7 @@ public record Inputs(
     public Inputs passingOn(Map<String, String> environment) {
         Map<String, String> passed = new TreeMap<>(environment);
         passed.keySet()
-                .removeIf(name -> HiddenOptions.isVariable(name)
+                .removeIf(name -> IndirectOptions.isVariable(name)
                         || name.equals("TZ")
                         || name.startsWith("LANG")
                         || name.startsWith("LC_")

@@ -71,7 +71,7 @@ public record JavaHome(Path home, int feature) {
      * @throws LaunchException when its VM is another one than HotSpot
      */
     public void requireHotSpot() throws LaunchException {
-        Optional<String> other = VmCheck.of(this).name();
+        Optional<String> other = VmCapabilities.of(this).name();
         if (other.isPresent()) {
             throw new LaunchException(
                     "the Java in " + home + " has the VM '" + other.get() + "', and only HotSpot can be"

@@ -15,12 +15,12 @@ public final class Messaging {
     private static final Duration DELETE_LIMIT = Duration.ofSeconds(20);
 
     private final String uri;
-    private final Optional<Service> broker;
-    private final Service feeder;
+    private final Optional<ServiceProcess> broker;
+    private final ServiceProcess feeder;
     private final Cleanup cleanup;
     private final SplittableRandom random = new SplittableRandom();
 
-    private Messaging(String uri, Optional<Service> broker, Service feeder, Cleanup cleanup) {
+    private Messaging(String uri, Optional<ServiceProcess> broker, ServiceProcess feeder, Cleanup cleanup) {
         this.uri = uri;
         this.broker = broker;
         this.feeder = feeder;
@@ -39,7 +39,7 @@ public final class Messaging {
     public static Messaging start(
             String name, Program broker, Program feeder, ChildJvm jvm, Path folder, Cleanup cleanup)
             throws LaunchException, InterruptedException {
-        Service service =
+        ServiceProcess service =
                 plain(jvm, folder).service("the broker '" + name + "'", broker.shortLived(), START_LIMIT, cleanup);
         if (service.greeting().isEmpty()) {
             service.close();
@@ -63,10 +63,10 @@ public final class Messaging {
     }
 
     private static Messaging with(
-            String uri, Optional<Service> broker, Program feeder, ChildJvm jvm, Path folder, Cleanup cleanup)
+            String uri, Optional<ServiceProcess> broker, Program feeder, ChildJvm jvm, Path folder, Cleanup cleanup)
             throws LaunchException, InterruptedException {
         Program filled = feeder.filled(Map.of(ScenarioPlan.BROKER, uri));
-        Service service = plain(jvm, folder).service("the feeder", filled.shortLived(), START_LIMIT, cleanup);
+        ServiceProcess service = plain(jvm, folder).service("the feeder", filled.shortLived(), START_LIMIT, cleanup);
         return new Messaging(uri, broker, service, cleanup);
     }
 

@@ -1,8 +1,8 @@
 package dev.postage.report.launch;
 
-import dev.postage.agent.flags.ChildFlags;
 import dev.postage.agent.flags.FastMode;
 import dev.postage.agent.flags.Flag;
+import dev.postage.agent.flags.MeasuredJvmFlags;
 import java.util.List;
 import java.util.Locale;
 
@@ -12,7 +12,7 @@ public enum Mode {
     XINT {
         @Override
         List<Flag> flags(JavaHome java) {
-            return ChildFlags.interpreted();
+            return MeasuredJvmFlags.interpreted();
         }
 
         @Override
@@ -33,7 +33,7 @@ public enum Mode {
         }
 
         private static FastMode fast(JavaHome java) {
-            VmCheck check = VmCheck.of(java);
+            VmCapabilities check = VmCapabilities.of(java);
             return check.fast().orElseThrow(() -> new IllegalStateException(check.reason()));
         }
     };
@@ -50,12 +50,12 @@ public enum Mode {
 
     /** Whether it is exact on this installation. */
     public boolean exactOn(JavaHome java) {
-        return this == XINT || VmCheck.of(java).fast().isPresent();
+        return this == XINT || VmCapabilities.of(java).fast().isPresent();
     }
 
     /** Why {@link #FAST} is not exact on this installation, as a clause; empty when it is. */
     public static String whyNotFast(JavaHome java) {
-        return VmCheck.of(java).reason();
+        return VmCapabilities.of(java).reason();
     }
 
     /** The word for it on the command line and in results. */

@@ -54,7 +54,7 @@ final class OwnPackages {
     }
 
     private static Optional<String> mainClass(Program program) {
-        JavaWords words = new JavaWords(program.words());
+        JavaArguments words = new JavaArguments(program.words());
         return words.jar().isPresent()
                 ? inManifest(program.directory().resolve(words.jar().get()))
                 : words.entry();

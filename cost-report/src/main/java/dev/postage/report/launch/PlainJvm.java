@@ -44,7 +44,7 @@ public record PlainJvm(JavaHome java, Map<String, String> environment, Path temp
      * @param limit how long it may take to be ready
      * @throws LaunchException when it cannot be started, reports a failure, ends, or is not ready in time
      */
-    public Service service(String name, Program program, Duration limit, Cleanup cleanup)
+    public ServiceProcess service(String name, Program program, Duration limit, Cleanup cleanup)
             throws LaunchException, InterruptedException {
         Command command = command(program);
         SortedMap<String, String> all = new TreeMap<>(command.environment());
@@ -53,7 +53,7 @@ public record PlainJvm(JavaHome java, Map<String, String> environment, Path temp
                 all.putIfAbsent(variable, value);
             }
         });
-        return Service.start(
+        return ServiceProcess.start(
                 name, new Command(command.words(), all, command.directory(), command.input()), limit, cleanup);
     }
 }

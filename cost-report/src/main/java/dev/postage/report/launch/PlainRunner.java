@@ -68,8 +68,8 @@ public final class PlainRunner {
     private void run(ScenarioPlan plan, long deliveries, List<String> options, Map<String, String> values)
             throws LaunchException, InterruptedException {
         Program program = with(options, plan.program().filled(values));
-        try (Child child = Child.start(jvm.command(program), NOWHERE, cleanup)) {
-            new ScenarioEnd(messaging, limit).require(plan, deliveries, child);
+        try (ChildProcess child = ChildProcess.start(jvm.command(program), NOWHERE, cleanup)) {
+            new ScenarioLauncher(messaging, limit).require(plan, deliveries, child);
         }
     }
 
@@ -80,9 +80,9 @@ public final class PlainRunner {
      */
     public Attempt attempt(List<String> options) throws LaunchException, InterruptedException {
         Program version = with(options, new Program(List.of("-version"), jvm.temporary()));
-        try (Child child = Child.start(jvm.command(version), NOWHERE, cleanup)) {
-            Child.Ending ending = child.await(limit);
-            boolean started = ending instanceof Child.Ending.Exited exited && exited.code() == 0;
+        try (ChildProcess child = ChildProcess.start(jvm.command(version), NOWHERE, cleanup)) {
+            ChildProcess.Ending ending = child.await(limit);
+            boolean started = ending instanceof ChildProcess.Ending.Exited exited && exited.code() == 0;
             return new Attempt(started, child.lastLines());
         }
     }

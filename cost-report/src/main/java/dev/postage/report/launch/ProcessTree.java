@@ -18,11 +18,11 @@ final class ProcessTree {
     private static final long AFTER_KILL_MS = 2_000;
 
     private final ProcessHandle root;
-    private final Guard guard;
+    private final OrphanKiller guard;
     private final Set<ProcessHandle> descendants = new LinkedHashSet<>();
 
     /** @param guard ends them when this process is killed; closed with them */
-    ProcessTree(ProcessHandle root, Guard guard) {
+    ProcessTree(ProcessHandle root, OrphanKiller guard) {
         this.root = root;
         this.guard = guard;
         guard.watch(List.of(root));

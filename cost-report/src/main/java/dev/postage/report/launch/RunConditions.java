@@ -40,7 +40,7 @@ final class RunConditions {
      * @param base what the JVM started with, in a folder of another name each time
      * @throws IOException when the class path or the standard input cannot be read, and when bodies were counted that a compiler may have replaced
      */
-    static Run added(Run run, ChildJvm jvm, ScenarioPlan plan, Program filled, PinnedBase base, ClassPathDigest digest)
+    static Run added(Run run, ChildJvm jvm, ScenarioPlan plan, Program filled, PatchedJdk base, ClassPathDigest digest)
             throws IOException {
         List<String> intrinsics = jvm.mode().intrinsics(jvm.java());
         TreeMap<String, String> entries =

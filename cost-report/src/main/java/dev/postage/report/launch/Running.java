@@ -17,7 +17,8 @@ record Running(Process process, ProcessTree tree) {
      */
     static Cleanup.Held<Running> start(Command command, Cleanup cleanup) throws LaunchException {
         return cleanup.hold(
-                () -> started(command, Guard.start()), running -> running.tree().end());
+                () -> started(command, OrphanKiller.start()),
+                running -> running.tree().end());
     }
 
     /**
@@ -26,9 +27,9 @@ record Running(Process process, ProcessTree tree) {
      * @param guard ends it when this process is killed
      * @throws LaunchException when it cannot be started as it is meant
      */
-    static Running started(Command command, Guard guard) throws LaunchException {
+    static Running started(Command command, OrphanKiller guard) throws LaunchException {
         try {
-            ProgramText.requireWhole(command);
+            ArgumentEncoding.requireWhole(command);
             Process process = command.builder().start();
             return new Running(process, new ProcessTree(process.toHandle(), guard));
         } catch (LaunchException e) {

@@ -21,7 +21,7 @@ public final class ScenarioRunner {
     private final PrintStream copy;
     private final Path folder;
     private final Cleanup cleanup;
-    private final SharedBase base;
+    private final SharedRunState base;
 
     /** What ran last, all runs of which begin with the same classes. */
     private Optional<ScenarioPlan> begun = Optional.empty();
@@ -41,7 +41,7 @@ public final class ScenarioRunner {
             PrintStream copy,
             Path folder,
             Cleanup cleanup) {
-        this(jvm, messaging, limit, copy, folder, cleanup, new SharedBase(jvm, folder, cleanup));
+        this(jvm, messaging, limit, copy, folder, cleanup, new SharedRunState(jvm, folder, cleanup));
     }
 
     private ScenarioRunner(
@@ -51,7 +51,7 @@ public final class ScenarioRunner {
             PrintStream copy,
             Path folder,
             Cleanup cleanup,
-            SharedBase base) {
+            SharedRunState base) {
         this.base = base;
         this.jvm = jvm;
         this.messaging = messaging;
@@ -107,7 +107,7 @@ public final class ScenarioRunner {
         if (start == Start.WOVEN) {
             return run(plan, deliveries);
         }
-        EarlierClasses earlier = new EarlierClasses(jvm, plan, RunFiles.in(folder));
+        ProgramClassCache earlier = new ProgramClassCache(jvm, plan, AgentFiles.in(folder));
         if (begun.filter(plan::equals).isPresent()) {
             earlier.offerAgain();
         } else {
@@ -175,20 +175,20 @@ public final class ScenarioRunner {
     /** Empty if the program had the fixed date and turned out to need the real one. */
     private Optional<Run> attempt(ScenarioPlan plan, Program program, long deliveries)
             throws LaunchException, InterruptedException {
-        RunFiles files = RunFiles.in(folder);
-        PinnedBase pinned = base.get(plan.clock());
+        AgentFiles files = AgentFiles.in(folder);
+        PatchedJdk pinned = base.get(plan.clock());
         boolean fixable = plan.clock() == Clock.WORK && !pinned.words(program).isEmpty();
         boolean real = !fixable || base.dates().startsReal(plan, program, jvm.environment());
         Command command = jvm.measured(plan, program, deliveries, files, pinned, real);
-        try (Child child = Child.start(command, copy, cleanup)) {
-            Child.Ending ending = child.await(limit);
+        try (ChildProcess child = ChildProcess.start(command, copy, cleanup)) {
+            ChildProcess.Ending ending = child.await(limit);
             ContactLog log = ContactLog.read(files.contacts());
             if (!real && base.dates().mustRepeat(plan, program, log)) {
                 return Optional.empty();
             }
             RunObservations observed = new RunObservations(
                     base.dates().observed(plan, fixable, real, log), log.classesSharingRandomNumbers());
-            new ScenarioEnd(messaging, limit).require(plan, deliveries, child, ending, observed);
+            new ScenarioLauncher(messaging, limit).require(plan, deliveries, child, ending, observed);
             return Optional.of(
                     read(plan, program, deliveries, files.counts(), child).withFingerprint(observed.entries()));
         } finally {
@@ -201,26 +201,27 @@ public final class ScenarioRunner {
                 + "' needs a broker and none is configured: add 'brokers' and 'feeder' to the configuration"));
     }
 
-    private Run read(ScenarioPlan plan, Program program, long deliveries, Path counts, Child child)
+    private Run read(ScenarioPlan plan, Program program, long deliveries, Path counts, ChildProcess child)
             throws LaunchException, InterruptedException {
         List<String> lastLines = child.lastLines();
         try {
             Run run = RunFile.read(counts, deliveries, plan.threads(), plan.hasDeliveryPoint());
             return RunConditions.added(run, jvm, plan, program, base.get(plan.clock()), base.digest())
-                    .withFingerprint(Surroundings.of(program, jvm.environment()));
+                    .withFingerprint(HostConditions.of(program, jvm.environment()));
         } catch (NoSuchFileException e) {
             throw new LaunchException(
-                    ScenarioEnd.subject(plan, deliveries)
+                    ScenarioLauncher.subject(plan, deliveries)
                             + " ended with exit code 0 but the agent wrote no counts: "
-                            + LastWords.ofAgent(lastLines).orElse("the program must end through main or System.exit"),
+                            + FailureReason.ofAgent(lastLines)
+                                    .orElse("the program must end through main or System.exit"),
                     lastLines);
         } catch (RunException e) {
             throw new LaunchException(
-                    ScenarioEnd.subject(plan, deliveries) + ": "
-                            + UselessCounts.why(e, plan, program, InputHint.of(child.command(), lastLines)),
+                    ScenarioLauncher.subject(plan, deliveries) + ": "
+                            + UnusableCountsHint.why(e, plan, program, InputHint.of(child.command(), lastLines)),
                     lastLines);
         } catch (IOException e) {
-            throw new LaunchException(ScenarioEnd.subject(plan, deliveries) + ": " + e.getMessage(), lastLines);
+            throw new LaunchException(ScenarioLauncher.subject(plan, deliveries) + ": " + e.getMessage(), lastLines);
         }
     }
 }

@@ -3,8 +3,8 @@ package dev.postage.report.measure;
 import dev.postage.report.baseline.RecordedTree;
 import dev.postage.report.launch.Cleanup;
 import dev.postage.report.launch.LaunchException;
+import dev.postage.report.launch.MethodNameHint;
 import dev.postage.report.launch.PlainRunner;
-import dev.postage.report.launch.PointHint;
 import dev.postage.report.launch.ScenarioPlan;
 import dev.postage.report.launch.ScenarioRunner;
 import dev.postage.report.verdict.Report;
@@ -20,12 +20,12 @@ import java.util.List;
  */
 public final class Engine implements AutoCloseable {
     private final Cleanup cleanup = new Cleanup();
-    private final Runners runners;
+    private final RunnerFactory runners;
     private volatile boolean closed;
 
     /** Starts nothing yet. */
     public Engine(Setting setting) {
-        runners = new Runners(setting, cleanup);
+        runners = new RunnerFactory(setting, cleanup);
     }
 
     /**
@@ -38,13 +38,13 @@ public final class Engine implements AutoCloseable {
      */
     public Report report(Request request, Listener listener) throws LaunchException, InterruptedException {
         begin(request.plans(), request.runs(), listener);
-        Finished finished = new Finished(request);
+        PartialResults finished = new PartialResults(request);
         try (Cleanup.Held<Cleanup> call = cleanup.hold(Cleanup::new, Cleanup::close)) {
             List<ScenarioRunner> lanes = new ArrayList<>();
             while (lanes.size() < request.lanes()) {
                 lanes.add(runners.counting(request.plans(), call.value()));
             }
-            Schedule schedule = new Schedule(request, listener, result -> closed ? result : finished.add(result));
+            Scheduler schedule = new Scheduler(request, listener, result -> closed ? result : finished.add(result));
             Report report = new Report(schedule.results(lanes), request.ratchet());
             requireOpen();
             return report;
@@ -71,7 +71,7 @@ public final class Engine implements AutoCloseable {
             throws LaunchException, InterruptedException {
         begin(List.of(plan), shape.wholeRun() ? 1 : 2, listener);
         try (Cleanup.Held<Cleanup> call = cleanup.hold(Cleanup::new, Cleanup::close)) {
-            HeardRuns runs = new HeardRuns(runners.byPath(plan, shape, call.value()), plan, listener);
+            NotifyingRunner runs = new NotifyingRunner(runners.byPath(plan, shape, call.value()), plan, listener);
             return runs.runner().withOneDate(plan, () -> new TreeMeasurement(runs, shape).of(messages));
         }
     }
@@ -88,8 +88,8 @@ public final class Engine implements AutoCloseable {
         }
         begin(List.of(plan), 2, listener);
         try (Cleanup.Held<Cleanup> call = cleanup.hold(Cleanup::new, Cleanup::close)) {
-            HeardRuns one = new HeardRuns(runners.byPath(plan, shape, call.value()), plan, listener);
-            HeardRuns other = new HeardRuns(runners.byPath(plan, shape, call.value()), plan, listener);
+            NotifyingRunner one = new NotifyingRunner(runners.byPath(plan, shape, call.value()), plan, listener);
+            NotifyingRunner other = new NotifyingRunner(runners.byPath(plan, shape, call.value()), plan, listener);
             return one.runner().withOneDate(plan, () -> new TreeMeasurement(one, shape).beside(other, messages));
         }
     }
@@ -104,7 +104,7 @@ public final class Engine implements AutoCloseable {
             throws LaunchException, InterruptedException {
         begin(List.of(plan), 2, listener);
         try (Cleanup.Held<Cleanup> call = cleanup.hold(Cleanup::new, Cleanup::close)) {
-            HeardRuns runs = new HeardRuns(runners.counting(List.of(plan), call.value()), plan, listener);
+            NotifyingRunner runs = new NotifyingRunner(runners.counting(List.of(plan), call.value()), plan, listener);
             return runs.runner().withOneDate(plan, () -> ExactCost.of(runs, messages));
         }
     }
@@ -121,7 +121,7 @@ public final class Engine implements AutoCloseable {
     }
 
     private static void begin(List<ScenarioPlan> plans, int runs, Listener listener) {
-        plans.forEach(plan -> PointHint.amongSeveral(plan).forEach(listener::warning));
+        plans.forEach(plan -> MethodNameHint.amongSeveral(plan).forEach(listener::warning));
         listener.begins(runs);
     }
 

@@ -18,7 +18,7 @@ public record ExactCost(Counts counts, long messages) {
      * @param messages at least 2
      * @throws LaunchException when a run fails
      */
-    static ExactCost of(HeardRuns runs, long messages) throws LaunchException, InterruptedException {
+    static ExactCost of(NotifyingRunner runs, long messages) throws LaunchException, InterruptedException {
         Counts smaller = runs.run(messages, Start.ANEW).measured().total();
         Counts larger = runs.run(2 * messages, Start.ANEW).measured().total();
         return new ExactCost(larger.minus(smaller), messages);

@@ -14,7 +14,7 @@ import java.util.List;
  * @param runs of the scenario
  * @param series what was asked for
  */
-record ProofSettlement(HeardRuns runs, RunSeries series) {
+record ProofSettlement(NotifyingRunner runs, RunSeries series) {
 
     List<RunSet> of(List<RunSet> measurements) throws LaunchException, RunException, InterruptedException {
         List<RunSet> settled = new ArrayList<>(measurements);

@@ -1,7 +1,7 @@
 package dev.postage.report.measure;
 
 import dev.postage.report.cost.Cost;
-import dev.postage.report.cost.Vote;
+import dev.postage.report.cost.OutlierFilter;
 import dev.postage.report.launch.ClassFiles;
 import dev.postage.report.launch.LaunchException;
 import dev.postage.report.launch.ScenarioRunner;
@@ -46,8 +46,8 @@ record ScenarioMeasurement(ScenarioRunner runner, Request request, Listener list
     Optional<Judged> ifExact(PlannedScenario planned) throws InterruptedException {
         try {
             List<RunSet> measurements = measurements(planned);
-            boolean open =
-                    request.series().settles(planned.scenario().expectation()) && !Vote.agreed(measurements.get(0));
+            boolean open = request.series().settles(planned.scenario().expectation())
+                    && !OutlierFilter.agreed(measurements.get(0));
             return open
                     ? Optional.empty()
                     : Optional.of(judged(planned, measurements))
@@ -80,12 +80,12 @@ record ScenarioMeasurement(ScenarioRunner runner, Request request, Listener list
         return request.judge().judge(cost.withUncountedCalls(uncounted), planned.limits());
     }
 
-    private HeardRuns heard(PlannedScenario planned) {
-        return new HeardRuns(runner, planned.plan(), listener);
+    private NotifyingRunner heard(PlannedScenario planned) {
+        return new NotifyingRunner(runner, planned.plan(), listener);
     }
 
     private List<Run> runs(PlannedScenario planned) throws LaunchException, RunException, InterruptedException {
-        HeardRuns heard = heard(planned);
+        NotifyingRunner heard = heard(planned);
         RunSeries series = request.series();
         List<Run> runs = new ArrayList<>();
         for (long number :

@@ -1,7 +1,7 @@
 package dev.postage.report.measure;
 
 import dev.postage.report.cost.Expectation;
-import dev.postage.report.cost.Vote;
+import dev.postage.report.cost.OutlierFilter;
 import dev.postage.report.launch.LaunchException;
 import dev.postage.report.runs.Run;
 import dev.postage.report.runs.RunException;
@@ -21,7 +21,8 @@ import java.util.function.Function;
  * @param planned the scenario
  * @param judge has the cost of measurements judged
  */
-record Settlement(HeardRuns runs, RunSeries series, PlannedScenario planned, Function<List<RunSet>, Judged> judge) {
+record Settlement(
+        NotifyingRunner runs, RunSeries series, PlannedScenario planned, Function<List<RunSet>, Judged> judge) {
     /** So many JVMs handle the most deliveries in the end; more would hardly change what they say. */
     private static final int MOST = 6;
 
@@ -34,10 +35,10 @@ record Settlement(HeardRuns runs, RunSeries series, PlannedScenario planned, Fun
     Judged of(RunSet first) throws LaunchException, RunException, InterruptedException {
         RunSet all = first;
         while (true) {
-            if (Vote.agreed(all)) {
+            if (OutlierFilter.agreed(all)) {
                 return judged(all);
             }
-            Optional<RunSet> agreed = Vote.of(all);
+            Optional<RunSet> agreed = OutlierFilter.of(all);
             if (agreed.isPresent()) {
                 return judged(agreed.get());
             }

@@ -1,6 +1,6 @@
 package dev.postage.report.measure;
 
-import dev.postage.report.cost.Vote;
+import dev.postage.report.cost.OutlierFilter;
 import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.MethodKey;
 import dev.postage.report.runs.Run;
@@ -50,7 +50,7 @@ final class SteadyParts {
                 && upper.part(upper.quarter, upper.half).equals(upper.part(upper.threeQuarters, upper.last))
                 && upper.inTheMiddle().equals(lower.inTheMiddle())
                 && upper.lastDelivery().equals(lower.lastDelivery())
-                && Vote.agreed(RunSet.of(runs));
+                && OutlierFilter.agreed(RunSet.of(runs));
     }
 
     private boolean isRead() {

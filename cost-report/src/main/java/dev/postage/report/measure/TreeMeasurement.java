@@ -15,7 +15,7 @@ import java.util.List;
  * @param runs of a JVM that counts by path
  * @param shape of the tree
  */
-record TreeMeasurement(HeardRuns runs, TreeShape shape) {
+record TreeMeasurement(NotifyingRunner runs, TreeShape shape) {
     private static final String JDK = "java.runtime.version";
 
     /**
@@ -40,8 +40,8 @@ record TreeMeasurement(HeardRuns runs, TreeShape shape) {
      * @param others of the same scenario, with files of their own
      * @throws LaunchException when a run fails, after the other has ended
      */
-    RecordedTree beside(HeardRuns others, long messages) throws LaunchException, InterruptedException {
-        List<Outcome> both = new Lanes<>(List.of(runs, others))
+    RecordedTree beside(NotifyingRunner others, long messages) throws LaunchException, InterruptedException {
+        List<Outcome> both = new WorkerPool<>(List.of(runs, others))
                 .all(List.of(lane -> outcome(lane, messages), lane -> outcome(lane, 2 * messages)));
         return difference(
                 messages,
@@ -55,7 +55,7 @@ record TreeMeasurement(HeardRuns runs, TreeShape shape) {
         Run run() throws LaunchException;
     }
 
-    private static Outcome outcome(HeardRuns lane, long messages) throws InterruptedException {
+    private static Outcome outcome(NotifyingRunner lane, long messages) throws InterruptedException {
         try {
             Run run = lane.run(messages, Start.ANEW);
             return () -> run;

@@ -34,7 +34,7 @@ record Recording(Path file) {
         requireWholeChunks();
         long events = 0;
         try (JfrReader reader = new JfrReader(file.toString())) {
-            reader.registerEvent(AllocatedBytes.NAME, AllocatedBytes.class);
+            reader.registerEvent(ThreadAllocationEvent.NAME, ThreadAllocationEvent.class);
             for (Event event = reader.readEvent(); event != null; event = reader.readEvent()) {
                 visitor.visit(reader, event);
                 events++;

@@ -33,6 +33,6 @@ public sealed interface Sampler {
      * @throws LaunchException when no JVM can be started
      */
     static Sampler choose(ProfiledEvent event, PlainRunner runner) throws LaunchException, InterruptedException {
-        return new SamplerChoice(NativeLibrary.ofThisMachine(), runner).of(event);
+        return new SamplerSelector(AsyncProfilerLibrary.ofThisMachine(), runner).of(event);
     }
 }

@@ -1,6 +1,6 @@
 package dev.postage.report.profile;
 
-import dev.postage.report.runs.ClassNames;
+import dev.postage.report.runs.GeneratedClassNames;
 import dev.postage.report.runs.MethodKey;
 import java.lang.invoke.MethodType;
 import java.nio.charset.StandardCharsets;
@@ -46,7 +46,7 @@ public final class StackFrames {
                             .returnType()
                             .getName();
         }
-        return MethodKey.allocated(ClassNames.normalised(element) + "[]".repeat(dimensions));
+        return MethodKey.allocated(GeneratedClassNames.normalised(element) + "[]".repeat(dimensions));
     }
 
     static boolean isJava(MethodKey method) {

@@ -6,4 +6,4 @@ package dev.postage.report.profile;
  * @param messages how many
  * @param run that shorter run
  */
-record WarmUp(long messages, Allocations run) {}
+record WarmUp(long messages, AllocationTimeline run) {}

@@ -39,6 +39,6 @@ public interface Build {
      * @param mode the value of the system property {@code postage.cost}
      * @throws LaunchException if the build cannot be started
      */
-    TestRun test(List<BuiltModule> modules, Collection<String> classes, String mode)
+    TestResults test(List<BuiltModule> modules, Collection<String> classes, String mode)
             throws LaunchException, IOException, InterruptedException;
 }

@@ -40,7 +40,7 @@ public record Compiler(Path home, Path directory) {
                 "-cp",
                 String.join(File.pathSeparator, classPath)));
         command.addAll(files(sources));
-        Tool.Result result = new Tool(
+        ExternalTool.Result result = new ExternalTool(
                         directory,
                         Map.of(),
                         "no compiler found in " + home + ", expected a JDK there: name one with --java")

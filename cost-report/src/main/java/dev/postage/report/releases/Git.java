@@ -36,7 +36,8 @@ record Git(Path directory, Map<String, String> variables, Cleanup cleanup) {
 
     /** The hash of the commit that a revision names; empty if the repository lacks it. */
     Optional<String> commit(String revision) throws LaunchException, InterruptedException {
-        Tool.Result result = run("rev-parse", "--verify", "--quiet", "--end-of-options", revision + "^{commit}");
+        ExternalTool.Result result =
+                run("rev-parse", "--verify", "--quiet", "--end-of-options", revision + "^{commit}");
         return result.exitCode() == 0 ? hash(result.text()) : Optional.empty();
     }
 
@@ -66,7 +67,7 @@ record Git(Path directory, Map<String, String> variables, Cleanup cleanup) {
      * @throws LaunchException if it fails
      */
     String required(String... words) throws LaunchException, InterruptedException {
-        Tool.Result result = run(words);
+        ExternalTool.Result result = run(words);
         if (result.exitCode() != 0) {
             throw new LaunchException("git " + words[0] + " failed in " + directory + ": "
                     + result.text().lines().findFirst().orElse("exit code " + result.exitCode()));
@@ -74,10 +75,11 @@ record Git(Path directory, Map<String, String> variables, Cleanup cleanup) {
         return result.text().strip();
     }
 
-    Tool.Result run(String... words) throws LaunchException, InterruptedException {
+    ExternalTool.Result run(String... words) throws LaunchException, InterruptedException {
         List<String> command = new ArrayList<>(List.of("git"));
         SETTINGS.forEach(setting -> command.addAll(List.of("-c", setting)));
         command.addAll(List.of(words));
-        return new Tool(directory, variables, "git cannot be started: put it on the PATH").run(command, cleanup);
+        return new ExternalTool(directory, variables, "git cannot be started: put it on the PATH")
+                .run(command, cleanup);
     }
 }

@@ -2,8 +2,8 @@ package dev.postage.report.releases;
 
 import dev.postage.report.launch.Cleanup;
 import dev.postage.report.launch.LaunchException;
-import dev.postage.report.releases.TestRun.Outcome;
-import dev.postage.report.releases.TestRun.Status;
+import dev.postage.report.releases.TestResults.Outcome;
+import dev.postage.report.releases.TestResults.Status;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -25,9 +25,9 @@ import java.util.stream.Stream;
  * @param wrapper empty to use the Gradle on the {@code PATH}
  * @param exchange the folder of those files
  */
-record GradleBuild(Optional<Wrapper> wrapper, Path folder, Path exchange, Cleanup cleanup) implements Build {
+record GradleBuild(Optional<BuildWrapper> wrapper, Path folder, Path exchange, Cleanup cleanup) implements Build {
     private static final String SCRIPT = "upgrade.init.gradle";
-    private static final String WRAPPER = Wrapper.WINDOWS ? "gradlew.bat" : "gradlew";
+    private static final String WRAPPER = BuildWrapper.WINDOWS ? "gradlew.bat" : "gradlew";
     private static final int ERROR_LINES = 4;
 
     static Optional<Build> in(Path folder, Path original, Path scratch, Cleanup cleanup) {
@@ -36,13 +36,13 @@ record GradleBuild(Optional<Wrapper> wrapper, Path folder, Path exchange, Cleanu
             return Optional.empty();
         }
         // projects that ignore *.jar have a complete wrapper only in the working copy
-        Optional<Wrapper> wrapper = Stream.of(folder, original)
-                .flatMap(place -> Wrapper.find(place, WRAPPER).stream())
+        Optional<BuildWrapper> wrapper = Stream.of(folder, original)
+                .flatMap(place -> BuildWrapper.find(place, WRAPPER).stream())
                 .min(Comparator.comparing(GradleBuild::lacksJar));
         return Optional.of(new GradleBuild(wrapper, folder, scratch, cleanup));
     }
 
-    private static boolean lacksJar(Wrapper wrapper) {
+    private static boolean lacksJar(BuildWrapper wrapper) {
         return !Files.exists(wrapper.script().resolveSibling("gradle/wrapper/gradle-wrapper.jar"));
     }
 
@@ -51,7 +51,7 @@ record GradleBuild(Optional<Wrapper> wrapper, Path folder, Path exchange, Cleanu
         try (InputStream script = GradleBuild.class.getResourceAsStream(SCRIPT)) {
             Files.copy(script, exchange.resolve(SCRIPT));
         }
-        Tool.Result result = run("postageUpgradeDescribe");
+        ExternalTool.Result result = run("postageUpgradeDescribe");
         if (result.exitCode() != 0) {
             throw new LaunchException(name + " does not build: " + errors(result));
         }
@@ -76,15 +76,15 @@ record GradleBuild(Optional<Wrapper> wrapper, Path folder, Path exchange, Cleanu
     }
 
     @Override
-    public TestRun test(List<BuiltModule> modules, Collection<String> classes, String mode)
+    public TestResults test(List<BuiltModule> modules, Collection<String> classes, String mode)
             throws LaunchException, IOException, InterruptedException {
         Files.write(exchange.resolve("classes"), classes);
-        Tool.Result result = run("--continue", "-Dpostage.cost=" + mode, "postageUpgradeTest");
+        ExternalTool.Result result = run("--continue", "-Dpostage.cost=" + mode, "postageUpgradeTest");
         List<Outcome> outcomes = rows("outcomes").stream()
                 .map(row -> new Outcome(
                         Path.of(row.get(0)), row.get(1), row.get(2), Status.valueOf(row.get(3)), row.get(4)))
                 .toList();
-        return new TestRun(outcomes, result.exitCode() == 0 ? Optional.empty() : Optional.of(errors(result)));
+        return new TestResults(outcomes, result.exitCode() == 0 ? Optional.empty() : Optional.of(errors(result)));
     }
 
     private List<List<String>> rows(String name) throws IOException {
@@ -96,9 +96,9 @@ record GradleBuild(Optional<Wrapper> wrapper, Path folder, Path exchange, Cleanu
                 : List.of();
     }
 
-    private Tool.Result run(String... words) throws LaunchException, InterruptedException {
+    private ExternalTool.Result run(String... words) throws LaunchException, InterruptedException {
         List<String> command = new ArrayList<>(
-                wrapper.map(Wrapper::command).orElse(List.of(Wrapper.WINDOWS ? "gradle.bat" : "gradle")));
+                wrapper.map(BuildWrapper::command).orElse(List.of(BuildWrapper.WINDOWS ? "gradle.bat" : "gradle")));
         command.addAll(List.of(
                 "--quiet",
                 "--console=plain",
@@ -112,7 +112,7 @@ record GradleBuild(Optional<Wrapper> wrapper, Path folder, Path exchange, Cleanu
                 "--init-script",
                 exchange.resolve(SCRIPT).toString()));
         command.addAll(List.of(words));
-        return new Tool(
+        return new ExternalTool(
                         folder,
                         Map.of("POSTAGE_UPGRADE_EXCHANGE", exchange.toString()),
                         command.get(0) + " cannot be started. Put Gradle on the PATH, or add a working gradlew to the"
@@ -120,7 +120,7 @@ record GradleBuild(Optional<Wrapper> wrapper, Path folder, Path exchange, Cleanu
                 .run(command, cleanup);
     }
 
-    private static String errors(Tool.Result result) {
+    private static String errors(ExternalTool.Result result) {
         String errors = result.text()
                 .lines()
                 .dropWhile(line -> !line.startsWith("* What went wrong"))

@@ -23,9 +23,9 @@ public record Maven(List<String> command, Path directory) {
     /** Lists the jars of a project, in the order of its class path. */
     static final String CLASS_PATH_GOAL = "org.apache.maven.plugins:maven-dependency-plugin:3.8.1:build-classpath";
 
-    static final String WRAPPER = Wrapper.WINDOWS ? "mvnw.cmd" : "mvnw";
+    static final String WRAPPER = BuildWrapper.WINDOWS ? "mvnw.cmd" : "mvnw";
 
-    private static final String EXECUTABLE = Wrapper.WINDOWS ? "mvn.cmd" : "mvn";
+    private static final String EXECUTABLE = BuildWrapper.WINDOWS ? "mvn.cmd" : "mvn";
     private static final String ERROR = "[ERROR] ";
     private static final Pattern MISSING = Pattern.compile("Could not find (artifact|metadata) |Failure to find "
             + "|No versions available for |was not found in |Failed to resolve version for ");
@@ -49,7 +49,7 @@ public record Maven(List<String> command, Path directory) {
                 .findFirst()
                 .map(file -> List.of(file.toString()));
         return new Maven(
-                found.or(() -> Wrapper.find(directory, WRAPPER).map(Wrapper::command))
+                found.or(() -> BuildWrapper.find(directory, WRAPPER).map(BuildWrapper::command))
                         .orElse(List.of(EXECUTABLE)),
                 directory);
     }
@@ -59,11 +59,11 @@ public record Maven(List<String> command, Path directory) {
      *
      * @throws LaunchException if it cannot be started
      */
-    Tool.Result run(List<String> words, Cleanup cleanup) throws LaunchException, InterruptedException {
+    ExternalTool.Result run(List<String> words, Cleanup cleanup) throws LaunchException, InterruptedException {
         List<String> all = new ArrayList<>(command);
         all.addAll(List.of("-q", "-B", "-ntp"));
         all.addAll(words);
-        return new Tool(
+        return new ExternalTool(
                         directory,
                         Map.of(),
                         command.get(0) + " cannot be started. Put Maven on the PATH or set MAVEN_HOME, or add a working"

@@ -2,8 +2,8 @@ package dev.postage.report.releases;
 
 import dev.postage.report.launch.Cleanup;
 import dev.postage.report.launch.LaunchException;
-import dev.postage.report.releases.TestRun.Outcome;
-import dev.postage.report.releases.TestRun.Status;
+import dev.postage.report.releases.TestResults.Outcome;
+import dev.postage.report.releases.TestResults.Status;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -28,8 +28,8 @@ record MavenBuild(Maven maven, Cleanup cleanup) implements Build {
     private static final int ERROR_LINES = 3;
 
     static Build in(Path folder, Path original, Cleanup cleanup) {
-        Maven maven = Wrapper.find(folder, Maven.WRAPPER)
-                .or(() -> Wrapper.find(original, Maven.WRAPPER))
+        Maven maven = BuildWrapper.find(folder, Maven.WRAPPER)
+                .or(() -> BuildWrapper.find(original, Maven.WRAPPER))
                 .map(wrapper -> new Maven(wrapper.command(), folder))
                 .orElseGet(() -> Maven.installed(System.getenv(), folder));
         return new MavenBuild(maven, cleanup);
@@ -37,7 +37,7 @@ record MavenBuild(Maven maven, Cleanup cleanup) implements Build {
 
     @Override
     public List<BuiltModule> compile(String name) throws LaunchException, IOException, InterruptedException {
-        Tool.Result result = maven.run(
+        ExternalTool.Result result = maven.run(
                 List.of(
                         "-DskipTests",
                         "-Dpostage.skip",
@@ -77,9 +77,9 @@ record MavenBuild(Maven maven, Cleanup cleanup) implements Build {
     }
 
     @Override
-    public TestRun test(List<BuiltModule> modules, Collection<String> classes, String mode)
+    public TestResults test(List<BuiltModule> modules, Collection<String> classes, String mode)
             throws LaunchException, IOException, InterruptedException {
-        Tool.Result result = maven.run(
+        ExternalTool.Result result = maven.run(
                 List.of(
                         "-Dtest=" + String.join(",", classes),
                         "-DfailIfNoTests=false",
@@ -97,11 +97,11 @@ record MavenBuild(Maven maven, Cleanup cleanup) implements Build {
                         .forEach(test -> outcomes.add(outcome(module, test)));
             }
         }
-        return new TestRun(outcomes, breakdown(result, outcomes));
+        return new TestResults(outcomes, breakdown(result, outcomes));
     }
 
     /** Maven exits with 0 after a crash too, since it was told to ignore test failures. */
-    private static Optional<String> breakdown(Tool.Result result, List<Outcome> outcomes) {
+    private static Optional<String> breakdown(ExternalTool.Result result, List<Outcome> outcomes) {
         Optional<String> crash =
                 Maven.errors(result.text()).filter(CRASH.asPredicate()).findFirst();
         boolean unreported =
@@ -132,7 +132,7 @@ record MavenBuild(Maven maven, Cleanup cleanup) implements Build {
     }
 
     /** A wrapper that cannot download Maven prints no line in Maven's format. */
-    private static String errors(Tool.Result result) {
+    private static String errors(ExternalTool.Result result) {
         String errors = Maven.errors(result.text()).limit(ERROR_LINES).collect(Collectors.joining(" "));
         return errors.isEmpty() ? result.summary() : errors;
     }

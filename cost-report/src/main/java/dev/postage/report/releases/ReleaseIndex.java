@@ -1,7 +1,7 @@
 package dev.postage.report.releases;
 
 import dev.postage.report.launch.LaunchException;
-import dev.postage.report.releases.Resolver.Resolution;
+import dev.postage.report.releases.DependencyResolver.Resolution;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -16,11 +16,11 @@ final class ReleaseIndex {
     /** Maven's word for the release that a repository calls its newest. */
     private static final String NEWEST = "RELEASE";
 
-    private final Resolver resolver;
+    private final DependencyResolver resolver;
     private final Set<Library> listed = new LinkedHashSet<>();
     private final Map<String, Library> publishers = new HashMap<>();
 
-    ReleaseIndex(Resolver resolver) {
+    ReleaseIndex(DependencyResolver resolver) {
         this.resolver = resolver;
     }
 

@@ -2,7 +2,7 @@ package dev.postage.report.releases;
 
 import dev.postage.report.launch.Cleanup;
 import dev.postage.report.launch.LaunchException;
-import dev.postage.report.releases.Resolver.Resolution;
+import dev.postage.report.releases.DependencyResolver.Resolution;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 public final class Repositories {
     private final Library library;
     private final List<Dependency> others;
-    private final Resolver resolver;
+    private final DependencyResolver resolver;
     private final ReleaseIndex index;
 
     /** Every name that the library has had: another dependency must not bring in a second copy under an old one. */
@@ -31,7 +31,7 @@ public final class Repositories {
     public Repositories(Library library, List<Dependency> others, Maven maven, Path folder, Cleanup cleanup) {
         this.library = library;
         this.others = List.copyOf(others);
-        this.resolver = new Resolver(maven, folder, cleanup);
+        this.resolver = new DependencyResolver(maven, folder, cleanup);
         this.index = new ReleaseIndex(resolver);
         names.add(library);
     }

@@ -76,7 +76,7 @@ public final class WorkingCopy {
         words.addAll(options);
         words.addAll(isShallow(git) ? List.of("fetch", "--unshallow") : List.of("fetch"));
         words.addAll(List.of(remote, "+refs/heads/*:refs/remotes/" + remote + "/*"));
-        return ShellWords.join(words);
+        return ShellQuoting.join(words);
     }
 
     /**
@@ -181,7 +181,7 @@ public final class WorkingCopy {
                 ? Optional.empty()
                 : Optional.of("Submodules that were never cloned stay empty: " + String.join(", ", missingSubmodules)
                         + ". Clone them with: "
-                        + ShellWords.join(
+                        + ShellQuoting.join(
                                 List.of("git", "-C", root.toString(), "submodule", "update", "--init", "--recursive")));
     }
 

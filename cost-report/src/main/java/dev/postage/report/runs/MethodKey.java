@@ -3,7 +3,7 @@ package dev.postage.report.runs;
 /**
  * A method as it is told apart in two runs: generated class names carry no number that changes from run to run.
  *
- * @param className binary name with dots, normalised by {@link ClassNames}
+ * @param className binary name with dots, normalised by {@link GeneratedClassNames}
  * @param name method name, {@code <init>} and {@code <clinit>} included
  * @param descriptor JVM method descriptor
  */
@@ -13,7 +13,8 @@ public record MethodKey(String className, String name, String descriptor) implem
 
     /** The key of a method whose names come from the VM, with its generated names normalised. */
     public static MethodKey normalised(String className, String name, String descriptor) {
-        return new MethodKey(ClassNames.normalised(className), name, ClassNames.normalised(descriptor));
+        return new MethodKey(
+                GeneratedClassNames.normalised(className), name, GeneratedClassNames.normalised(descriptor));
     }
 
     /**

@@ -44,7 +44,7 @@ public record RunSet(List<Run> runs, Optional<Run> further, List<Run> controls, 
      *     only some have a window
      */
     public static RunSet of(List<Run> runs) throws RunException {
-        RunSetChecks.check(runs);
+        RunSetValidator.check(runs);
         return new RunSet(runs, Optional.empty(), List.of());
     }
 
@@ -55,8 +55,8 @@ public record RunSet(List<Run> runs, Optional<Run> further, List<Run> controls, 
      * @throws RunException as {@link #of}, or if the steps differ
      */
     public static RunSet proving(List<Run> runs) throws RunException {
-        RunSetChecks.check(runs);
-        RunSetChecks.checkSteps(runs);
+        RunSetValidator.check(runs);
+        RunSetValidator.checkSteps(runs);
         int last = runs.size() - 1;
         return new RunSet(runs.subList(0, last), Optional.of(runs.get(last)), List.of());
     }
@@ -69,9 +69,9 @@ public record RunSet(List<Run> runs, Optional<Run> further, List<Run> controls, 
      * @throws RunException as {@link #of}, or if a control repeats none
      */
     public static RunSet controlled(List<Run> runs, List<Run> controls) throws RunException {
-        RunSetChecks.check(runs);
+        RunSetValidator.check(runs);
         for (Run control : controls) {
-            RunSetChecks.checkRepeated(runs, control);
+            RunSetValidator.checkRepeated(runs, control);
         }
         return new RunSet(runs, Optional.empty(), controls);
     }
@@ -93,7 +93,7 @@ public record RunSet(List<Run> runs, Optional<Run> further, List<Run> controls, 
                                     + " found: expected a power of ten and twice as many")));
         }
         runs.add(largest);
-        RunSetChecks.check(runs);
+        RunSetValidator.check(runs);
         return new RunSet(runs, Optional.empty(), List.of(), List.of(), true);
     }
 
@@ -103,7 +103,7 @@ public record RunSet(List<Run> runs, Optional<Run> further, List<Run> controls, 
      * @throws RunException if it repeats none, or was made under other conditions
      */
     public RunSet with(Run control) throws RunException {
-        RunSetChecks.checkRepeated(runs, control);
+        RunSetValidator.checkRepeated(runs, control);
         return new RunSet(
                 runs,
                 further,
@@ -149,7 +149,7 @@ public record RunSet(List<Run> runs, Optional<Run> further, List<Run> controls, 
      * @throws RunException if the other was made under other conditions
      */
     public RunSet replacing(Run left, Run instead) throws RunException {
-        RunSetChecks.checkRepeated(all(), instead);
+        RunSetValidator.checkRepeated(all(), instead);
         return new RunSet(
                 runs.stream().map(run -> run.equals(left) ? instead : run).toList(),
                 further.map(run -> run.equals(left) ? instead : run),
@@ -189,7 +189,7 @@ public record RunSet(List<Run> runs, Optional<Run> further, List<Run> controls, 
      */
     public static void requireAlike(List<RunSet> repeats) throws RunException {
         for (RunSet repeat : repeats) {
-            RunSetChecks.checkConditions(repeats.get(0).upper(), repeat.upper());
+            RunSetValidator.checkConditions(repeats.get(0).upper(), repeat.upper());
         }
     }
 

@@ -33,7 +33,7 @@ final class SnapshotSums {
                 counts.methods().size(), i -> key(counts.methods().get(i)), Counts.ZERO, Counts::plus);
         this.types = new IndexedNames<>(
                 counts.types().size(),
-                i -> ClassNames.normalised(counts.types().get(i)),
+                i -> GeneratedClassNames.normalised(counts.types().get(i)),
                 Allocation.ZERO,
                 Allocation::plus);
         this.filter = filter;

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 
 /** Finds the release that changed what a message costs. */
 public final class Bisection {
-    private final Releases releases;
+    private final ReleaseMeasurements releases;
     private final Steps steps;
 
     /** Is told each release that has been measured. */
@@ -23,7 +23,7 @@ public final class Bisection {
          *
          * @param metric the one that is looked at
          */
-        void measured(Release release, Metric metric);
+        void measured(MeasuredRelease release, Metric metric);
 
         /** One could not be, and is left out. */
         void failed(String version, String reason);
@@ -32,7 +32,7 @@ public final class Bisection {
     /** Two releases of which the later one did it, and what it changed most. */
     public record Found(String before, String after, Metric metric) {}
 
-    public Bisection(Releases releases, Steps steps) {
+    public Bisection(ReleaseMeasurements releases, Steps steps) {
         this.releases = releases;
         this.steps = steps;
     }
@@ -46,8 +46,8 @@ public final class Bisection {
      * @throws LaunchException also where the two cost the same
      */
     public Found among(List<String> all, Optional<Metric> asked) throws LaunchException, InterruptedException {
-        Release lowest = releases.release(all.get(0));
-        Release highest = releases.release(all.get(all.size() - 1));
+        MeasuredRelease lowest = releases.release(all.get(0));
+        MeasuredRelease highest = releases.release(all.get(all.size() - 1));
         Metric metric = asked.orElseGet(() -> most(lowest, highest));
         steps.measured(lowest, metric);
         steps.measured(highest, metric);
@@ -55,7 +55,7 @@ public final class Bisection {
         List<String> left = new ArrayList<>(all);
         while (left.size() > 2) {
             int middle = (left.size() - 1) / 2;
-            Optional<Release> here = tried(left.get(middle));
+            Optional<MeasuredRelease> here = tried(left.get(middle));
             if (here.isEmpty()) {
                 left.remove(middle);
                 continue;
@@ -68,7 +68,7 @@ public final class Bisection {
     }
 
     /** A release in the middle may not run with the program: its neighbours tell as much. */
-    private Optional<Release> tried(String version) throws InterruptedException {
+    private Optional<MeasuredRelease> tried(String version) throws InterruptedException {
         try {
             return Optional.of(releases.release(version));
         } catch (LaunchException e) {
@@ -78,7 +78,8 @@ public final class Bisection {
     }
 
     /** What a message costs with two releases may differ by no more than it varies with one. */
-    private static void requireStep(Release lowest, Release highest, Metric metric) throws LaunchException {
+    private static void requireStep(MeasuredRelease lowest, MeasuredRelease highest, Metric metric)
+            throws LaunchException {
         boolean moved =
                 Recorded.of(lowest.cost()).movedTo(Recorded.of(highest.cost()), new Measure(Phase.STEADY, metric)) != 0;
         if (!moved) {
@@ -87,22 +88,22 @@ public final class Bisection {
         }
     }
 
-    private static long distance(Release one, Release other, Metric metric) {
+    private static long distance(MeasuredRelease one, MeasuredRelease other, Metric metric) {
         return Math.abs(more(one, other, metric).difference());
     }
 
-    private static Amount more(Release one, Release other, Metric metric) {
+    private static Amount more(MeasuredRelease one, MeasuredRelease other, Metric metric) {
         return other.cost().steady(metric).minus(one.cost().steady(metric));
     }
 
     /** The metric that moved most, measured by what it was. */
-    private static Metric most(Release lowest, Release highest) {
+    private static Metric most(MeasuredRelease lowest, MeasuredRelease highest) {
         return Stream.of(Metric.values())
                 .max((one, other) -> Double.compare(growth(lowest, highest, one), growth(lowest, highest, other)))
                 .orElse(Metric.INSTRUCTIONS);
     }
 
-    private static double growth(Release lowest, Release highest, Metric metric) {
+    private static double growth(MeasuredRelease lowest, MeasuredRelease highest, Metric metric) {
         long before = Math.max(1, lowest.cost().steady(metric).difference());
         return (double) distance(lowest, highest, metric) / before;
     }

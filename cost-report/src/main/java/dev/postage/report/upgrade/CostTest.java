@@ -1,6 +1,6 @@
 package dev.postage.report.upgrade;
 
-import dev.postage.report.releases.TestRun.Outcome;
+import dev.postage.report.releases.TestResults.Outcome;
 import java.util.List;
 
 /**

@@ -16,22 +16,22 @@ final class CostTestFinder {
     private static final String NESTED = "org/junit/jupiter/api/Nested";
     private static final String CLASS = ".class";
 
-    private final ClassFiles classes;
+    private final ClassDeclarations classes;
 
-    private CostTestFinder(ClassFiles classes) {
+    private CostTestFinder(ClassDeclarations classes) {
         this.classes = classes;
     }
 
     /** All of them, including inherited and nested tests and those with a composed annotation. */
     static List<CostTest> in(BuiltModule module) throws IOException {
         List<CostTest> tests = new ArrayList<>();
-        try (ClassFiles classes =
-                new ClassFiles(module.classPath().stream().map(Jar::file).toList())) {
+        try (ClassDeclarations classes =
+                new ClassDeclarations(module.classPath().stream().map(Jar::file).toList())) {
             for (Path folder : module.testClasses()) {
                 for (Path file : FileTree.files(folder, CLASS)) {
                     String path = folder.relativize(file).toString().replace(File.separatorChar, '/');
                     classes.read(path.substring(0, path.length() - CLASS.length()))
-                            .filter(ClassFiles.Type::standalone)
+                            .filter(ClassDeclarations.Type::standalone)
                             .ifPresent(type -> new CostTestFinder(classes).collect(List.of(type.name()), tests));
                 }
             }
@@ -41,17 +41,17 @@ final class CostTestFinder {
 
     /** @param nesting a top-level class, followed by the nested classes that lead to the one to search */
     private void collect(List<String> nesting, List<CostTest> tests) {
-        List<ClassFiles.Type> hierarchy = classes.hierarchy(nesting.get(nesting.size() - 1));
-        List<ClassFiles.Method> methods =
+        List<ClassDeclarations.Type> hierarchy = classes.hierarchy(nesting.get(nesting.size() - 1));
+        List<ClassDeclarations.Method> methods =
                 hierarchy.stream().flatMap(type -> type.methods().stream()).toList();
         Set<String> signatures = new HashSet<>();
-        for (ClassFiles.Method method : methods) {
+        for (ClassDeclarations.Method method : methods) {
             // an overriding method hides the annotations of the inherited one
             if (signatures.add(method.name() + method.descriptor()) && has(method.annotations(), MESSAGE_COST)) {
                 tests.add(new CostTest(
                         nesting.stream().map(name -> name.replace('/', '.')).toList(),
                         method.name(),
-                        methods.stream().map(ClassFiles.Method::name).toList()));
+                        methods.stream().map(ClassDeclarations.Method::name).toList()));
             }
         }
         hierarchy.stream()

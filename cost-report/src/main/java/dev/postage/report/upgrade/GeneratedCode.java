@@ -1,6 +1,6 @@
 package dev.postage.report.upgrade;
 
-import dev.postage.report.launch.JavaWords;
+import dev.postage.report.launch.JavaArguments;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -22,13 +22,13 @@ final class GeneratedCode {
     private GeneratedCode() {}
 
     /** One sentence where there are some and nothing makes them anew. */
-    static List<String> notes(LibraryUser user) {
+    static List<String> notes(ClientProgram user) {
         String sign = SIGNS.get(user.library().group());
         if (sign == null || user.preparation().isPresent()) {
             return List.of();
         }
         Path directory = user.plan().program().directory();
-        return new JavaWords(user.plan().program().words())
+        return new JavaArguments(user.plan().program().words())
                 .classPath().stream()
                         .map(directory::resolve)
                         .filter(Files::isDirectory)

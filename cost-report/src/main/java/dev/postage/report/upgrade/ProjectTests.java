@@ -6,7 +6,7 @@ import dev.postage.report.document.ReportDocument;
 import dev.postage.report.launch.LaunchException;
 import dev.postage.report.releases.Build;
 import dev.postage.report.releases.BuiltModule;
-import dev.postage.report.releases.TestRun;
+import dev.postage.report.releases.TestResults;
 import dev.postage.report.verdict.Failed;
 import dev.postage.report.verdict.Report;
 import java.io.IOException;
@@ -77,7 +77,7 @@ final class ProjectTests {
             // tests write no results unless a folder of this name, or target, exists
             Files.createDirectories(module.folder().resolve("build"));
         }
-        TestRun run = build.test(modules, classes(tests), "compare");
+        TestResults run = build.test(modules, classes(tests), "compare");
         Map<String, ReportDocument> all = new LinkedHashMap<>();
         for (Map.Entry<BuiltModule, List<CostTest>> entry : tests.entrySet()) {
             audited(entry.getKey(), entry.getValue(), run)
@@ -86,7 +86,7 @@ final class ProjectTests {
         return all;
     }
 
-    private Map<String, ReportDocument> audited(BuiltModule module, List<CostTest> tests, TestRun run)
+    private Map<String, ReportDocument> audited(BuiltModule module, List<CostTest> tests, TestResults run)
             throws IOException, DocumentException {
         Map<String, ReportDocument> results = results(module);
         results.values().stream()
@@ -96,7 +96,7 @@ final class ProjectTests {
                 .map(Measured::name)
                 .forEach(name -> notes.add(
                         name + " was not measured with " + before + ": there is nothing to compare it with."));
-        TestAudit audit = new TestAudit(
+        MissingResultCheck audit = new MissingResultCheck(
                 List.copyOf(results.values()),
                 run.outcomes().stream()
                         .filter(outcome -> outcome.module().equals(module.folder()))

@@ -44,7 +44,7 @@ record BaselineDiff(Recorded baseline, Cost cost) {
     List<MethodGrowth> methods() {
         Map<MethodKey, Counts> before = shared(baseline.methods());
         Map<MethodKey, Counts> now = shared(baseline.methodsLikeThese(cost.methods()));
-        Map<MethodKey, MethodKey> renamed = Renames.between(before, now);
+        Map<MethodKey, MethodKey> renamed = RenameDetector.between(before, now);
         Set<MethodKey> methods = new TreeSet<>(before.keySet());
         methods.addAll(now.keySet());
         methods.removeAll(renamed.values());
@@ -62,7 +62,7 @@ record BaselineDiff(Recorded baseline, Cost cost) {
 
     /** Every allocated type of either side; empty if the baseline has no usable types. */
     List<TypeGrowth> types() {
-        return TypeGrowths.all(baseline.types(), baseline.typesLikeThese(cost.types()));
+        return TypeDiff.all(baseline.types(), baseline.typesLikeThese(cost.types()));
     }
 
     private Map<MethodKey, Counts> shared(Map<MethodKey, Counts> methods) {

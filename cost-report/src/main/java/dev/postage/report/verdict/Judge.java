@@ -62,13 +62,14 @@ public final class Judge {
                 configured,
                 commandLine,
                 known.filter(entry -> takesDefaults(cost, entry)).isPresent());
-        List<Verdict.Obstacle> obstacles = Obstacles.between(known.flatMap(Judge::recorded), cost, limits.applied());
+        List<Verdict.Obstacle> obstacles =
+                ComparabilityCheck.between(known.flatMap(Judge::recorded), cost, limits.applied());
         boolean inPartAlone = obstacles.stream().allMatch(Verdict.Obstacle::ofAPart);
         Optional<Recorded> comparable = known.flatMap(Judge::recorded).filter(recorded -> inPartAlone);
         Optional<OtherBuild> build = comparable.flatMap(recorded -> OtherBuild.between(recorded, cost));
         List<LimitCheck> checks = limits.applied().stream()
                 .filter(limit -> cost.metrics().contains(limit.measure().id()))
-                .map(limit -> LimitChecks.check(
+                .map(limit -> LimitChecker.check(
                         limit,
                         cost,
                         comparable.filter(recorded -> recorded.figures()
@@ -79,7 +80,7 @@ public final class Judge {
         Verdict verdict = new VerdictChoice(cost, known, comparable, build, checks, obstacles).verdict();
         Stream<LimitCheck> skipped = comparable.stream()
                 .flatMap(recorded -> AppliedLimits.defaultsBeside(limits.applied()).stream()
-                        .map(limit -> LimitChecks.unchecked(limit, cost, recorded)));
+                        .map(limit -> LimitChecker.unchecked(limit, cost, recorded)));
         return new Judged(
                 cost, known, build, Stream.concat(checks.stream(), skipped).toList(), limits.replaced(), verdict);
     }

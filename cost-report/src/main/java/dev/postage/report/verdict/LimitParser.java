@@ -80,8 +80,9 @@ final class LimitParser {
         if (measure.phase() != Phase.STEADY && value.contains(".")) {
             throw failure(
                     valueStart,
-                    "value '" + value + "' found, expected a whole number: " + text.substring(start, text.indexOf(AT_MOST, start)).strip()
-                            + " is a total, not a number per message");
+                    "value '" + value + "' found, expected a whole number: "
+                            + text.substring(start, text.indexOf(AT_MOST, start))
+                                    .strip() + " is a total, not a number per message");
         }
         return new Bound.AtMost(new BigDecimal(value));
     }

@@ -9,7 +9,7 @@ import dev.postage.agent.counts.Snapshot;
 import dev.postage.report.baseline.BaselineFile;
 import dev.postage.report.document.DocumentException;
 import dev.postage.report.document.ReportDocument;
-import dev.postage.report.render.text.ExactnessWords;
+import dev.postage.report.render.text.ExactnessFormatter;
 import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.Run;
 import dev.postage.report.runs.RunException;
@@ -56,7 +56,7 @@ final class OneJvmTest {
     @Test
     void partsThatAgreeAreExactOnlyOnceASecondJvmConfirmsThem() throws Exception {
         RunSet one = RunSet.within(run(0), DELIVERIES);
-        assertThat(Vote.agreed(one)).isTrue();
+        assertThat(OutlierFilter.agreed(one)).isTrue();
         assertThat(cost(one).repeatable()).isTrue();
         assertThat(cost(one).exact()).isFalse();
         assertThat(cost(one.with(run(0))).exact()).isTrue();
@@ -66,7 +66,7 @@ final class OneJvmTest {
 
     private static String label(Cost cost) throws DocumentException {
         Report report = new Report(List.of(new Judge(Optional.empty(), List.of()).judge(cost, List.of())), false);
-        return ExactnessWords.word(
+        return ExactnessFormatter.word(
                 ReportDocument.read(ReportDocument.of(report).json()).measured().get(0));
     }
 
@@ -100,8 +100,8 @@ final class OneJvmTest {
     @Test
     void aDisturbedJvmHasNoPartInTheCostThatOthersAgreeOn() throws RunException {
         RunSet disturbed = RunSet.within(run(5_000), DELIVERIES);
-        assertThat(Vote.agreed(disturbed)).isFalse();
-        RunSet voted = Vote.of(disturbed.with(run(0)).with(run(0))).orElseThrow();
+        assertThat(OutlierFilter.agreed(disturbed)).isFalse();
+        RunSet voted = OutlierFilter.of(disturbed.with(run(0)).with(run(0))).orElseThrow();
         Cost cost = cost(voted);
         assertThat(cost.exact()).isTrue();
         assertThat(cost.figures().steady())

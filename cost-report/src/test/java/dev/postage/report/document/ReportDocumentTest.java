@@ -8,9 +8,9 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.postage.report.cost.Metric;
-import dev.postage.report.render.html.ReportPage;
-import dev.postage.report.render.markdown.ReportMarkdown;
-import dev.postage.report.render.table.ReportTable;
+import dev.postage.report.render.html.HtmlReport;
+import dev.postage.report.render.markdown.MarkdownReport;
+import dev.postage.report.render.terminal.TerminalReport;
 import dev.postage.report.sample.SampleReports;
 import dev.postage.report.verdict.Report;
 import java.nio.file.Files;
@@ -54,7 +54,7 @@ final class ReportDocumentTest {
         // the schema has no place for the totals of JVMs that differ
         String shown = Files.readString(STORED.resolve("stored.md"))
                 .replace("9,870 to 10,190 instructions, 99 blocks, 4,784 to 4,920 bytes", "not counted alike");
-        assertThat(ReportMarkdown.render(document)).isEqualTo(shown);
+        assertThat(MarkdownReport.render(document)).isEqualTo(shown);
     }
 
     @ParameterizedTest
@@ -130,9 +130,9 @@ final class ReportDocumentTest {
                 damage.run();
                 try {
                     ReportDocument damaged = ReportDocument.read(document.toString());
-                    assertThat(ReportPage.render(damaged, List.of())).doesNotContain("<b></b>");
-                    assertThat(ReportTable.render(damaged, false)).endsWith(")\n");
-                    assertThat(ReportMarkdown.render(damaged)).startsWith("### ");
+                    assertThat(HtmlReport.render(damaged, List.of())).doesNotContain("<b></b>");
+                    assertThat(TerminalReport.render(damaged, false)).endsWith(")\n");
+                    assertThat(MarkdownReport.render(damaged)).startsWith("### ");
                     shown++;
                 } catch (DocumentException e) {
                     assertThat(e.getMessage()).startsWith("/").contains(" found, expected ");

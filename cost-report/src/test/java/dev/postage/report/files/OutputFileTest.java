@@ -125,7 +125,7 @@ class OutputFileTest {
     @ValueSource(strings = {"/dev/null", "/dev/stdout", "/dev/fd/1", "/proc/self/fd/1"})
     @EnabledOnOs(OS.LINUX)
     void whatTheSystemHoldsIsNeverReplaced(String name) throws IOException {
-        assertThat(OutputPlace.of(Path.of(name))).isEqualTo(new OutputPlace.Stream());
+        assertThat(OutputTarget.of(Path.of(name))).isEqualTo(new OutputTarget.Stream());
     }
 
     /** As behind {@code 3>>log}: what stands there stays. */

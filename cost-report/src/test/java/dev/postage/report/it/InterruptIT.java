@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The command line on Ctrl-C, which reaches every process of its group. */
 final class InterruptIT {
     /** The main class of the JVM that weaves the classes of the JDK, which is done once on each machine. */
-    private static final String WEAVER = "dev.postage.agent.JdkLoader";
+    private static final String WEAVER = "dev.postage.agent.JdkClassPreloader";
 
     @TempDir
     private Path folder;

@@ -64,9 +64,9 @@ final class TestEntryTest {
         assertThat(renamed("[7]", 10, "add").among(List.of(small, large))).isEmpty();
     }
 
-    private static Predecessor renamed(String labels, long instructions, String... methods) {
+    private static RenameDetector renamed(String labels, long instructions, String... methods) {
         String body = "shop.TillTest#sums";
-        return new Predecessor(body + labels, labels, body, cost(body, OWN_FLAGS, instructions, methods));
+        return new RenameDetector(body + labels, labels, body, cost(body, OWN_FLAGS, instructions, methods));
     }
 
     private static TestEntry entry(String name, long instructions, String... methods) {

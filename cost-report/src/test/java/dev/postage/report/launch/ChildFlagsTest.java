@@ -2,7 +2,7 @@ package dev.postage.report.launch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.postage.agent.flags.ChildFlags;
+import dev.postage.agent.flags.MeasuredJvmFlags;
 import dev.postage.report.runs.ThreadFilter;
 import dev.postage.report.sample.Golden;
 import java.io.OutputStream;
@@ -48,8 +48,8 @@ final class ChildFlagsTest {
                 plan,
                 plan.program().filled(Map.of("{n}", "1000")),
                 1_000,
-                new RunFiles(Path.of("/out"), Path.of("/woven")),
-                new PinnedBase(Path.of("/base"), Clock.REAL),
+                new AgentFiles(Path.of("/out"), Path.of("/woven")),
+                new PatchedJdk(Path.of("/base"), Clock.REAL),
                 true);
         List<String> lines = new ArrayList<>(command.words());
         command.environment().forEach((name, value) -> lines.add(name + "=" + value));
@@ -77,7 +77,7 @@ final class ChildFlagsTest {
     private void accepted(Mode mode, JavaHome java) throws Exception {
         Assumptions.assumeTrue(mode.exactOn(java), "no list of intrinsics is known for Java " + java.feature());
         List<String> words = new ArrayList<>(List.of(java.executable().toString()));
-        ChildFlags.of(mode.flags(java), List.of()).forEach(flag -> words.add(flag.word()));
+        MeasuredJvmFlags.of(mode.flags(java), List.of()).forEach(flag -> words.add(flag.word()));
         words.addAll(HugePages.here().words());
         words.add("-version");
         assertThat(printed(words)).contains("\"" + java.feature() + ".").doesNotContain("warning");
@@ -100,12 +100,12 @@ final class ChildFlagsTest {
     void aProgramsOwnFlagIsAcceptedBesideThem(String own) throws Exception {
         JavaHome java = JavaHome.choose(Optional.of(Path.of(System.getProperty("java.home"))), Map.of());
         List<String> words = new ArrayList<>(List.of(java.executable().toString()));
-        ChildFlags.of(Mode.FAST.flags(java), List.of(own)).forEach(flag -> words.add(flag.word()));
+        MeasuredJvmFlags.of(Mode.FAST.flags(java), List.of(own)).forEach(flag -> words.add(flag.word()));
         words.addAll(HugePages.here().words());
         words.addAll(List.of(own, "-version"));
         assertThat(printed(words)).contains("\"" + java.feature() + ".").doesNotContain("rror", "arning");
-        assertThat(ChildFlags.of(Mode.FAST.flags(java), List.of("-Xss1m")))
-                .isEqualTo(ChildFlags.of(Mode.FAST.flags(java), List.of()));
+        assertThat(MeasuredJvmFlags.of(Mode.FAST.flags(java), List.of("-Xss1m")))
+                .isEqualTo(MeasuredJvmFlags.of(Mode.FAST.flags(java), List.of()));
     }
 
     @Test
@@ -113,7 +113,7 @@ final class ChildFlagsTest {
         JavaHome java = java25();
         List<String> words = new ArrayList<>(List.of(java.executable().toString()));
         String own = "-XX:AOTCache=" + Path.of("no", "such.cache");
-        ChildFlags.of(Mode.FAST.flags(java), List.of(own)).forEach(flag -> words.add(flag.word()));
+        MeasuredJvmFlags.of(Mode.FAST.flags(java), List.of(own)).forEach(flag -> words.add(flag.word()));
         words.addAll(List.of(own, "-version"));
         assertThat(printed(words)).contains("\"" + java.feature() + ".").doesNotContain("cannot be used");
     }
@@ -122,7 +122,7 @@ final class ChildFlagsTest {
     void identityHashCodesAreTheSameInEveryRun() throws Exception {
         JavaHome java = JavaHome.choose(Optional.of(Path.of(System.getProperty("java.home"))), Map.of());
         List<String> words = new ArrayList<>(List.of(java.executable().toString()));
-        ChildFlags.of(Mode.XINT.flags(java), List.of()).forEach(flag -> words.add(flag.word()));
+        MeasuredJvmFlags.of(Mode.XINT.flags(java), List.of()).forEach(flag -> words.add(flag.word()));
         words.addAll(List.of("-cp", TestPrograms.classes().toString(), HashCodes.class.getName()));
         String first = printed(words);
         assertThat(first).hasLineCount(3);
@@ -147,10 +147,10 @@ final class ChildFlagsTest {
     private String printed(List<String> words) throws Exception {
         PrintStream nowhere = new PrintStream(OutputStream.nullOutputStream(), true, StandardCharsets.UTF_8);
         Command command = new Command(words, Command.cleared(System.getenv()), Path.of(""));
-        try (Child child = Child.start(command, nowhere, cleanup)) {
+        try (ChildProcess child = ChildProcess.start(command, nowhere, cleanup)) {
             assertThat(child.await(Duration.ofMinutes(1)))
                     .as(() -> "output of " + words)
-                    .isEqualTo(new Child.Ending.Exited(0));
+                    .isEqualTo(new ChildProcess.Ending.Exited(0));
             return String.join("\n", child.lastLines());
         }
     }

@@ -34,7 +34,7 @@ final class EntropyRuns {
     private final ChildJvm elsewhere;
     private final Cleanup cleanup;
     private final ScenarioPlan plan;
-    private final PinnedBase base;
+    private final PatchedJdk base;
 
     EntropyRuns(JavaHome java, Path folder, Cleanup cleanup) throws LaunchException, InterruptedException {
         AgentOptions agent = new AgentOptions(AgentJar.find());
@@ -51,7 +51,7 @@ final class EntropyRuns {
         Program program =
                 new Program(List.of("-Xverify:all", "-cp", classPath(), EntropyProgram.class.getName()), folder);
         this.plan = new ScenarioPlan("entropy", program, List.of(), List.of(), ThreadFilter.standard());
-        this.base = PinnedBase.make(here, Clock.REAL, folder, cleanup);
+        this.base = PatchedJdk.make(here, Clock.REAL, folder, cleanup);
     }
 
     private static Map<String, String> environment(Map<String, String> more) {
@@ -117,7 +117,7 @@ final class EntropyRuns {
     }
 
     private Map<Kind, Counts> fixed(ChildJvm jvm, Program program) throws Exception {
-        RunFiles files = RunFiles.in(folder);
+        AgentFiles files = AgentFiles.in(folder);
         files.forget();
         return counted(jvm.measured(plan, program, 1, files, base, false), files.counts());
     }
@@ -138,8 +138,10 @@ final class EntropyRuns {
 
     private Map<Kind, Counts> counted(Command command, Path counts) throws Exception {
         PrintStream nowhere = new PrintStream(OutputStream.nullOutputStream(), true, StandardCharsets.UTF_8);
-        try (Child child = Child.start(command, nowhere, cleanup)) {
-            assertThat(child.await(LIMIT)).as(() -> "output of " + command).isEqualTo(new Child.Ending.Exited(0));
+        try (ChildProcess child = ChildProcess.start(command, nowhere, cleanup)) {
+            assertThat(child.await(LIMIT))
+                    .as(() -> "output of " + command)
+                    .isEqualTo(new ChildProcess.Ending.Exited(0));
         }
         Run run = RunFile.read(counts, 1, ThreadFilter.standard(), false);
         return byKind(run);

@@ -67,11 +67,11 @@ final class InputsTest {
         assertThat(InputConditions.of(program(Optional.of("orders"), "SHOP", "MODE=fast", "ROWS={n}")))
                 .isEqualTo(Map.of(
                         "input.environment",
-                        "MODE=" + Digest.of("fast") + " ROWS=" + Digest.of("{n}") + " SHOP",
+                        "MODE=" + ShortDigest.of("fast") + " ROWS=" + ShortDigest.of("{n}") + " SHOP",
                         "input.standard",
-                        Digest.of("two teas\n")));
+                        ShortDigest.of("two teas\n")));
         assertThat(InputConditions.of(program(Optional.of("orders-{n}"))))
                 .isEqualTo(Map.of("input.standard", "a file for each run"));
-        assertThat(Digest.of("fast")).matches("[0-9a-f]{12}").isNotEqualTo(Digest.of("slow"));
+        assertThat(ShortDigest.of("fast")).matches("[0-9a-f]{12}").isNotEqualTo(ShortDigest.of("slow"));
     }
 }

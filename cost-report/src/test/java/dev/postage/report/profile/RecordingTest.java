@@ -33,7 +33,7 @@ final class RecordingTest {
 
     @Test
     void readsRecordingsThatStandOneBehindTheOther() throws IOException {
-        byte[] one = SamplesTest.recording();
+        byte[] one = SampleAggregatorTest.recording();
         byte[] two = Arrays.copyOf(one, 2 * one.length);
         System.arraycopy(one, 0, two, one.length, one.length);
         assertThat(events(one)).isPositive();
@@ -54,7 +54,7 @@ final class RecordingTest {
     @ParameterizedTest
     @ValueSource(ints = {1, HEADER - 1, HEADER, HEADER + 1, 5_000})
     void refusesRecordingsThatEndTooEarly(int length) throws IOException {
-        byte[] whole = SamplesTest.recording();
+        byte[] whole = SampleAggregatorTest.recording();
         assertThatThrownBy(() -> events(Arrays.copyOf(whole, length))).isInstanceOf(RecordingException.class);
         assertThatThrownBy(() -> events(Arrays.copyOf(whole, whole.length - length)))
                 .isInstanceOf(RecordingException.class);
@@ -65,7 +65,7 @@ final class RecordingTest {
     @Test
     void readsOrRefusesDamagedRecordings() throws IOException {
         SplittableRandom random = new SplittableRandom(1);
-        byte[] whole = SamplesTest.recording();
+        byte[] whole = SampleAggregatorTest.recording();
         int refused = 0;
         for (int i = 0; i < 1_000; i++) {
             byte[] damaged = whole.clone();

@@ -95,8 +95,8 @@ final class WorkingCopyTest {
     }
 
     private String sh(String directory, String script) throws Exception {
-        Tool.Result result =
-                new Tool(folder.resolve(directory), GIT, "no sh").run(List.of("sh", "-c", script), cleanup);
+        ExternalTool.Result result =
+                new ExternalTool(folder.resolve(directory), GIT, "no sh").run(List.of("sh", "-c", script), cleanup);
         assertThat(result.exitCode()).as(result.text()).isZero();
         return result.text();
     }

@@ -13,10 +13,10 @@ import dev.postage.report.cost.Scenario;
 import dev.postage.report.document.Costs;
 import dev.postage.report.document.ReportDocument;
 import dev.postage.report.render.ci.JUnitXml;
-import dev.postage.report.render.html.ReportPage;
-import dev.postage.report.render.markdown.ReportMarkdown;
-import dev.postage.report.render.table.ReportTable;
-import dev.postage.report.render.table.TestText;
+import dev.postage.report.render.html.HtmlReport;
+import dev.postage.report.render.markdown.MarkdownReport;
+import dev.postage.report.render.terminal.TerminalReport;
+import dev.postage.report.render.terminal.TestOutput;
 import dev.postage.report.runs.Observations;
 import dev.postage.report.runs.Run;
 import dev.postage.report.runs.RunSet;
@@ -40,7 +40,7 @@ final class HandedOverTest {
         assertThat(formats(report))
                 .allSatisfy(text -> assertThat(text)
                         .contains("2.0 tasks per message", "1.0 coroutines per message", "add --follow"));
-        assertThat(TestText.render(report)).contains("follow = true").doesNotContain("--follow");
+        assertThat(TestOutput.render(report)).contains("follow = true").doesNotContain("--follow");
     }
 
     @Test
@@ -59,9 +59,9 @@ final class HandedOverTest {
 
     private static List<String> formats(ReportDocument report) {
         return List.of(
-                ReportTable.render(report, false),
-                ReportMarkdown.render(report).split("<details>", 2)[0],
-                ReportPage.render(report, List.of()),
+                TerminalReport.render(report, false),
+                MarkdownReport.render(report).split("<details>", 2)[0],
+                HtmlReport.render(report, List.of()),
                 JUnitXml.render(report));
     }
 

@@ -9,11 +9,11 @@ import dev.postage.report.cost.Expectation;
 import dev.postage.report.cost.Scenario;
 import dev.postage.report.document.ReportDocument;
 import dev.postage.report.render.ci.JUnitXml;
-import dev.postage.report.render.html.ReportPage;
-import dev.postage.report.render.markdown.ReportMarkdown;
-import dev.postage.report.render.table.ReportTable;
-import dev.postage.report.render.table.TestText;
-import dev.postage.report.render.text.VerdictWords;
+import dev.postage.report.render.html.HtmlReport;
+import dev.postage.report.render.markdown.MarkdownReport;
+import dev.postage.report.render.terminal.TerminalReport;
+import dev.postage.report.render.terminal.TestOutput;
+import dev.postage.report.render.text.VerdictFormatter;
 import dev.postage.report.runs.Fingerprint;
 import dev.postage.report.sample.SampleProgram;
 import dev.postage.report.sample.Samples;
@@ -36,7 +36,7 @@ final class NextStepsTest {
                 .extracting(growth -> growth.method().className())
                 .containsExactly("com.acme.Import");
         assertThat(formats(report)).allSatisfy(text -> assertThat(text).contains("Your own methods that grew"));
-        assertThat(TestText.render(report)).containsPattern("\\+3\\.0 +0 +0  com.acme.Import.order\\(\\)");
+        assertThat(TestOutput.render(report)).containsPattern("\\+3\\.0 +0 +0  com.acme.Import.order\\(\\)");
     }
 
     @Test
@@ -61,23 +61,23 @@ final class NextStepsTest {
         assertThat(formats(report))
                 .allSatisfy(
                         text -> assertThat(text).contains("did not count the same each time; postage count --exact"));
-        assertThat(TestText.render(report))
+        assertThat(TestOutput.render(report))
                 .contains("did not count the same each time, most in java.lang.String.concat()");
         assertThat(formats(varying(Expectation.EXACT)))
                 .allSatisfy(text -> assertThat(text).contains("; this report names the methods and causes."));
     }
 
     private static List<String> formats(ReportDocument report) {
-        String markdown = ReportMarkdown.render(report);
+        String markdown = MarkdownReport.render(report);
         return List.of(
-                ReportTable.render(report, false),
+                TerminalReport.render(report, false),
                 markdown.substring(0, markdown.indexOf("The whole report")).replaceAll("[\\\\`]", ""),
-                ReportPage.render(report, List.of()),
+                HtmlReport.render(report, List.of()),
                 JUnitXml.render(report));
     }
 
     private static String verdict(ReportDocument report) {
-        return VerdictWords.of(report.measured().get(0));
+        return VerdictFormatter.of(report.measured().get(0));
     }
 
     private static ReportDocument gate(long more, String... texts) throws Exception {

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.postage.report.document.ReportDocument;
 import dev.postage.report.render.json.ReportJson;
-import dev.postage.report.render.markdown.ReportMarkdown;
-import dev.postage.report.render.table.ReportTable;
+import dev.postage.report.render.markdown.MarkdownReport;
+import dev.postage.report.render.terminal.TerminalReport;
 import dev.postage.report.sample.SampleReports;
 import dev.postage.report.verdict.Report;
 import org.junit.jupiter.api.Test;
@@ -16,7 +16,7 @@ final class RenderedReportTest {
         Report report = SampleReports.breaches();
         ReportDocument document = ReportDocument.of(report);
         assertThat(ReportJson.render(report)).isEqualTo(document.json()).contains("\"schema\" : " + ReportJson.SCHEMA);
-        assertThat(ReportTable.render(report, false)).isEqualTo(ReportTable.render(document, false));
-        assertThat(ReportMarkdown.render(report)).isEqualTo(ReportMarkdown.render(document));
+        assertThat(TerminalReport.render(report, false)).isEqualTo(TerminalReport.render(document, false));
+        assertThat(MarkdownReport.render(report)).isEqualTo(MarkdownReport.render(document));
     }
 }

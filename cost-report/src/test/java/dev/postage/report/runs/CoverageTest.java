@@ -2,7 +2,7 @@ package dev.postage.report.runs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.postage.agent.weave.ClassFilter;
+import dev.postage.agent.instrument.ClassFilter;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;

@@ -10,9 +10,9 @@ import dev.postage.report.baseline.BaselineFile;
 import dev.postage.report.cost.Cost;
 import dev.postage.report.cost.Expectation;
 import dev.postage.report.cost.Loop;
+import dev.postage.report.cost.OutlierFilter;
 import dev.postage.report.cost.Owners;
 import dev.postage.report.cost.Scenario;
-import dev.postage.report.cost.Vote;
 import dev.postage.report.runs.Fingerprint;
 import dev.postage.report.runs.Run;
 import dev.postage.report.runs.RunSet;
@@ -163,7 +163,9 @@ public final class SampleReports {
             runs = runs.with(Run.withDeliveryPoint(2000, other.counts(2000), ThreadFilter.delivering()));
         }
         return Cost.of(
-                Scenario.of(name, Expectation.OPEN), List.of(Vote.of(runs).orElse(runs)), Owners.standard());
+                Scenario.of(name, Expectation.OPEN),
+                List.of(OutlierFilter.of(runs).orElse(runs)),
+                Owners.standard());
     }
 
     private static SampleProgram even(String className, String name, long instructions) {

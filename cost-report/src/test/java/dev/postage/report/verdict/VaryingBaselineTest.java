@@ -17,9 +17,9 @@ import dev.postage.report.cost.Expectation;
 import dev.postage.report.cost.Scenario;
 import dev.postage.report.document.ReportDocument;
 import dev.postage.report.render.ci.JUnitXml;
-import dev.postage.report.render.html.ReportPage;
-import dev.postage.report.render.markdown.ReportMarkdown;
-import dev.postage.report.render.table.ReportTable;
+import dev.postage.report.render.html.HtmlReport;
+import dev.postage.report.render.markdown.MarkdownReport;
+import dev.postage.report.render.terminal.TerminalReport;
 import dev.postage.report.runs.RunException;
 import dev.postage.report.sample.SampleProgram;
 import java.nio.file.Path;
@@ -67,13 +67,13 @@ final class VaryingBaselineTest {
                 ReportDocument.of(new Report(List.of(judged), false)).json());
 
         assertThat(outcomes(judged)).containsExactly(UNCHECKED, UNCHECKED);
-        assertThat(ReportTable.render(report, false))
+        assertThat(TerminalReport.render(report, false))
                 .endsWith("1 scenario: 1 not checked (exit code 0)\n")
                 .doesNotContain("pass");
         assertThat(List.of(
-                        ReportTable.render(report, false),
-                        ReportMarkdown.render(report),
-                        ReportPage.render(report, List.of()),
+                        TerminalReport.render(report, false),
+                        MarkdownReport.render(report),
+                        HtmlReport.render(report, List.of()),
                         JUnitXml.render(report)))
                 .allSatisfy(text -> assertThat(text)
                         .contains("NOT CHECKED against 2 default limits", "objects from 111.0 to 115.0"));
@@ -83,7 +83,7 @@ final class VaryingBaselineTest {
     void aScenarioThatTheBaseCommitLacksIsNotCalledAPass() throws Exception {
         Judged judged = judge(List.of()).judge(withObjects(14), Limit.withDefaults(limits("blocks<=+1%")));
 
-        assertThat(ReportTable.render(new Report(List.of(judged), false), false))
+        assertThat(TerminalReport.render(new Report(List.of(judged), false), false))
                 .contains("raw was NOT CHECKED against 1 limit and 1 default limit on growth")
                 .endsWith("1 scenario: 1 not checked (exit code 0)\n");
     }
@@ -92,7 +92,7 @@ final class VaryingBaselineTest {
     void aLimitOnGrowthWithoutABaselineIsNotCalledAPass() throws Exception {
         Judged judged = judge(List.of()).judge(withObjects(14), limits("blocks<=+0%"));
 
-        assertThat(ReportTable.render(new Report(List.of(judged), false), false))
+        assertThat(TerminalReport.render(new Report(List.of(judged), false), false))
                 .contains("raw was NOT CHECKED against 1 limit on growth, because there is no baseline")
                 .endsWith("1 scenario: 1 not checked (exit code 0)\n");
     }

@@ -34,7 +34,7 @@ final class BasicJson {
         Map<String, JsonValue> members = new LinkedHashMap<>();
         for (BasicText name : BasicText.values()) {
             Optional.ofNullable(content.texts().get(name))
-                    .ifPresent(text -> members.put(name.label(), Shape.octets(text)));
+                    .ifPresent(text -> members.put(name.label(), BytesJson.octets(text)));
         }
         if (!content.headers().isEmpty()) {
             members.put("headers", TableJson.write(content.headers()));
@@ -42,15 +42,15 @@ final class BasicJson {
         content.deliveryMode().ifPresent(mode -> members.put("delivery_mode", JsonInteger.of(mode)));
         content.priority().ifPresent(priority -> members.put("priority", JsonInteger.of(priority)));
         content.timestamp().ifPresent(seconds -> members.put("timestamp", new JsonInteger(seconds)));
-        members.put("payload", Shape.payload(content.payload()));
+        members.put("payload", BytesJson.payload(content.payload()));
         return new JsonObject(members);
     }
 
     static BasicContent read(String line) throws CodecException, JsonException {
-        JsonObject object = Shape.object(JsonReader.readLine(line), "content");
+        JsonObject object = BytesJson.object(JsonReader.readLine(line), "content");
         for (String name : object.members().keySet()) {
             if (!NAMES.contains(name)) {
-                throw Shape.wrong(
+                throw BytesJson.wrong(
                         "property",
                         "one of " + String.join(", ", NAMES.stream().sorted().toList()),
                         name);
@@ -68,16 +68,16 @@ final class BasicJson {
         return new BasicContent(
                 texts,
                 headers,
-                Shape.octet(object, "delivery_mode"),
-                Shape.octet(object, "priority"),
-                Shape.integer(object, "timestamp"),
-                Shape.payload(object));
+                BytesJson.octet(object, "delivery_mode"),
+                BytesJson.octet(object, "priority"),
+                BytesJson.integer(object, "timestamp"),
+                BytesJson.payload(object));
     }
 
     private static OctetString shortString(JsonValue value, String name) throws CodecException {
-        OctetString octets = Shape.octets(value, name);
+        OctetString octets = BytesJson.octets(value, name);
         if (!octets.isShort()) {
-            throw Shape.wrong(name, "at most 255 octets", octets.length() + " octets");
+            throw BytesJson.wrong(name, "at most 255 octets", octets.length() + " octets");
         }
         return octets;
     }

@@ -42,8 +42,8 @@ final class ChecksumCommand implements Command {
 
     @Override
     public JsonObject answer(byte[] input) throws CodecException {
-        byte[] message = Transfers.message(input);
-        Map<String, JsonValue> members = Answers.right();
+        byte[] message = TransferFrames.message(input);
+        Map<String, JsonValue> members = JsonResults.right();
         byte[] result = message;
         if (toAdd.isPresent()) {
             scan(message);
@@ -95,7 +95,7 @@ final class ChecksumCommand implements Command {
     public String plain(JsonObject answer) {
         return answer.members().keySet().stream()
                 .filter(name -> !name.equals("ok"))
-                .map(name -> name + " " + Answers.text(answer, name))
+                .map(name -> name + " " + JsonResults.text(answer, name))
                 .collect(Collectors.joining("\n"));
     }
 }

@@ -73,7 +73,7 @@ final class ConvertCommand implements Command {
         return switch (from) {
             case BASIC -> fromBasic(BasicJson.read(new String(input, StandardCharsets.UTF_8)));
             case MQTT -> fromMqtt(MqttJson.read(new String(input, StandardCharsets.UTF_8)));
-            default -> fromAmqp(Transfers.message(input));
+            default -> fromAmqp(TransferFrames.message(input));
         };
     }
 
@@ -106,7 +106,7 @@ final class ConvertCommand implements Command {
         }
         ValueWriter writer = new ValueWriter(new OctetWriter(1024));
         BasicToAmqp.convert(content, exchange.orElse(""), routingKey.orElse(""), writer);
-        return Answers.hex(writer.out().copy());
+        return JsonResults.hex(writer.out().copy());
     }
 
     private JsonObject fromMqtt(MqttPublish publish) {
@@ -119,11 +119,11 @@ final class ConvertCommand implements Command {
                 exchange.orElse(MqttPublish.EXCHANGE),
                 routingKey.orElse(publish.routingKey().toString()),
                 writer);
-        return Answers.hex(writer.out().copy());
+        return JsonResults.hex(writer.out().copy());
     }
 
     @Override
     public String plain(JsonObject answer) {
-        return to.equals(AMQP) ? Answers.text(answer, "hex") : answer.toString();
+        return to.equals(AMQP) ? JsonResults.text(answer, "hex") : answer.toString();
     }
 }

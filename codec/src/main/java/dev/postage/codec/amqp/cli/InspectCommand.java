@@ -27,9 +27,9 @@ final class InspectCommand implements Command {
         if (singleValue) {
             return value(new Octets(input));
         }
-        scan.scan(Transfers.message(input));
+        scan.scan(TransferFrames.message(input));
         scan.check();
-        return MessageJson.of(scan, Transfers.begin(input), withBody);
+        return MessageJson.of(scan, TransferFrames.begin(input), withBody);
     }
 
     private JsonObject value(Octets in) throws CodecException {
@@ -40,7 +40,7 @@ final class InspectCommand implements Command {
             throw new CodecException(cursor.end(), "the end", (in.length() - cursor.end()) + " octets more");
         }
         List<JsonValue> unreadable = new ArrayList<>();
-        Map<String, JsonValue> members = Answers.right();
+        Map<String, JsonValue> members = JsonResults.right();
         members.putAll(new ValueJson(unreadable).typed(cursor).members());
         if (!unreadable.isEmpty()) {
             members.put("unreadable", new JsonArray(unreadable));
@@ -50,6 +50,6 @@ final class InspectCommand implements Command {
 
     @Override
     public String plain(JsonObject answer) {
-        return Tree.of(answer);
+        return TreePrinter.of(answer);
     }
 }

@@ -102,7 +102,7 @@ final class Invocation {
                     more = input.isPresent();
                     any |= more;
                 } catch (CodecException e) {
-                    print(Answers.wrong(e), out);
+                    print(JsonResults.wrong(e), out);
                     any = true;
                 }
             }
@@ -111,7 +111,7 @@ final class Invocation {
                 answer(new byte[0], out);
             }
         } catch (CodecException e) {
-            print(Answers.wrong(e), out);
+            print(JsonResults.wrong(e), out);
         }
     }
 
@@ -129,9 +129,9 @@ final class Invocation {
         try {
             answer = command.answer(input);
         } catch (CodecException e) {
-            answer = Answers.wrong(command.readsText() ? e : withCause(e, input));
+            answer = JsonResults.wrong(command.readsText() ? e : withCause(e, input));
         } catch (JsonException e) {
-            answer = Answers.wrong(e);
+            answer = JsonResults.wrong(e);
         }
         print(answer, out);
     }
@@ -153,12 +153,12 @@ final class Invocation {
     }
 
     private void print(JsonObject answer, PrintStream out) {
-        boolean right = Answers.isRight(answer);
+        boolean right = JsonResults.isRight(answer);
         allRight &= right;
         if (arguments.has("--json")) {
             out.println(answer);
         } else {
-            out.println(right ? command.plain(answer) : Answers.plainError(answer));
+            out.println(right ? command.plain(answer) : JsonResults.plainError(answer));
         }
     }
 }

@@ -16,11 +16,11 @@ final class LoadCommand implements Command {
         stored.load(octets);
         writer.out().clear();
         stored.writeMessage(writer);
-        return Answers.hex(writer.out().copy());
+        return JsonResults.hex(writer.out().copy());
     }
 
     @Override
     public String plain(JsonObject answer) {
-        return Answers.text(answer, "hex");
+        return JsonResults.text(answer, "hex");
     }
 }

@@ -25,7 +25,7 @@ final class MessageJson {
     private final Scan scan;
     private final List<JsonValue> unreadable = new ArrayList<>();
     private final ValueJson values = new ValueJson(unreadable);
-    private final Map<String, JsonValue> members = Answers.right();
+    private final Map<String, JsonValue> members = JsonResults.right();
 
     private MessageJson(Scan scan) {
         this.scan = scan;

@@ -32,59 +32,60 @@ final class MqttJson {
         Map<String, JsonValue> properties = new LinkedHashMap<>();
         for (MqttText name : MqttText.values()) {
             Optional.ofNullable(publish.texts().get(name))
-                    .ifPresent(text -> properties.put(name.label(), Shape.octets(text)));
+                    .ifPresent(text -> properties.put(name.label(), BytesJson.octets(text)));
         }
         publish.expirySeconds().ifPresent(seconds -> properties.put(EXPIRY, JsonInteger.of(seconds)));
         if (!publish.userProperties().isEmpty()) {
             properties.put(
                     USER,
                     new JsonArray(publish.userProperties().stream()
-                            .<JsonValue>map(pair -> JsonArray.of(Shape.octets(pair.name()), Shape.octets(pair.value())))
+                            .<JsonValue>map(
+                                    pair -> JsonArray.of(BytesJson.octets(pair.name()), BytesJson.octets(pair.value())))
                             .toList()));
         }
         Map<String, JsonValue> members = new LinkedHashMap<>();
         members.put("qos", JsonInteger.of(publish.qos()));
-        members.put("topic", Shape.octets(publish.topic()));
-        members.put("payload", Shape.payload(publish.payload()));
+        members.put("topic", BytesJson.octets(publish.topic()));
+        members.put("payload", BytesJson.payload(publish.payload()));
         members.put("props", new JsonObject(properties));
         return new JsonObject(members);
     }
 
     static MqttPublish read(String line) throws CodecException, JsonException {
-        JsonObject object = Shape.object(JsonReader.readLine(line), "publish");
-        JsonObject properties = Shape.object(object.member("props").orElse(new JsonObject(Map.of())), "props");
+        JsonObject object = BytesJson.object(JsonReader.readLine(line), "publish");
+        JsonObject properties = BytesJson.object(object.member("props").orElse(new JsonObject(Map.of())), "props");
         Map<MqttText, OctetString> texts = new EnumMap<>(MqttText.class);
         for (MqttText name : MqttText.values()) {
             Optional<JsonValue> text = properties.member(name.label());
             if (text.isPresent()) {
-                texts.put(name, Shape.octets(text.get(), name.label()));
+                texts.put(name, BytesJson.octets(text.get(), name.label()));
             }
         }
         return new MqttPublish(
-                Shape.octet(object, "qos").orElse(0),
-                Shape.octets(object.member("topic").orElse(new JsonString("")), "topic"),
+                BytesJson.octet(object, "qos").orElse(0),
+                BytesJson.octets(object.member("topic").orElse(new JsonString("")), "topic"),
                 texts,
                 expiry(properties),
                 userProperties(properties),
-                Shape.payload(object));
+                BytesJson.payload(object));
     }
 
     private static OptionalLong expiry(JsonObject properties) throws CodecException {
-        Optional<BigInteger> seconds = Shape.integer(properties, EXPIRY);
+        Optional<BigInteger> seconds = BytesJson.integer(properties, EXPIRY);
         if (seconds.isPresent() && (seconds.get().signum() < 0 || seconds.get().bitLength() > Integer.SIZE)) {
-            throw Shape.wrong(EXPIRY, "0 to 4294967295", seconds.get());
+            throw BytesJson.wrong(EXPIRY, "0 to 4294967295", seconds.get());
         }
         return seconds.isPresent() ? OptionalLong.of(seconds.get().longValue()) : OptionalLong.empty();
     }
 
     private static List<UserProperty> userProperties(JsonObject properties) throws CodecException {
         List<UserProperty> pairs = new ArrayList<>();
-        for (JsonValue pair : Shape.array(properties.member(USER).orElse(JsonArray.of()), USER)) {
-            List<JsonValue> parts = Shape.array(pair, USER);
+        for (JsonValue pair : BytesJson.array(properties.member(USER).orElse(JsonArray.of()), USER)) {
+            List<JsonValue> parts = BytesJson.array(pair, USER);
             if (parts.size() != 2) {
-                throw Shape.wrong(USER, "[name, value]", pair);
+                throw BytesJson.wrong(USER, "[name, value]", pair);
             }
-            pairs.add(new UserProperty(Shape.octets(parts.get(0), USER), Shape.octets(parts.get(1), USER)));
+            pairs.add(new UserProperty(BytesJson.octets(parts.get(0), USER), BytesJson.octets(parts.get(1), USER)));
         }
         return pairs;
     }

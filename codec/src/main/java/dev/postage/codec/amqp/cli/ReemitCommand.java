@@ -40,7 +40,7 @@ final class ReemitCommand implements Command {
 
     @Override
     public JsonObject answer(byte[] message) throws CodecException {
-        scan.scan(Transfers.message(message));
+        scan.scan(TransferFrames.message(message));
         scan.check();
         OctetWriter out = writer.out();
         out.clear();
@@ -52,11 +52,11 @@ final class ReemitCommand implements Command {
         } else {
             reemission.write(scan, redelivered, deliveryCount, writer);
         }
-        return Answers.hex(out.copy());
+        return JsonResults.hex(out.copy());
     }
 
     @Override
     public String plain(JsonObject answer) {
-        return Answers.text(answer, "hex");
+        return JsonResults.text(answer, "hex");
     }
 }

@@ -14,15 +14,15 @@ final class StoreCommand implements Command {
 
     @Override
     public JsonObject answer(byte[] message) throws CodecException {
-        scan.scan(Transfers.message(message));
+        scan.scan(TransferFrames.message(message));
         scan.check();
         out.clear();
         stored.write(scan, out);
-        return Answers.hex(out.copy());
+        return JsonResults.hex(out.copy());
     }
 
     @Override
     public String plain(JsonObject answer) {
-        return Answers.text(answer, "hex");
+        return JsonResults.text(answer, "hex");
     }
 }

@@ -25,7 +25,7 @@ final class TableJson {
         List<JsonValue> written = new ArrayList<>();
         for (TableEntry entry : entries) {
             JsonValue key = entry.key() instanceof OctetString name
-                    ? Shape.octets(name)
+                    ? BytesJson.octets(name)
                     : new JsonInteger((BigInteger) entry.key());
             written.add(JsonArray.of(key, type(entry.value()), value(entry.value())));
         }
@@ -38,7 +38,7 @@ final class TableJson {
 
     private static JsonValue value(TableValue value) {
         return switch (value.type()) {
-            case LONGSTR, BINARY -> Shape.octets((OctetString) value.value());
+            case LONGSTR, BINARY -> BytesJson.octets((OctetString) value.value());
             case FLOAT, DOUBLE -> new JsonReal((Double) value.value());
             case BOOL -> JsonBoolean.of((Boolean) value.value());
             case VOID -> JsonNull.NULL;
@@ -53,13 +53,13 @@ final class TableJson {
 
     static List<TableEntry> read(JsonValue table) throws CodecException {
         List<TableEntry> entries = new ArrayList<>();
-        for (JsonValue entry : Shape.array(table, "table")) {
-            List<JsonValue> parts = Shape.array(entry, "entry");
+        for (JsonValue entry : BytesJson.array(table, "table")) {
+            List<JsonValue> parts = BytesJson.array(entry, "entry");
             if (parts.size() != 3) {
-                throw Shape.wrong("entry", "[name, type, value]", entry);
+                throw BytesJson.wrong("entry", "[name, type, value]", entry);
             }
             Optional<BigInteger> number = parts.get(0).wholeNumber();
-            Object key = number.isPresent() ? number.get() : Shape.octets(parts.get(0), "name of a header");
+            Object key = number.isPresent() ? number.get() : BytesJson.octets(parts.get(0), "name of a header");
             if (!isDecimal(parts.get(1))) {
                 entries.add(new TableEntry(key, value(parts.get(1), parts.get(2))));
             }
@@ -75,7 +75,7 @@ final class TableJson {
     private static TableValue value(JsonValue type, JsonValue value) throws CodecException {
         TableType known = typeOf(type);
         Object read = switch (known) {
-            case LONGSTR, BINARY -> Shape.octets(value, known.label());
+            case LONGSTR, BINARY -> BytesJson.octets(value, known.label());
             case FLOAT, DOUBLE -> real(value);
             case BOOL -> bool(value);
             case VOID -> "";
@@ -92,15 +92,15 @@ final class TableJson {
                 return known;
             }
         }
-        throw Shape.wrong("type of a header", "a type as longstr or signedint", type);
+        throw BytesJson.wrong("type of a header", "a type as longstr or signedint", type);
     }
 
     private static List<TableValue> elements(JsonValue array) throws CodecException {
         List<TableValue> elements = new ArrayList<>();
-        for (JsonValue element : Shape.array(array, "array")) {
-            List<JsonValue> parts = Shape.array(element, "element");
+        for (JsonValue element : BytesJson.array(array, "array")) {
+            List<JsonValue> parts = BytesJson.array(element, "element");
             if (parts.size() != 2) {
-                throw Shape.wrong("element", "[type, value]", element);
+                throw BytesJson.wrong("element", "[type, value]", element);
             }
             if (!isDecimal(parts.get(0))) {
                 elements.add(value(parts.get(0), parts.get(1)));
@@ -116,14 +116,14 @@ final class TableJson {
         if (value instanceof JsonInteger integer) {
             return integer.value().doubleValue();
         }
-        throw Shape.wrong("float or double", "a number", value);
+        throw BytesJson.wrong("float or double", "a number", value);
     }
 
     private static Boolean bool(JsonValue value) throws CodecException {
         if (value instanceof JsonBoolean bool) {
             return bool.value();
         }
-        throw Shape.wrong("bool", "true or false", value);
+        throw BytesJson.wrong("bool", "true or false", value);
     }
 
     private static BigInteger integer(JsonValue value, TableType type) throws CodecException {
@@ -139,7 +139,7 @@ final class TableJson {
                 return number;
             }
         }
-        throw Shape.wrong(type.label(), "a whole number of " + bits + " bits", value);
+        throw BytesJson.wrong(type.label(), "a whole number of " + bits + " bits", value);
     }
 
     private static int bits(TableType type) {

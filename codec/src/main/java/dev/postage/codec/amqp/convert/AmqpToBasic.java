@@ -144,7 +144,7 @@ public final class AmqpToBasic {
                     header(key, cursor);
                 }
             }
-            case "x-opt-deaths" -> Deaths.of(cursor).ifPresent(value -> headers.add("x-death", value));
+            case "x-opt-deaths" -> DeathHeaders.of(cursor).ifPresent(value -> headers.add("x-death", value));
             default -> {
                 if (!key.startsWith("x-basic-")) {
                     header(key, cursor);

@@ -16,13 +16,13 @@ public final class BasicToAmqp {
     private static final int LONGEST_TTL = 10;
 
     private final BasicContent content;
-    private final ToAmqp to;
+    private final AmqpSectionWriter to;
     private final ValueWriter out;
 
     private BasicToAmqp(BasicContent content, ValueWriter out) {
         this.content = content;
         this.out = out;
-        to = new ToAmqp(out);
+        to = new AmqpSectionWriter(out);
     }
 
     /** Writes the message a consumer gets; throws when the payload says that it is an encoded body and is none. */
@@ -34,16 +34,16 @@ public final class BasicToAmqp {
     private void write(String exchange, String routingKey) throws CodecException {
         to.header(content.isPersistent(), content.priority().orElse(-1), ttlMs());
         int begin = to.beginAnnotations(exchange, routingKey);
-        OptionalInt stored = Stored313.writeAnnotations(content, out);
+        OptionalInt stored = LegacyStoredMessage.writeAnnotations(content, out);
         to.endAnnotations(begin, stored.isPresent() ? stored.getAsInt() : annotations());
-        if (!Stored313.writeSection(content, Stored313.PROPERTIES, out)) {
+        if (!LegacyStoredMessage.writeSection(content, LegacyStoredMessage.PROPERTIES, out)) {
             properties();
         }
-        if (!Stored313.writeSection(content, Stored313.APPLICATION_PROPERTIES, out)) {
+        if (!LegacyStoredMessage.writeSection(content, LegacyStoredMessage.APPLICATION_PROPERTIES, out)) {
             applicationProperties();
         }
         body();
-        Stored313.writeSection(content, Stored313.FOOTER, out);
+        LegacyStoredMessage.writeSection(content, LegacyStoredMessage.FOOTER, out);
     }
 
     private long ttlMs() {
@@ -75,7 +75,7 @@ public final class BasicToAmqp {
 
     private static boolean isAnnotation(TableEntry header) {
         OctetString name = header.name();
-        return name.startsWith("x-") && !Stored313.isSection(name) && !ToAmqp.isAdded(name);
+        return name.startsWith("x-") && !LegacyStoredMessage.isSection(name) && !AmqpSectionWriter.isAdded(name);
     }
 
     private void applicationProperties() {

@@ -12,7 +12,7 @@ public final class MqttToAmqp {
 
     /** Writes the message a consumer gets. */
     public static void convert(MqttPublish publish, String exchange, String routingKey, ValueWriter out) {
-        ToAmqp to = new ToAmqp(out);
+        AmqpSectionWriter to = new AmqpSectionWriter(out);
         List<UserProperty> properties = firstOfEachName(publish.userProperties());
         to.header(publish.qos() > 0, -1, -1);
         int begin = to.beginAnnotations(exchange, routingKey);
@@ -34,7 +34,7 @@ public final class MqttToAmqp {
         int count = 0;
         for (UserProperty property : properties) {
             OctetString name = property.name();
-            if (name.startsWith("x-") && name.isAscii() && !ToAmqp.isAdded(name)) {
+            if (name.startsWith("x-") && name.isAscii() && !AmqpSectionWriter.isAdded(name)) {
                 out.symbol(property.name().octets());
                 out.string(property.value().octets());
                 count++;
@@ -55,7 +55,7 @@ public final class MqttToAmqp {
         return count;
     }
 
-    private static void properties(MqttPublish publish, ToAmqp to) {
+    private static void properties(MqttPublish publish, AmqpSectionWriter to) {
         ValueWriter out = to.out();
         publish.text(MqttText.CONTENT_TYPE)
                 .filter(OctetString::isAscii)

@@ -23,13 +23,13 @@ final class DecodeCommand implements Command {
 
     @Override
     public String usage() {
-        return "decode" + Coding.USAGE + "--json " + LINES + " FILE";
+        return "decode" + CodingOptions.USAGE + "--json " + LINES + " FILE";
     }
 
     @Override
     public int execute(List<String> arguments, PrintStream out, PrintStream err)
             throws UsageException, IOException, IdlException {
-        Coding coding = Coding.of(arguments, LINES, "--json");
+        CodingOptions coding = CodingOptions.of(arguments, LINES, "--json");
         Parser parser = coding.parser();
         int code = GmqMain.OK;
         try (TextInput lines = Options.lines(coding.file())) {
@@ -60,7 +60,7 @@ final class DecodeCommand implements Command {
     }
 
     /** A struct without members is no bytes in the bare profile. */
-    private static boolean isValue(byte[] bytes, Coding coding, Parser parser) {
+    private static boolean isValue(byte[] bytes, CodingOptions coding, Parser parser) {
         try {
             parser.over(bytes);
             coding.type().parseOnly(parser);

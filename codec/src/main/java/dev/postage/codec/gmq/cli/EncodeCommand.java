@@ -21,13 +21,13 @@ final class EncodeCommand implements Command {
 
     @Override
     public String usage() {
-        return "encode" + Coding.USAGE + LINES + " FILE";
+        return "encode" + CodingOptions.USAGE + LINES + " FILE";
     }
 
     @Override
     public int execute(List<String> arguments, PrintStream out, PrintStream err)
             throws UsageException, IOException, IdlException {
-        Coding coding = Coding.of(arguments, LINES);
+        CodingOptions coding = CodingOptions.of(arguments, LINES);
         Composer composer = coding.composer();
         int code = GmqMain.OK;
         try (TextInput lines = Options.lines(coding.file())) {
@@ -57,7 +57,7 @@ final class EncodeCommand implements Command {
         return code;
     }
 
-    private static String hex(String json, Coding coding, Composer composer)
+    private static String hex(String json, CodingOptions coding, Composer composer)
             throws CodecException, JsonException, GmqJsonException {
         composer.toGrowingArray();
         int length = (int) coding.type().compose(coding.type().fromJson(JsonReader.readLine(json)), composer);

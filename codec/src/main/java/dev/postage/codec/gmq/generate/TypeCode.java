@@ -29,7 +29,7 @@ final class TypeCode {
     TypeCode(Schema schema, String packageName, boolean keepsUnknown) {
         this.schema = schema;
         this.packageName = packageName;
-        prefix = HiddenNames.prefix(schema, packageName);
+        prefix = ShadowedNames.prefix(schema, packageName);
         this.keepsUnknown = keepsUnknown;
     }
 
@@ -57,7 +57,7 @@ final class TypeCode {
 
     /** Refuses a class with the members as variables if it would not compile. */
     void check(String what, Body body, SourceWriter code) {
-        HiddenNames.check(packageName, what, body, code);
+        ShadowedNames.check(packageName, what, body, code);
     }
 
     String java(IdlType type) {

@@ -22,9 +22,9 @@ final class SchemaChecks {
         schema.structs().values().forEach(struct -> body(struct.body()));
         schema.unions().values().forEach(this::union);
         messages();
-        ByValue byValue = new ByValue(schema, problems);
+        ContainmentCheck byValue = new ContainmentCheck(schema, problems);
         if (byValue.check()) {
-            new EmptyValues(schema, byValue, problems).check();
+            new EmptyValueCheck(schema, byValue, problems).check();
         }
     }
 

@@ -45,7 +45,7 @@ class CommandLineTest {
     }
 
     private static String verdict(JsonObject answer) {
-        if (!Answers.isRight(answer)) {
+        if (!JsonResults.isRight(answer)) {
             return "reject";
         }
         return answer.member("unreadable").isPresent() ? "reject-on-read" : "accept";

@@ -68,7 +68,7 @@ class RecordedAnswersTest {
         assertThat(answers).hasSameSizeAs(cases);
         int same = 0;
         for (int i = 0; i < cases.size(); i++) {
-            assertThat(Answers.isRight(answers.get(i))).isTrue();
+            assertThat(JsonResults.isRight(answers.get(i))).isTrue();
             boolean failed = cases.get(i).members().get(to) instanceof JsonObject recorded
                     && recorded.member("error").isPresent();
             if (!failed) {

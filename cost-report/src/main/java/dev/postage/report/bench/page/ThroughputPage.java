@@ -47,8 +47,8 @@ public final class ThroughputPage {
 
     private static String machine(Conditions.Machine machine) {
         String processor = machine.processor().isEmpty() ? "" : " (" + machine.processor() + ")";
-        return machine.processors() + " processors" + processor + ", " + Numbers.whole(machine.memoryBytes() >> 30)
-                + " GB, " + machine.system();
+        return machine.processors() + " processors" + processor + ", "
+                + ThroughputNumbers.whole(machine.memoryBytes() >> 30) + " GB, " + machine.system();
     }
 
     /** A bar for each loop: filled up to the worst run, lighter up to the best. */
@@ -66,7 +66,9 @@ public final class ThroughputPage {
                 int light = length(loop.bestPerSecond(), most) - filled;
                 chart.append(("  " + loop.name() + " ".repeat(NAME_WIDTH)).substring(0, NAME_WIDTH));
                 chart.append("█".repeat(filled)).append("░".repeat(light));
-                chart.append(' ').append(Numbers.whole(loop.medianPerSecond())).append('\n');
+                chart.append(' ')
+                        .append(ThroughputNumbers.whole(loop.medianPerSecond()))
+                        .append('\n');
             }
         }
         return chart.toString();

@@ -5,8 +5,8 @@ import dev.postage.report.bench.result.Conditions;
 import dev.postage.report.bench.result.LoopResult;
 import dev.postage.report.bench.result.Results;
 import dev.postage.report.bench.result.ScenarioResult;
-import dev.postage.report.render.table.Cell;
-import dev.postage.report.render.table.Grid;
+import dev.postage.report.render.terminal.Cell;
+import dev.postage.report.render.terminal.Grid;
 import java.util.Arrays;
 
 /** Results as plain text. */
@@ -39,8 +39,9 @@ public final class ThroughputTable {
 
     private void scenario(ScenarioResult scenario) {
         out.append('\n').append(scenario.name()).append(": messages of ");
-        out.append(Numbers.whole(scenario.bodyBytes())).append(" bytes, ");
-        out.append(Numbers.share(scenario.publishedBeside())).append(" published while others were consumed\n");
+        out.append(ThroughputNumbers.whole(scenario.bodyBytes())).append(" bytes, ");
+        out.append(ThroughputNumbers.share(scenario.publishedBeside()))
+                .append(" published while others were consumed\n");
         Grid grid = new Grid("");
         grid.row(
                 Cell.empty(),
@@ -57,7 +58,7 @@ public final class ThroughputTable {
         grid.printTo(out, false);
         out.append('\n');
         comparisons(scenario);
-        out.append(LimitWords.of(scenario)).append('\n');
+        out.append(BottleneckFormatter.of(scenario)).append('\n');
     }
 
     private static Cell[] cells(String first, String... others) {
@@ -72,17 +73,25 @@ public final class ThroughputTable {
     private static Cell[] row(LoopResult loop) {
         return cells(
                 loop.name(),
-                Numbers.whole(loop.medianPerSecond()),
-                Numbers.whole(loop.worstPerSecond()),
-                Numbers.whole(loop.bestPerSecond()),
-                Numbers.micros(loop.cpuNsPerMessage()),
-                Numbers.whole(loop.allocatedBytesPerMessage()),
-                Numbers.share(loop.collectionShare()),
-                Numbers.share(loop.idleShare()),
-                loop.delay().map(delay -> Numbers.micros(delay.p50Ns())).orElse("-"),
-                loop.delay().map(delay -> Numbers.micros(delay.p99Ns())).orElse("-"),
-                loop.delay().map(delay -> Numbers.micros(delay.p999Ns())).orElse("-"),
-                loop.delay().map(delay -> Numbers.micros(delay.maxNs())).orElse("-"));
+                ThroughputNumbers.whole(loop.medianPerSecond()),
+                ThroughputNumbers.whole(loop.worstPerSecond()),
+                ThroughputNumbers.whole(loop.bestPerSecond()),
+                ThroughputNumbers.micros(loop.cpuNsPerMessage()),
+                ThroughputNumbers.whole(loop.allocatedBytesPerMessage()),
+                ThroughputNumbers.share(loop.collectionShare()),
+                ThroughputNumbers.share(loop.idleShare()),
+                loop.delay()
+                        .map(delay -> ThroughputNumbers.micros(delay.p50Ns()))
+                        .orElse("-"),
+                loop.delay()
+                        .map(delay -> ThroughputNumbers.micros(delay.p99Ns()))
+                        .orElse("-"),
+                loop.delay()
+                        .map(delay -> ThroughputNumbers.micros(delay.p999Ns()))
+                        .orElse("-"),
+                loop.delay()
+                        .map(delay -> ThroughputNumbers.micros(delay.maxNs()))
+                        .orElse("-"));
     }
 
     private void comparisons(ScenarioResult scenario) {
@@ -96,11 +105,11 @@ public final class ThroughputTable {
         for (Comparison each : scenario.comparisons()) {
             grid.row(cells(
                     each.loop() + " over " + each.over(),
-                    Numbers.difference(each.time().middle()),
-                    Numbers.difference(each.time().low()),
-                    Numbers.difference(each.time().high()),
+                    ThroughputNumbers.difference(each.time().middle()),
+                    ThroughputNumbers.difference(each.time().low()),
+                    ThroughputNumbers.difference(each.time().high()),
                     each.verdict().word(),
-                    Numbers.share(each.time().detectable())));
+                    ThroughputNumbers.share(each.time().detectable())));
         }
         grid.printTo(out, false);
     }

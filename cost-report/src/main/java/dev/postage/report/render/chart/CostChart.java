@@ -1,7 +1,7 @@
 package dev.postage.report.render.chart;
 
 import dev.postage.report.document.ReportDocument;
-import dev.postage.report.render.text.Markup;
+import dev.postage.report.render.text.XmlEscaper;
 import java.util.Map;
 
 /** Bars for what a message costs, one report above the other, as a picture that needs neither script nor network. */
@@ -19,16 +19,16 @@ public final class CostChart {
      * @param reports in their order, by what stands above each; its scenarios stand side by side
      */
     public static String svg(String title, Map<String, ReportDocument> reports) {
-        int height = HEAD + reports.size() * Panel.HEIGHT + MARGIN;
+        int height = HEAD + reports.size() * BarPanel.HEIGHT + MARGIN;
         StringBuilder out = new StringBuilder("<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"0 0 " + WIDTH + " "
                 + height + "\" width=\"" + WIDTH + "\" height=\"" + height + "\" role=\"img\">\n<title>"
-                + Markup.escaped(title) + "</title>\n" + STYLE
+                + XmlEscaper.escaped(title) + "</title>\n" + STYLE
                 + "<rect class=\"page\" width=\"100%\" height=\"100%\" rx=\"8\"/>\n");
-        out.append("<text class=\"title\" x=\"" + MARGIN + "\" y=\"36\">" + Markup.escaped(title) + "</text>\n");
+        out.append("<text class=\"title\" x=\"" + MARGIN + "\" y=\"36\">" + XmlEscaper.escaped(title) + "</text>\n");
         int y = HEAD;
         for (Map.Entry<String, ReportDocument> report : reports.entrySet()) {
-            new Panel(report.getKey(), report.getValue().scenarios(), MARGIN, y).draw(out);
-            y += Panel.HEIGHT;
+            new BarPanel(report.getKey(), report.getValue().scenarios(), MARGIN, y).draw(out);
+            y += BarPanel.HEIGHT;
         }
         return out.append("</svg>\n").toString();
     }

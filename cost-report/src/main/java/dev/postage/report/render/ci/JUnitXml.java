@@ -4,9 +4,9 @@ import dev.postage.report.document.Measured;
 import dev.postage.report.document.ReportDocument;
 import dev.postage.report.document.ReportDocument.Entry;
 import dev.postage.report.document.ReportDocument.Failure;
-import dev.postage.report.render.table.TestText;
-import dev.postage.report.render.text.VerdictWords;
-import dev.postage.report.render.text.Words;
+import dev.postage.report.render.terminal.TestOutput;
+import dev.postage.report.render.text.PlainText;
+import dev.postage.report.render.text.VerdictFormatter;
 import java.io.StringWriter;
 import java.util.List;
 import java.util.Map;
@@ -59,7 +59,7 @@ public final class JUnitXml {
         Outcome outcome = outcome(entry);
         xml.writeStartElement("testcase");
         xml.writeAttribute("classname", SUITE);
-        xml.writeAttribute("name", Words.printable(entry.name()));
+        xml.writeAttribute("name", PlainText.printable(entry.name()));
         String told = told(entry, common);
         if (outcome != Outcome.PASS) {
             xml.writeStartElement(outcome.element);
@@ -76,13 +76,13 @@ public final class JUnitXml {
     }
 
     private static String message(Entry entry) {
-        return Words.printable(
-                entry instanceof Measured measured ? VerdictWords.of(measured) : ((Failure) entry).failure());
+        return PlainText.printable(
+                entry instanceof Measured measured ? VerdictFormatter.of(measured) : ((Failure) entry).failure());
     }
 
     /** What a person reads who looks at the one test. */
     private static String told(Entry entry, Map<String, String> common) {
-        return TestText.ofScenario(new ReportDocument(ReportDocument.SCHEMA, 0, common, List.of(entry), List.of()));
+        return TestOutput.ofScenario(new ReportDocument(ReportDocument.SCHEMA, 0, common, List.of(entry), List.of()));
     }
 
     private static String number(List<Outcome> outcomes, Outcome wanted) {

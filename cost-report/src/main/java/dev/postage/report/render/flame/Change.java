@@ -2,17 +2,17 @@ package dev.postage.report.render.flame;
 
 /** How a number differs from an earlier one, with the mark and the colour its frame gets. */
 enum Change {
-    NEW("new", "+", Shade.NEW),
-    GROWN("grown", "\u25b2", Shade.GROWN),
-    SAME("unchanged", "", Shade.SAME),
-    SHRUNK("shrunk", "\u25bc", Shade.SHRUNK),
-    GONE("gone", "\u00d7", Shade.GONE);
+    NEW("new", "+", FrameColour.NEW),
+    GROWN("grown", "\u25b2", FrameColour.GROWN),
+    SAME("unchanged", "", FrameColour.SAME),
+    SHRUNK("shrunk", "\u25bc", FrameColour.SHRUNK),
+    GONE("gone", "\u00d7", FrameColour.GONE);
 
     private final String label;
     private final String mark;
-    private final Shade shade;
+    private final FrameColour shade;
 
-    Change(String label, String mark, Shade shade) {
+    Change(String label, String mark, FrameColour shade) {
         this.label = label;
         this.mark = mark;
         this.shade = shade;
@@ -36,7 +36,7 @@ enum Change {
         return mark;
     }
 
-    Shade shade() {
+    FrameColour shade() {
         return shade;
     }
 }

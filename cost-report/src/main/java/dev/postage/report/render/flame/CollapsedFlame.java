@@ -35,7 +35,7 @@ final class CollapsedFlame {
 
     /** The method without what would end a name or a line. */
     private static String name(MethodKey method) {
-        return FrameWords.name(method)
+        return FrameFormatter.name(method)
                 .replace(", ", ",")
                 .codePoints()
                 .map(point -> endsAName(point) ? '_' : point)

@@ -1,6 +1,6 @@
 package dev.postage.report.render.flame;
 
-import dev.postage.report.render.text.Markup;
+import dev.postage.report.render.text.XmlEscaper;
 import java.io.IOException;
 import java.io.Writer;
 
@@ -22,24 +22,24 @@ final class HtmlFlame {
 
     private static void part(String name, FlameGraph graph, Writer out) throws IOException {
         switch (name) {
-            case "title" -> out.write(Markup.escaped(Headline.of(graph)));
-            case "scenario" -> out.write(Markup.escaped(graph.caption().scenario()));
-            case "facts" -> out.write(Markup.escaped(Headline.facts(graph)));
+            case "title" -> out.write(XmlEscaper.escaped(Headline.of(graph)));
+            case "scenario" -> out.write(XmlEscaper.escaped(graph.caption().scenario()));
+            case "facts" -> out.write(XmlEscaper.escaped(Headline.facts(graph)));
             case "notes" -> {
                 for (String note : graph.caption().notes()) {
-                    out.write("<li>" + Markup.escaped(note) + "</li>");
+                    out.write("<li>" + XmlEscaper.escaped(note) + "</li>");
                 }
             }
             case "colours" -> out.write(colours());
-            case "data" -> PageData.write(graph, out);
+            case "data" -> FlameDataWriter.write(graph, out);
             default -> out.write(Resources.text(name));
         }
     }
 
     private static String colours() {
-        return ":root {\n" + Shade.declarations(false, HtmlFlame::declaration)
+        return ":root {\n" + FrameColour.declarations(false, HtmlFlame::declaration)
                 + "}\n@media (prefers-color-scheme: dark) {\n:root:not(.paper) {\n"
-                + Shade.declarations(true, HtmlFlame::declaration) + "}\n}";
+                + FrameColour.declarations(true, HtmlFlame::declaration) + "}\n}";
     }
 
     private static String declaration(String name, String colour) {

@@ -82,7 +82,7 @@ final class SpeedscopeFlame {
         for (Map.Entry<MethodKey, Integer> method : numbers.entrySet()) {
             method.setValue(next++);
             json.writeStartObject();
-            json.writeStringField("name", FrameWords.name(method.getKey()));
+            json.writeStringField("name", FrameFormatter.name(method.getKey()));
             json.writeEndObject();
         }
         json.writeEndArray();

@@ -1,6 +1,6 @@
 package dev.postage.report.render.flame;
 
-import dev.postage.report.render.text.Markup;
+import dev.postage.report.render.text.XmlEscaper;
 import java.io.IOException;
 import java.io.Writer;
 
@@ -20,18 +20,18 @@ final class SvgFlame {
 
     private final FlameGraph graph;
     private final Frames frames;
-    private final Layout layout;
-    private final Looks looks;
-    private final FrameWords words;
+    private final FrameLayout layout;
+    private final FrameStyles looks;
+    private final FrameFormatter words;
     private final Writer out;
 
     private SvgFlame(FlameGraph graph, Writer out) {
         this.graph = graph;
         this.out = out;
         frames = Frames.of(graph);
-        layout = new Layout(frames);
-        looks = new Looks(graph, frames, layout);
-        words = new FrameWords(graph);
+        layout = new FrameLayout(frames);
+        looks = new FrameStyles(graph, frames, layout);
+        words = new FrameFormatter(graph);
     }
 
     static void write(FlameGraph graph, Writer out) throws IOException {
@@ -65,9 +65,9 @@ final class SvgFlame {
     private void begin(int height) throws IOException {
         int width = WIDTH / 10 + 2 * MARGIN;
         out.write("<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"0 0 " + width + " " + height + "\" width=\""
-                + width + "\" height=\"" + height + "\" role=\"img\">\n<title>" + Markup.escaped(Headline.of(graph))
-                + "</title>\n<style>\n" + Resources.text("svg.css") + Shade.declarations(false, SvgFlame::rule)
-                + "@media (prefers-color-scheme: dark) {\n" + Shade.declarations(true, SvgFlame::rule)
+                + width + "\" height=\"" + height + "\" role=\"img\">\n<title>" + XmlEscaper.escaped(Headline.of(graph))
+                + "</title>\n<style>\n" + Resources.text("svg.css") + FrameColour.declarations(false, SvgFlame::rule)
+                + "@media (prefers-color-scheme: dark) {\n" + FrameColour.declarations(true, SvgFlame::rule)
                 + "}\n</style>\n<rect class=\"page\" width=\"100%\" height=\"100%\"/>\n");
     }
 
@@ -86,7 +86,7 @@ final class SvgFlame {
         String left = hidden == 0 ? "" : "; " + hidden + " frames are too narrow to be seen";
         text("facts", MARGIN, 44, Headline.facts(graph) + "; " + words.numbers(total, totalBefore, 0) + left);
         int x = MARGIN;
-        for (Looks.Look look : looks.legend()) {
+        for (FrameStyles.Look look : looks.legend()) {
             out.write("<rect class=\"" + look.shade().label() + "\" x=\"" + x
                     + "\" y=\"54\" width=\"16\" height=\"15\" rx=\"2\"/>");
             text("ink mark", x + 8, 65, look.mark());
@@ -98,18 +98,19 @@ final class SvgFlame {
     private void frame(int i, int top) throws IOException {
         int left = layout.left(i, WIDTH);
         int width = layout.right(i, WIDTH) - left;
-        Looks.Look look = looks.of(i);
+        FrameStyles.Look look = looks.of(i);
         String numbers = (look.label().isEmpty() ? "" : look.label() + "; ")
                 + words.numbers(
                         layout.total(i),
                         layout.totalBefore(i),
                         graph.metric().of(graph.tree().total()));
-        out.write("<g><title>" + Markup.escaped(FrameWords.name(frames.method(i))) + "\n" + Markup.escaped(numbers)
+        out.write("<g><title>" + XmlEscaper.escaped(FrameFormatter.name(frames.method(i))) + "\n"
+                + XmlEscaper.escaped(numbers)
                 + "</title><rect class=\""
                 + look.shade().label() + "\" x=\""
                 + pixels(left + MARGIN * 10) + "\" y=\"" + top + "\" width=\""
                 + pixels(width > 30 ? width - 8 : width) + "\" height=\"" + (ROW - 1) + "\"/>");
-        String name = (look.mark().isEmpty() ? "" : look.mark() + " ") + FrameWords.shortName(frames.method(i));
+        String name = (look.mark().isEmpty() ? "" : look.mark() + " ") + FrameFormatter.shortName(frames.method(i));
         String fitting = fitting(name, (width - 80) / LETTER);
         if (!fitting.isEmpty()) {
             text("ink", left / 10 + MARGIN + 4, top + 13, fitting);
@@ -118,7 +119,8 @@ final class SvgFlame {
     }
 
     private void text(String style, int x, int y, String text) throws IOException {
-        out.write("<text class=\"" + style + "\" x=\"" + x + "\" y=\"" + y + "\">" + Markup.escaped(text) + "</text>");
+        out.write("<text class=\"" + style + "\" x=\"" + x + "\" y=\"" + y + "\">" + XmlEscaper.escaped(text)
+                + "</text>");
     }
 
     private static String pixels(int tenths) {

@@ -1,6 +1,6 @@
 package dev.postage.report.render.html;
 
-import dev.postage.report.render.text.Markup;
+import dev.postage.report.render.text.XmlEscaper;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -15,7 +15,7 @@ record Html(String markup) {
 
     /** Text from anywhere. */
     static Html text(String text) {
-        return new Html(Markup.escaped(text));
+        return new Html(XmlEscaper.escaped(text));
     }
 
     static Html of(Html... parts) {
@@ -38,7 +38,7 @@ record Html(String markup) {
 
     /** An attribute with a blank before it. */
     static String attribute(String name, String value) {
-        return " " + name + "=\"" + Markup.escaped(value) + "\"";
+        return " " + name + "=\"" + XmlEscaper.escaped(value) + "\"";
     }
 
     Html then(Html other) {

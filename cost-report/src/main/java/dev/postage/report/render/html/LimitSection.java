@@ -3,8 +3,8 @@ package dev.postage.report.render.html;
 import dev.postage.report.document.Measured;
 import dev.postage.report.document.ReportDocument;
 import dev.postage.report.render.text.BreachWords;
-import dev.postage.report.render.text.CheckNumbers;
-import dev.postage.report.render.text.LimitWords;
+import dev.postage.report.render.text.FormattedLimitCheck;
+import dev.postage.report.render.text.LimitFormatter;
 import dev.postage.report.verdict.LimitCheck;
 import dev.postage.report.verdict.LimitCheck.Outcome;
 import java.util.List;
@@ -39,14 +39,14 @@ final class LimitSection {
     }
 
     private static List<Html> cells(LimitCheck check) {
-        CheckNumbers numbers = CheckNumbers.of(check);
+        FormattedLimitCheck numbers = FormattedLimitCheck.of(check);
         String now = check.outcome() == Outcome.BROKEN ? "td class=\"number bad\"" : "td class=\"number\"";
         return List.of(
-                Table.cell(Html.text(LimitWords.limit(check.limit())).in("code")),
+                Table.cell(Html.text(LimitFormatter.limit(check.limit())).in("code")),
                 Table.number(numbers.before()),
                 Html.text(numbers.now()).in(now),
                 Table.number(numbers.change()),
                 Table.number(numbers.allowed()),
-                Table.cell(Html.text(LimitWords.origin(check.limit().origin()))));
+                Table.cell(Html.text(LimitFormatter.origin(check.limit().origin()))));
     }
 }

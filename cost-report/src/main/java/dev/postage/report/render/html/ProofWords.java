@@ -3,7 +3,7 @@ package dev.postage.report.render.html;
 import dev.postage.report.document.Certainty;
 import dev.postage.report.document.Measured;
 import dev.postage.report.document.ReportDocument;
-import dev.postage.report.render.text.ExactnessWords;
+import dev.postage.report.render.text.ExactnessFormatter;
 import java.util.List;
 
 /** The words for how much is known of numbers being the same every time. */
@@ -20,9 +20,9 @@ final class ProofWords {
 
     private static String meaning(ReportDocument report, Measured measured) {
         Certainty.Proof proof = measured.certainty().proof();
-        return switch (ExactnessWords.word(measured)) {
-            case "exact" -> "exact: the same in " + ExactnessWords.compared(proof) + ", method by method.";
-            case "one JVM" -> ExactnessWords.oneJvm(proof);
+        return switch (ExactnessFormatter.word(measured)) {
+            case "exact" -> "exact: the same in " + ExactnessFormatter.compared(proof) + ", method by method.";
+            case "one JVM" -> ExactnessFormatter.oneJvm(proof);
             case "proved" ->
                 "proved: the same each time every run was repeated, and later messages cost what earlier ones cost,"
                         + " method by method.";
@@ -30,7 +30,7 @@ final class ProofWords {
                 "not linear: the same each time, but later messages cost something else than earlier ones.";
             case "once" -> "once: measured once, so that nothing shows whether the numbers are the same every time.";
             default ->
-                ExactnessWords.varies(report).orElseThrow() + " Compared: " + ExactnessWords.compared(proof)
+                ExactnessFormatter.varies(report).orElseThrow() + " Compared: " + ExactnessFormatter.compared(proof)
                         + "; a number that varies is that of the measurement in the middle.";
         };
     }

@@ -3,10 +3,10 @@ package dev.postage.report.render.html;
 import dev.postage.report.cost.Cause;
 import dev.postage.report.document.Measured;
 import dev.postage.report.document.ReportDocument;
+import dev.postage.report.render.text.IncomparabilityFormatter;
 import dev.postage.report.render.text.MethodNames;
-import dev.postage.report.render.text.ObstacleWords;
-import dev.postage.report.render.text.SpreadWords;
-import dev.postage.report.render.text.Words;
+import dev.postage.report.render.text.PlainText;
+import dev.postage.report.render.text.SpreadFormatter;
 import dev.postage.report.runs.MethodKey;
 import dev.postage.report.verdict.LimitCheck;
 import java.util.ArrayList;
@@ -36,7 +36,7 @@ final class ReasonSection {
         List<String> shown = Stream.concat(
                         lines.stream().limit(MOST),
                         lines.size() > MOST
-                                ? Stream.of("and " + Words.counted(lines.size() - MOST, "more line"))
+                                ? Stream.of("and " + PlainText.counted(lines.size() - MOST, "more line"))
                                 : Stream.empty())
                 .toList();
         return Html.of(shown.stream()
@@ -51,13 +51,13 @@ final class ReasonSection {
         return switch (measured.verdict()) {
             case NOT_COMPARABLE ->
                 measured.judgement().obstacles().stream()
-                        .flatMap(obstacle -> ObstacleWords.lines(obstacle, baseline).stream())
+                        .flatMap(obstacle -> IncomparabilityFormatter.lines(obstacle, baseline).stream())
                         .map(String::strip)
                         .toList();
             case NOT_EXACT ->
                 Stream.of(
                                 undecided(measured),
-                                SpreadWords.remedies(
+                                SpreadFormatter.remedies(
                                         measured.causes().differingMethods().orElse(List.of()).stream()
                                                 .limit(MOST)
                                                 .toList(),
@@ -75,7 +75,7 @@ final class ReasonSection {
     private static Stream<String> undecided(Measured measured) {
         return measured.judgement().limits().stream()
                 .filter(LimitCheck::undecided)
-                .map(check -> "Undecided: " + SpreadWords.undecided(measured, check) + ".");
+                .map(check -> "Undecided: " + SpreadFormatter.undecided(measured, check) + ".");
     }
 
     private static Stream<String> differing(Measured measured) {

@@ -5,12 +5,12 @@ import dev.postage.report.document.Amounts;
 import dev.postage.report.document.Judgement;
 import dev.postage.report.document.Measured;
 import dev.postage.report.document.ReportDocument;
-import dev.postage.report.render.text.ExactnessWords;
+import dev.postage.report.render.text.ExactnessFormatter;
 import dev.postage.report.render.text.Numbers;
-import dev.postage.report.render.text.SpreadWords;
+import dev.postage.report.render.text.PlainText;
+import dev.postage.report.render.text.SpreadFormatter;
 import dev.postage.report.render.text.UncheckedLimits;
-import dev.postage.report.render.text.VerdictWords;
-import dev.postage.report.render.text.Words;
+import dev.postage.report.render.text.VerdictFormatter;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -56,7 +56,7 @@ final class VerdictSection {
         if (failed > 0) {
             parts.add(Numbers.whole(failed) + " failed");
         }
-        return Words.counted(report.scenarios().size(), "scenario")
+        return PlainText.counted(report.scenarios().size(), "scenario")
                 + parts.stream().collect(Collectors.joining(", ", parts.isEmpty() ? "" : ": ", ""));
     }
 
@@ -108,16 +108,17 @@ final class VerdictSection {
         for (Metric metric : Metric.values()) {
             cells.add(Table.number(Numbers.whole(metric.of(measured.costs().cold()))));
         }
-        String apart = SpreadWords.share(measured).map(share -> " by " + share).orElse("");
-        cells.add(Table.cell(Html.text(ExactnessWords.word(measured) + apart)));
+        String apart =
+                SpreadFormatter.share(measured).map(share -> " by " + share).orElse("");
+        cells.add(Table.cell(Html.text(ExactnessFormatter.word(measured) + apart)));
         return cells;
     }
 
     private static String word(Measured measured) {
         if (UncheckedLimits.nothingChecked(measured)) {
-            return VerdictWords.of(measured);
+            return VerdictFormatter.of(measured);
         }
-        return VerdictWords.isUndecided(measured) ? "undecided" : word(measured.verdict());
+        return VerdictFormatter.isUndecided(measured) ? "undecided" : word(measured.verdict());
     }
 
     static String word(Judgement.Word verdict) {

@@ -5,10 +5,10 @@ import dev.postage.report.cost.Metric;
 import dev.postage.report.document.Amounts;
 import dev.postage.report.document.Measured;
 import dev.postage.report.document.ReportDocument;
-import dev.postage.report.render.text.ExactnessWords;
+import dev.postage.report.render.text.ExactnessFormatter;
 import dev.postage.report.render.text.Numbers;
-import dev.postage.report.render.text.VerdictWords;
-import dev.postage.report.render.text.Words;
+import dev.postage.report.render.text.PlainText;
+import dev.postage.report.render.text.VerdictFormatter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -33,7 +33,7 @@ final class CostRows {
                 .count();
         String others = same == 0
                 ? ""
-                : Words.counted(same, "scenario") + (same == 1 ? " costs" : " cost") + " exactly what "
+                : PlainText.counted(same, "scenario") + (same == 1 ? " costs" : " cost") + " exactly what "
                         + (same == 1 ? "it" : "they") + " did in " + baseline + ".\n";
         return rows.text() + (rows.isEmpty() || others.isEmpty() ? "" : "\n") + others;
     }
@@ -50,7 +50,7 @@ final class CostRows {
                         Numbers.perMessage(before),
                         Numbers.cost(now),
                         change(now.minus(before), before),
-                        first ? VerdictWords.of(measured) : "");
+                        first ? VerdictFormatter.of(measured) : "");
                 first = false;
             }
         }
@@ -66,7 +66,7 @@ final class CostRows {
         for (Measured measured : report.measured()) {
             List<String> cells = new ArrayList<>(List.of(Literal.code(measured.name())));
             addSteady(cells, measured);
-            cells.add(VerdictWords.of(measured));
+            cells.add(VerdictFormatter.of(measured));
             rows.add(cells.toArray(String[]::new));
         }
         return rows.text();
@@ -90,7 +90,7 @@ final class CostRows {
             for (Metric metric : Metric.values()) {
                 cells.add(Numbers.whole(metric.of(measured.costs().cold())));
             }
-            cells.addAll(List.of(ExactnessWords.word(measured), VerdictWords.of(measured)));
+            cells.addAll(List.of(ExactnessFormatter.word(measured), VerdictFormatter.of(measured)));
             rows.add(cells.toArray(String[]::new));
         }
         return rows.isEmpty() ? "" : rows.text() + surcharges(report);

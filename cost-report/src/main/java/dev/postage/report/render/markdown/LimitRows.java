@@ -3,8 +3,8 @@ package dev.postage.report.render.markdown;
 import dev.postage.report.document.Measured;
 import dev.postage.report.document.ReportDocument;
 import dev.postage.report.render.text.BreachWords;
-import dev.postage.report.render.text.CheckNumbers;
-import dev.postage.report.render.text.LimitWords;
+import dev.postage.report.render.text.FormattedLimitCheck;
+import dev.postage.report.render.text.LimitFormatter;
 import dev.postage.report.verdict.LimitCheck;
 import java.util.stream.Collectors;
 
@@ -27,14 +27,14 @@ final class LimitRows {
     }
 
     private static void add(Rows rows, Measured measured, LimitCheck check) {
-        CheckNumbers numbers = CheckNumbers.of(check);
+        FormattedLimitCheck numbers = FormattedLimitCheck.of(check);
         rows.add(
                 Literal.code(measured.name()),
-                Literal.code(LimitWords.limit(check.limit())),
+                Literal.code(LimitFormatter.limit(check.limit())),
                 numbers.before(),
                 "**" + numbers.now() + "**",
                 numbers.change(),
                 numbers.allowed(),
-                Literal.code(LimitWords.origin(check.limit().origin())));
+                Literal.code(LimitFormatter.origin(check.limit().origin())));
     }
 }

@@ -1,6 +1,6 @@
 package dev.postage.report.render.markdown;
 
-import dev.postage.report.render.text.Words;
+import dev.postage.report.render.text.PlainText;
 import java.util.regex.Pattern;
 
 /** Text from outside, written so that GitHub shows it as it is, in a cell of a table as well as in a sentence. */
@@ -15,13 +15,15 @@ final class Literal {
 
     /** A name in the font of code; long ones lose their middle. */
     static String code(String name) {
-        String shown = Words.shortened(Words.printable(name), MOST_COLUMNS);
+        String shown = PlainText.shortened(PlainText.printable(name), MOST_COLUMNS);
         return TAME.matcher(shown).matches() ? "`" + shown + "`" : "<code>" + entities(shown) + "</code>";
     }
 
     /** A sentence. An empty comment keeps GitHub from telling people and linking numbers that are named in it. */
     static String sentence(String text) {
-        return entities(Words.printable(text)).replace("&#64;", "&#64;<!-- -->").replace("&#35;", "&#35;<!-- -->");
+        return entities(PlainText.printable(text))
+                .replace("&#64;", "&#64;<!-- -->")
+                .replace("&#35;", "&#35;<!-- -->");
     }
 
     private static String entities(String text) {

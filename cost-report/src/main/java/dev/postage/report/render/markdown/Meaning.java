@@ -2,12 +2,12 @@ package dev.postage.report.render.markdown;
 
 import dev.postage.report.document.ReportDocument;
 import dev.postage.report.render.text.BuildWords;
-import dev.postage.report.render.text.ClockWords;
+import dev.postage.report.render.text.ClockNotes;
 import dev.postage.report.render.text.ColdWords;
-import dev.postage.report.render.text.ExactnessWords;
+import dev.postage.report.render.text.ExactnessFormatter;
 import dev.postage.report.render.text.MeaningWords;
 import dev.postage.report.render.text.PlaceWords;
-import dev.postage.report.render.text.UnitWords;
+import dev.postage.report.render.text.UnitNotes;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -19,10 +19,10 @@ final class Meaning {
     static String text(ReportDocument report) {
         return Stream.of(
                         MeaningWords.paragraphs(),
-                        ExactnessWords.meanings(report),
+                        ExactnessFormatter.meanings(report),
                         ColdWords.notes(report),
-                        UnitWords.notes(report),
-                        ClockWords.dates(report),
+                        UnitNotes.notes(report),
+                        ClockNotes.dates(report),
                         PlaceWords.notes(report),
                         BuildWords.notes(report))
                 .flatMap(List::stream)

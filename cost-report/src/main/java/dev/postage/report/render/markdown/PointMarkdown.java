@@ -5,9 +5,9 @@ import dev.postage.report.points.PointCheck;
 import dev.postage.report.points.PointCost;
 import dev.postage.report.points.PointReport;
 import dev.postage.report.points.RunCosts;
-import dev.postage.report.render.text.LimitWords;
+import dev.postage.report.render.text.LimitFormatter;
+import dev.postage.report.render.text.PlainText;
 import dev.postage.report.render.text.PointWords;
-import dev.postage.report.render.text.Words;
 import dev.postage.report.verdict.ExitCode;
 import dev.postage.report.verdict.LimitCheck.Outcome;
 import java.util.stream.Collectors;
@@ -18,7 +18,7 @@ public final class PointMarkdown {
 
     /** Renders verdict, broken limits, the delivery points that cost most, and notes; ends with a line feed. */
     public static String render(PointReport report) {
-        Sections sections = new Sections(ReportMarkdown.MOST_BYTES);
+        Sections sections = new Sections(MarkdownReport.MOST_BYTES);
         sections.add(
                 "the verdict", "### " + sign(report.exitCode()) + " Postage, " + PointWords.summary(report) + "\n");
         sections.add("the broken limits", broken(report));
@@ -47,8 +47,8 @@ public final class PointMarkdown {
                     check.limit().measure().label(),
                     PointWords.amount(check.actual()),
                     check.allowed().map(PointWords::allowed).orElse(""),
-                    Literal.sentence(
-                            Words.printable(LimitWords.origin(check.limit().origin()))));
+                    Literal.sentence(PlainText.printable(
+                            LimitFormatter.origin(check.limit().origin()))));
         }
         return rows.text();
     }

@@ -6,12 +6,12 @@ import dev.postage.report.cost.MethodSpread;
 import dev.postage.report.document.Measured;
 import dev.postage.report.document.ReportDocument;
 import dev.postage.report.render.text.BaselineWords;
-import dev.postage.report.render.text.ExactnessWords;
+import dev.postage.report.render.text.ExactnessFormatter;
+import dev.postage.report.render.text.IncomparabilityFormatter;
 import dev.postage.report.render.text.MethodNames;
-import dev.postage.report.render.text.ObstacleWords;
-import dev.postage.report.render.text.SpreadWords;
+import dev.postage.report.render.text.PlainText;
+import dev.postage.report.render.text.SpreadFormatter;
 import dev.postage.report.render.text.UncheckedLimits;
-import dev.postage.report.render.text.Words;
 import dev.postage.report.runs.MethodKey;
 import dev.postage.report.verdict.LimitCheck;
 import java.util.ArrayList;
@@ -34,7 +34,7 @@ final class Reasons {
         report.measured().forEach(reasons::measured);
         int more = reasons.items.size() - MOST_ITEMS;
         return reasons.items.stream().limit(MOST_ITEMS).collect(Collectors.joining())
-                + (more > 0 ? "- and " + Words.counted(more, "more reason") + "\n" : "");
+                + (more > 0 ? "- and " + PlainText.counted(more, "more reason") + "\n" : "");
     }
 
     private void measured(Measured measured) {
@@ -43,13 +43,14 @@ final class Reasons {
                 measured.judgement().limits().stream()
                         .filter(LimitCheck::undecided)
                         .forEach(check -> item(
-                                measured, "is undecided: " + Literal.sentence(SpreadWords.undecided(measured, check))));
+                                measured,
+                                "is undecided: " + Literal.sentence(SpreadFormatter.undecided(measured, check))));
                 measured.causes().differingMethods().ifPresent(methods -> item(measured, differing(measured, methods)));
-                ExactnessWords.grows(measured).ifPresent(growth -> item(measured, growing(growth)));
+                ExactnessFormatter.grows(measured).ifPresent(growth -> item(measured, growing(growth)));
             }
             case NOT_COMPARABLE ->
                 measured.judgement().obstacles().stream()
-                        .map(obstacle -> ObstacleWords.lines(
+                        .map(obstacle -> IncomparabilityFormatter.lines(
                                 obstacle, measured.judgement().baselineName()))
                         .forEach(lines -> item(measured, "is not comparable: " + obstacle(lines)));
             case NO_BASELINE -> item(measured, "has no baseline: " + Literal.sentence(BaselineWords.missing(measured)));
@@ -62,16 +63,17 @@ final class Reasons {
     }
 
     private static String differing(Measured measured, List<MethodSpread> methods) {
-        return "is not exact: " + ExactnessWords.compared(measured.certainty().proof()) + " were not counted alike, "
+        return "is not exact: "
+                + ExactnessFormatter.compared(measured.certainty().proof()) + " were not counted alike, "
                 + methods(methods.stream().map(MethodSpread::method).toList())
-                + SpreadWords.firstCause(measured)
+                + SpreadFormatter.firstCause(measured)
                         .map(cause -> "; usual cause: " + cause.label())
                         .orElse("");
     }
 
     private static String growing(Linearity growth) {
-        return "is not linear: " + ExactnessWords.later(growth) + " cost something else than "
-                + ExactnessWords.earlier(growth) + ", "
+        return "is not linear: " + ExactnessFormatter.later(growth) + " cost something else than "
+                + ExactnessFormatter.earlier(growth) + ", "
                 + methods(growth.methods().stream().map(MethodChange::method).toList());
     }
 
@@ -82,13 +84,13 @@ final class Reasons {
                 .map(Literal::code)
                 .collect(Collectors.joining(", "));
         int more = methods.size() - MOST_METHODS;
-        return "most of all in " + first + (more > 0 ? " and " + Words.counted(more, "more method") : "");
+        return "most of all in " + first + (more > 0 ? " and " + PlainText.counted(more, "more method") : "");
     }
 
     /** The first lines say what is wrong; all that they list is in the whole report. */
     private static String obstacle(List<String> lines) {
         String first = lines.stream().limit(MOST_LINES).map(String::strip).collect(Collectors.joining(" "));
         int more = lines.size() - MOST_LINES;
-        return Literal.sentence(first) + (more > 0 ? " and " + Words.counted(more, "more line") : "");
+        return Literal.sentence(first) + (more > 0 ? " and " + PlainText.counted(more, "more line") : "");
     }
 }

@@ -1,6 +1,6 @@
 package dev.postage.report.render.markdown;
 
-import dev.postage.report.render.text.Words;
+import dev.postage.report.render.text.PlainText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -32,7 +32,7 @@ final class Rows {
         if (lines.isEmpty()) {
             return "";
         }
-        String more = lines.size() <= MOST ? "" : "\nand " + Words.counted(lines.size() - MOST, "more row") + "\n";
+        String more = lines.size() <= MOST ? "" : "\nand " + PlainText.counted(lines.size() - MOST, "more row") + "\n";
         return head + lines.stream().limit(MOST).collect(Collectors.joining()) + more;
     }
 

@@ -20,13 +20,14 @@ public final class AgentWords {
                 .forEach(measured -> agents(report, measured)
                         .ifPresent(agents -> scenarios
                                 .computeIfAbsent(agents, same -> new ArrayList<>())
-                                .add(Words.printable(measured.name()))));
+                                .add(PlainText.printable(measured.name()))));
         List<String> lines = new ArrayList<>();
         scenarios.forEach((agents, names) -> {
             String where = names.size() == report.measured().size()
                     ? "the counted JVM"
                     : names.stream().collect(Collectors.joining(", ", "the counted JVM of ", ""));
-            lines.add("Other agents in " + where + ": " + Words.printable(agents) + ": counts include what they add.");
+            lines.add("Other agents in " + where + ": " + PlainText.printable(agents)
+                    + ": counts include what they add.");
         });
         if (scenarios.keySet().stream().anyMatch(AgentWords::someLater)) {
             lines.add("Not counted is code that an agent after this one puts into classes which it can change again.");

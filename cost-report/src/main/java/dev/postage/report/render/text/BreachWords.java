@@ -20,7 +20,8 @@ public final class BreachWords {
                 .toList();
         List<String> notes = new ArrayList<>();
         if (breaches.stream()
-                .anyMatch(measured -> LimitWords.defaults(measured.judgement().limits(Outcome.BROKEN)) > 0)) {
+                .anyMatch(
+                        measured -> LimitFormatter.defaults(measured.judgement().limits(Outcome.BROKEN)) > 0)) {
             notes.add(defaults());
         }
         breaches.stream().map(measured -> callers(report, measured)).distinct().forEach(notes::add);
@@ -29,7 +30,7 @@ public final class BreachWords {
 
     private static String defaults() {
         return "Against a baseline, "
-                + Limit.builtIn().stream().map(LimitWords::limit).collect(Collectors.joining(" and "))
+                + Limit.builtIn().stream().map(LimitFormatter::limit).collect(Collectors.joining(" and "))
                 + " apply by default; a limit of yours in % replaces that of its metric.";
     }
 

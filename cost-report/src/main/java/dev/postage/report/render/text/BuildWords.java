@@ -26,9 +26,9 @@ public final class BuildWords {
         return measured.judgement()
                 .baseline()
                 .flatMap(Judgement.Earlier::otherBuild)
-                .map(build -> Words.printable(measured.name()) + ": baseline "
+                .map(build -> PlainText.printable(measured.name()) + ": baseline "
                         + measured.judgement().baselineName() + " was recorded with Java "
-                        + Words.printable(build.java()) + ", another build of this release. "
+                        + PlainText.printable(build.java()) + ", another build of this release. "
                         + compared(build, measured.messages()) + " Whole runs are not compared.");
     }
 

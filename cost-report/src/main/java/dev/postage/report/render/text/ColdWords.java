@@ -18,7 +18,7 @@ public final class ColdWords {
     public static List<String> notes(ReportDocument report) {
         return report.measured().stream()
                 .filter(measured -> starts(measured).distinct().count() > 1)
-                .map(measured -> "Cold starts of " + Words.printable(measured.name()) + " are not exact: "
+                .map(measured -> "Cold starts of " + PlainText.printable(measured.name()) + " are not exact: "
                         + ranges(measured) + ".")
                 .toList();
     }

@@ -30,7 +30,7 @@ public final class CoverageWords {
     private static String range(List<Coverage> coverages, ToLongFunction<Coverage> size, String what) {
         LongSummaryStatistics sizes = coverages.stream().mapToLong(size).summaryStatistics();
         String from = sizes.getMin() == sizes.getMax() ? "" : Numbers.whole(sizes.getMin()) + " to ";
-        return from + Words.counted(sizes.getMax(), what);
+        return from + PlainText.counted(sizes.getMax(), what);
     }
 
     /** Each reason with the number of classes in the run that has most of them. */
@@ -44,7 +44,7 @@ public final class CoverageWords {
         return most.isEmpty()
                 ? ""
                 : most.entrySet().stream()
-                        .map(entry -> Numbers.whole(entry.getValue()) + ": " + Words.printable(entry.getKey()))
+                        .map(entry -> Numbers.whole(entry.getValue()) + ": " + PlainText.printable(entry.getKey()))
                         .collect(Collectors.joining(", ", " (", ")"));
     }
 }

@@ -30,7 +30,7 @@ public final class PlaceWords {
                     .map(place -> WORDS.getOrDefault(place, place))
                     .collect(Collectors.joining(", "));
             if (!places.isEmpty() && differs(measured)) {
-                lines.add(Words.printable(measured.name()) + ": the baseline was recorded with " + places
+                lines.add(PlainText.printable(measured.name()) + ": the baseline was recorded with " + places
                         + "; a program that looks at it may cost something else there.");
             }
         }

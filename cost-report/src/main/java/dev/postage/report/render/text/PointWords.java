@@ -32,7 +32,7 @@ public final class PointWords {
 
     /** What the numbers are. */
     public static String title(CountedPoints counted) {
-        return "What a run of each test and delivery point costs, in " + Words.counted(counted.jvms(), "JVM")
+        return "What a run of each test and delivery point costs, in " + PlainText.counted(counted.jvms(), "JVM")
                 + ", unit: " + counted.conditions().unit().label();
     }
 
@@ -100,7 +100,7 @@ public final class PointWords {
                     + some(thrown.stream().map(PointCost::name).toList()) + ".");
         }
         if (counted.inSeveral() > 0) {
-            notes.add(Words.counted(counted.inSeveral(), "delivery point")
+            notes.add(PlainText.counted(counted.inSeveral(), "delivery point")
                     + " ran in several JVMs, which are added up. Files of an earlier build count too: delete them before the"
                     + " next one.");
         }
@@ -141,7 +141,7 @@ public final class PointWords {
                 .count();
         return unchecked == 0
                 ? List.of()
-                : List.of(Words.counted(unchecked, "delivery point") + " not in baseline " + compared.name()
+                : List.of(PlainText.counted(unchecked, "delivery point") + " not in baseline " + compared.name()
                         + ": nothing to grow from.");
     }
 

@@ -27,15 +27,15 @@ public final class StepWords {
 
     /** Whether the numbers are the same every time, and else how far apart they are. */
     public static String numbers(Measured measured) {
-        return ExactnessWords.word(measured)
-                + SpreadWords.share(measured).map(share -> " by " + share).orElse("");
+        return ExactnessFormatter.word(measured)
+                + SpreadFormatter.share(measured).map(share -> " by " + share).orElse("");
     }
 
     /** Explains the label {@code one JVM}, if a release has it. */
     public static List<String> meanings(ReportDocument releases) {
         return releases.measured().stream()
-                .filter(ExactnessWords::isFromOneJvm)
-                .map(measured -> ExactnessWords.oneJvm(measured.certainty().proof()))
+                .filter(ExactnessFormatter::isFromOneJvm)
+                .map(measured -> ExactnessFormatter.oneJvm(measured.certainty().proof()))
                 .distinct()
                 .toList();
     }

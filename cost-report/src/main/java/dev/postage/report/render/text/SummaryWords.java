@@ -11,7 +11,7 @@ public final class SummaryWords {
 
     /** How many scenarios there are, and how many have each verdict: {@code 3 scenarios: 2 within limits, 1 failed}. */
     public static String of(ReportDocument report) {
-        return Words.counted(report.scenarios().size(), "scenario") + ": " + String.join(", ", parts(report));
+        return PlainText.counted(report.scenarios().size(), "scenario") + ": " + String.join(", ", parts(report));
     }
 
     private static List<String> parts(ReportDocument report) {
@@ -24,7 +24,7 @@ public final class SummaryWords {
         add(parts, count(report, Word.IMPROVED), "improved");
         add(parts, count(report, Word.BREACH), "over a limit");
         long undecided = report.measured().stream()
-                .filter(VerdictWords::isUndecided)
+                .filter(VerdictFormatter::isUndecided)
                 .filter(measured -> measured.verdict() == Word.NOT_EXACT)
                 .count();
         add(parts, undecided, "undecided");

@@ -32,7 +32,8 @@ public final class UncheckedLimits {
     /** A line for each scenario that passed with unchecked limits. */
     public static List<String> notes(ReportDocument report) {
         return report.measured().stream()
-                .flatMap(measured -> note(measured).map(note -> Words.printable(measured.name()) + " " + note).stream())
+                .flatMap(measured ->
+                        note(measured).map(note -> PlainText.printable(measured.name()) + " " + note).stream())
                 .toList();
     }
 
@@ -42,15 +43,15 @@ public final class UncheckedLimits {
         if (measured.verdict() != Word.PASS || unchecked.isEmpty()) {
             return Optional.empty();
         }
-        String limits = "was NOT CHECKED against " + LimitWords.counted(unchecked);
+        String limits = "was NOT CHECKED against " + LimitFormatter.counted(unchecked);
         if (measured.judgement().baseline().isEmpty()) {
             // default limits apply without a named baseline only under upgrade --base, which cannot save one
-            String advice = LimitWords.defaults(unchecked) > 0 || measured.comesFromTest()
+            String advice = LimitFormatter.defaults(unchecked) > 0 || measured.comesFromTest()
                     ? ""
                     : " Save one with --save-baseline NAME and pass --baseline NAME.";
             return Optional.of(limits + " on growth, because there is no baseline to compare with." + advice);
         }
-        // beside a baseline of another build of Java, or another date, BuildWords or ClockWords gives the reason
+        // beside a baseline of another build of Java, or another date, BuildWords or ClockNotes gives the reason
         Earlier baseline = measured.judgement().baseline().get();
         boolean lacksSpread =
                 (baseline.otherBuild().isEmpty() && !baseline.dateCorrected()) || nothingChecked(measured);

@@ -32,7 +32,7 @@ final class ReportPageBrowserTest {
         String json = Files.readString(RESULT);
         Path page = Files.writeString(
                 folder.resolve("report.html"),
-                ReportPage.render(
+                HtmlReport.render(
                         ReportDocument.read(json),
                         List.of(new FlameLink("framework", "Flame graph: instructions", "./framework.html"))));
         try (Chromium browser = Chromium.start();

@@ -5,7 +5,7 @@ import static dev.postage.report.sample.Samples.cost;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.postage.report.document.ReportDocument;
-import dev.postage.report.render.text.Words;
+import dev.postage.report.render.text.PlainText;
 import dev.postage.report.verdict.Failed;
 import dev.postage.report.verdict.Judge;
 import dev.postage.report.verdict.Report;
@@ -46,13 +46,13 @@ final class HostileNamesTest {
         Judge judge = new Judge(Optional.empty(), List.of());
         Report report = new Report(
                 List.of(judge.judge(cost(name, consumer(1, 1, 16)), List.of()), new Failed(name, name + "x")), false);
-        Node document = PARSER.parse(ReportMarkdown.render(ReportDocument.of(report)));
+        Node document = PARSER.parse(MarkdownReport.render(ReportDocument.of(report)));
         List<String> cells = texts(document, TableCell.class);
         // the first row's cells stand behind the five headers
-        assertThat(cells.get(5)).isEqualTo(Words.printable(name));
+        assertThat(cells.get(5)).isEqualTo(PlainText.printable(name));
         assertThat(cells.get(6)).isEqualTo("42,346.0");
         assertThat(texts(document, ListItem.class))
-                .containsExactly(Words.printable(name) + " failed: " + Words.printable(name) + "x");
+                .containsExactly(PlainText.printable(name) + " failed: " + PlainText.printable(name) + "x");
     }
 
     private static List<String> texts(Node document, Class<? extends Node> kind) {

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.postage.report.baseline.BaselineFile;
 import dev.postage.report.document.ReportDocument;
-import dev.postage.report.render.table.ReportTable;
+import dev.postage.report.render.terminal.TerminalReport;
 import dev.postage.report.sample.SampleProgram;
 import dev.postage.report.verdict.Judge;
 import dev.postage.report.verdict.Report;
@@ -25,7 +25,7 @@ final class PlaceWordsTest {
     private static String table(SampleProgram program) throws Exception {
         BaselineFile baseline = BaselineFile.of("main", List.of(cost("raw", RECORDED)));
         Judge judge = new Judge(Optional.of(baseline), List.of());
-        return ReportTable.render(
+        return TerminalReport.render(
                 ReportDocument.of(new Report(List.of(judge.judge(cost("raw", program), List.of())), false)), false);
     }
 

@@ -1,0 +1,213 @@
+package dev.postage.agent;
+
+import dev.postage.agent.boot.PostageClock;
+import dev.postage.agent.boot.PostageCounters;
+import dev.postage.agent.boot.PostageDeliveries;
+import dev.postage.agent.boot.PostageInside;
+import dev.postage.agent.boot.PostageTasks;
+import dev.postage.agent.boot.PostageThreads;
+import dev.postage.agent.boot.PostageTree;
+import dev.postage.agent.cache.InstrumentedClassCache;
+import dev.postage.agent.collect.AllocatedBytes;
+import dev.postage.agent.collect.CoverageLog;
+import dev.postage.agent.collect.ExitWriter;
+import dev.postage.agent.collect.Fingerprint;
+import dev.postage.agent.collect.InvocationCosts;
+import dev.postage.agent.collect.OtherAgents;
+import dev.postage.agent.collect.SnapshotRecorder;
+import dev.postage.agent.collect.VmLayout;
+import dev.postage.agent.determinism.ConstantPatcher;
+import dev.postage.agent.determinism.ContentionClasses;
+import dev.postage.agent.instrument.ClassFilter;
+import dev.postage.agent.instrument.ClassInstrumenter;
+import dev.postage.agent.instrument.CountingUnit;
+import dev.postage.agent.instrument.DeliveryPoints;
+import dev.postage.agent.instrument.TestMethods;
+import dev.postage.agent.sites.SiteRegistry;
+import java.io.IOException;
+import java.lang.instrument.Instrumentation;
+import java.lang.instrument.UnmodifiableClassException;
+import java.lang.reflect.Method;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import jdk.internal.misc.VM;
+
+/** Builds the parts of the agent and lets them begin; the counters are in {@code java.lang} by now. */
+final class AgentInstaller {
+    /** Behind the console (0), the application's shutdown hooks (1) and delete-on-exit (2); the VM has ten places. */
+    private static final int SHUTDOWN_SLOT = 9;
+
+    /** What is fixed besides where time follows the work. */
+    private static final String TIMED = "clock,thread-locals";
+
+    private AgentInstaller() {}
+
+    static void start(AgentOptions options, Instrumentation instrumentation)
+            throws ReflectiveOperationException, IOException {
+        PostageTree.on = options.tree();
+        PostageTree.ofPoints = options.apart();
+        PostageTasks.follows = options.follows();
+        PostageInside.on = !options.inside().isEmpty();
+        PostageClock.on = options.timed();
+        VmLayout.measure(instrumentation);
+        AllocatedBytes allocated = new AllocatedBytes();
+        SiteRegistry registry = new SiteRegistry();
+        CoverageLog coverage = new CoverageLog();
+        SnapshotRecorder marks = new SnapshotRecorder(allocated, options.treeOfDeliveries());
+        InvocationCosts points = new InvocationCosts(instrumentation, registry, coverage);
+        CountingUnit unit = CountingUnitDetector.of(options);
+        ClassInstrumenter weaver = new ClassInstrumenter(
+                new DeliveryPoints(
+                        options.deliveries(), options.inside(), new TestMethods(options.apart(), options.tests())),
+                unit,
+                options.tree(),
+                options.timed(),
+                options.tracksContacts());
+        ConstantPatcher pinner = options.pinned() ? ConstantPatcher.on() : ConstantPatcher.off();
+        InstrumentedClassCache kept = kept(options, unit);
+        CountingTransformer transformer =
+                new CountingTransformer(new ClassFilter(options.excluded()), pinner, weaver, kept, registry, coverage);
+        ExitWriter exit = new ExitWriter(
+                instrumentation,
+                options.out(),
+                options.threads(),
+                new Fingerprint(instrumentation, pinned(pinner, options), unit.word()),
+                registry,
+                coverage,
+                marks,
+                points);
+        SnapshotRecorder.tryOut(allocated);
+        PostageDeliveries.expected = options.expected();
+        PostageDeliveries.apart = options.apart();
+        // what each delivery point costs is told without images, which take long where many threads are; who names
+        // deliveries may
+        // want them all the same
+        PostageDeliveries.marked = !options.apart()
+                || options.expected() > 0
+                || !options.deliveries().isEmpty();
+        PostageCounters.ordered = options.pinned();
+        PostageThreads.use(new AgentHooks(
+                instrumentation,
+                allocated,
+                marks,
+                points,
+                transformer,
+                coverage,
+                new RuntimeTypeRegistry(registry),
+                FixedDateGuard.contacts(options)));
+        if (options.pinned()) {
+            ContentionClasses.initialise();
+        }
+        weaveLoaded(instrumentation, transformer, coverage);
+        LambdaForms.generateAgain(instrumentation);
+        FindOpsLambdas.makeAgain();
+        atExit(new ShutdownHook(exit, kept));
+        PostageThreads.tryOut();
+        Thread[] threads = threads();
+        if (options.pinned()) {
+            FreshSeeds.applyIfAsked();
+            IdentityHashCodes.useUp();
+        }
+        if (options.timed()) {
+            PostageClock.begin();
+        }
+        FixedDateGuard.begin(options);
+        PostageThreads.begin(threads, allocated.of(threads));
+    }
+
+    /** What is fixed, as words separated by commas. */
+    private static String pinned(ConstantPatcher pinner, AgentOptions options) {
+        return options.timed() ? pinner.names().concat(",").concat(TIMED) : pinner.names();
+    }
+
+    /**
+     * Weaves what is loaded. The VM does not show a class to an agent that is at work on another one, so the weaver is
+     * first tried out, which loads most of what it needs, and what it has loaded all the same is woven in a second round.
+     */
+    private static void weaveLoaded(
+            Instrumentation instrumentation, CountingTransformer transformer, CoverageLog coverage)
+            throws ReflectiveOperationException, IOException {
+        if (OtherAgents.javaAgentIn(VM.getRuntimeArguments())) {
+            AgentClassGuard.loadAll();
+        }
+        transformer.tryOut();
+        for (Class<?> type : instrumentation.getAllLoadedClasses()) {
+            if (type.isHidden()) {
+                coverage.hiddenBefore();
+            }
+        }
+        OtherAgentLoaders.show(instrumentation.getAllLoadedClasses());
+        instrumentation.addTransformer(transformer, true);
+        for (int round = 0; round < 2; round++) {
+            List<Class<?>> loaded = new ArrayList<>();
+            for (Class<?> type : instrumentation.getAllLoadedClasses()) {
+                if (!type.isHidden() && instrumentation.isModifiableClass(type) && !transformer.accountsFor(type)) {
+                    loaded.add(type);
+                }
+            }
+            retransform(instrumentation, loaded);
+        }
+    }
+
+    private static InstrumentedClassCache kept(AgentOptions options, CountingUnit unit) {
+        InstrumentedClassCache kept = InstrumentedClassCache.NONE;
+        if (options.woven().isPresent()) {
+            Path file = options.woven().get();
+            try {
+                kept = InstrumentedClassCache.at(file, owner(options, unit));
+            } catch (IOException e) {
+                notUsed(file, e);
+            }
+        }
+        if (options.jdk().isPresent() && !options.weavesJdk()) {
+            Path file = options.jdk().get();
+            try {
+                kept = kept.behind(file, options.jdkWeaving(unit));
+            } catch (IOException e) {
+                notUsed(file, e);
+            }
+        }
+        return kept;
+    }
+
+    /** A JVM that Postage starts has a file of its own measurement; any other may have one of another agent. */
+    private static String owner(AgentOptions options, CountingUnit unit) throws IOException {
+        String weaving = options.weaving(unit);
+        return options.pinned() ? weaving : weaving.concat(", by agent ").concat(AgentClassGuard.stamp());
+    }
+
+    /** A file that cannot be used costs time, not numbers: what is in it is woven again. */
+    private static void notUsed(Path file, IOException reason) {
+        System.err.println("postage agent, note: the woven classes in " + file
+                + " are not used and all are woven again: " + reason.getMessage() + "; delete the file");
+    }
+
+    private static void retransform(Instrumentation instrumentation, List<Class<?>> loaded)
+            throws ReflectiveOperationException {
+        try {
+            instrumentation.retransformClasses(loaded.toArray(new Class<?>[0]));
+        } catch (UnmodifiableClassException e) {
+            throw new ReflectiveOperationException("a class of the JDK refused to be woven", e);
+        }
+    }
+
+    private static void atExit(Runnable exit) throws ReflectiveOperationException {
+        Method add =
+                Class.forName("java.lang.Shutdown").getDeclaredMethod("add", int.class, boolean.class, Runnable.class);
+        add.setAccessible(true);
+        add.invoke(null, SHUTDOWN_SLOT, true, exit);
+    }
+
+    private static Thread[] threads() {
+        ThreadGroup group = Thread.currentThread().getThreadGroup();
+        while (group.getParent() != null) {
+            group = group.getParent();
+        }
+        Thread[] found = new Thread[group.activeCount() + 64];
+        int number = group.enumerate(found, true);
+        Thread[] exact = new Thread[number];
+        System.arraycopy(found, 0, exact, 0, number);
+        return exact;
+    }
+}

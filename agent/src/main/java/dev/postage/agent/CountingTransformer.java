@@ -1,0 +1,163 @@
+package dev.postage.agent;
+
+import dev.postage.agent.boot.PostagePages;
+import dev.postage.agent.boot.PostageThread;
+import dev.postage.agent.boot.PostageThreads;
+import dev.postage.agent.cache.InstrumentedClassCache;
+import dev.postage.agent.collect.CoverageLog;
+import dev.postage.agent.determinism.ConstantPatcher;
+import dev.postage.agent.instrument.AgentLaunchVisitor;
+import dev.postage.agent.instrument.ClassFileHeader;
+import dev.postage.agent.instrument.ClassFilter;
+import dev.postage.agent.instrument.ClassInstrumenter;
+import dev.postage.agent.instrument.InstrumentationException;
+import dev.postage.agent.instrument.InstrumentedClass;
+import dev.postage.agent.sites.SiteRegistry;
+import java.io.IOException;
+import java.io.InputStream;
+import java.lang.instrument.ClassFileTransformer;
+import java.security.ProtectionDomain;
+import java.util.Optional;
+
+/** Weaves each class the VM loads. Never breaks the program: whatever goes wrong, the class keeps its bytes and is listed. */
+final class CountingTransformer implements ClassFileTransformer {
+    /** Values in annotations are boxed. */
+    private static final String[] BOXES = {
+        "java.lang.Byte$ByteCache",
+        "java.lang.Short$ShortCache",
+        "java.lang.Character$CharacterCache",
+        "java.lang.Integer$IntegerCache",
+        "java.lang.Long$LongCache"
+    };
+
+    private final ClassFilter filter;
+    private final ConstantPatcher pinner;
+    private final ClassInstrumenter weaver;
+    private final InstrumentedClassCache kept;
+    private final SiteRegistry registry;
+    private final CoverageLog coverage;
+
+    CountingTransformer(
+            ClassFilter filter,
+            ConstantPatcher pinner,
+            ClassInstrumenter weaver,
+            InstrumentedClassCache kept,
+            SiteRegistry registry,
+            CoverageLog coverage) {
+        this.filter = filter;
+        this.pinner = pinner;
+        this.weaver = weaver;
+        this.kept = kept;
+        this.registry = registry;
+        this.coverage = coverage;
+    }
+
+    @Override
+    public byte[] transform(
+            Module module,
+            ClassLoader loader,
+            String className,
+            Class<?> redefined,
+            ProtectionDomain domain,
+            byte[] classFile) {
+        PostageThread state = PostageThreads.mute();
+        try {
+            return woven(className, Optional.ofNullable(loader), classFile);
+        } finally {
+            PostageThreads.unmute(state);
+        }
+    }
+
+    /** A class may be defined without its name being said. */
+    private byte[] woven(String className, Optional<ClassLoader> loader, byte[] classFile) {
+        try {
+            String name = className == null ? ClassFileHeader.name(classFile) : className;
+            return woven(name, loader, classFile, false);
+        } catch (InstrumentationException e) {
+            coverage.failed("(a class defined without a name)", e.getMessage());
+            return null;
+        }
+    }
+
+    /**
+     * Weaves a class of the agent and throws the result away, and loads what only odd classes would make the weaver load.
+     *
+     * @throws IOException when the class file cannot be read from the agent's jar
+     */
+    void tryOut() throws IOException, ClassNotFoundException {
+        for (String cache : BOXES) {
+            Class.forName(cache, false, null);
+        }
+        try (InputStream in = CountingTransformer.class.getResourceAsStream("Transformer.class")) {
+            if (in == null) {
+                throw new IOException("Transformer.class is missing from the agent's jar");
+            }
+            weaver.weave(in.readAllBytes());
+        }
+    }
+
+    /** Accounts for a loaded class without being shown its bytes, which takes the VM long; false when it has to be shown. */
+    boolean accountsFor(Class<?> loaded) {
+        if (coverage.knows(loaded.getName())) {
+            return true;
+        }
+        String className = loaded.getName().replace('.', '/');
+        if (ClassFilter.isOwn(className)) {
+            // no lambda here: it would be a hidden class that nobody has seen
+            coverage.excluded(loaded.getName(), filter.excluded(className).orElseThrow());
+        }
+        return coverage.knows(loaded.getName());
+    }
+
+    /** The woven class, or null when it keeps its bytes. */
+    byte[] woven(String className, Optional<ClassLoader> loader, byte[] classFile, boolean hidden) {
+        if (hidden) {
+            coverage.hiddenSeen();
+        }
+        Optional<String> excluded = filter.excluded(className);
+        String name = className.replace('/', '.');
+        if (excluded.isPresent()) {
+            coverage.excluded(name, excluded.get());
+            return AgentLaunchVisitor.concerns(className)
+                    ? AgentLaunchVisitor.reported(classFile)
+                    : uncounted(className, classFile);
+        }
+        try {
+            InstrumentedClass woven = woven(className, classFile);
+            int number = registry.add(woven.sites(), loader);
+            PostagePages.reserve(number, woven.extent().slots());
+            coverage.counted(name, woven.extent().methods(), hidden, woven.tooLarge());
+            return woven.numbered(number);
+        } catch (InstrumentationException e) {
+            coverage.failed(name, e.getMessage());
+            return null;
+        } catch (RuntimeException | Error e) {
+            // also when stack or heap are at their end: the program goes on, and so does the count of the rest
+            coverage.failed(name, "it could not be woven: " + e);
+            return null;
+        }
+    }
+
+    private InstrumentedClass woven(String className, byte[] classFile) {
+        Optional<InstrumentedClass> known = kept.find(classFile);
+        if (known.isPresent()) {
+            return known.get();
+        }
+        InstrumentedClass woven = weaver.weave(pinner.pinned(className, classFile));
+        kept.woven(classFile, woven);
+        return woven;
+    }
+
+    /** The class with what is fixed in it and no more, or null when that is nothing. */
+    private byte[] uncounted(String className, byte[] classFile) {
+        try {
+            byte[] pinned = pinner.pinned(className, classFile);
+            if (filter.excludedByUser(className)) {
+                pinned = weaver.timed(pinned);
+            }
+            return pinned == classFile ? null : pinned;
+        } catch (RuntimeException | LinkageError e) {
+            return null;
+        }
+    }
+}

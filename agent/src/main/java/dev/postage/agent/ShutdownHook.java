@@ -1,0 +1,27 @@
+package dev.postage.agent;
+
+import dev.postage.agent.boot.PostageContacts;
+import dev.postage.agent.boot.PostageThread;
+import dev.postage.agent.boot.PostageThreads;
+import dev.postage.agent.cache.InstrumentedClassCache;
+import dev.postage.agent.collect.ExitWriter;
+import java.io.IOException;
+
+/** What the agent does when the JVM ends: first the counts, then what makes the next JVM start sooner. */
+record ShutdownHook(ExitWriter counts, InstrumentedClassCache kept) implements Runnable {
+
+    @Override
+    public void run() {
+        // the files that the agent writes are not the program's
+        PostageContacts.end();
+        counts.run();
+        PostageThread state = PostageThreads.mute();
+        try {
+            kept.save();
+        } catch (IOException e) {
+            System.err.println("postage agent, note: the woven classes could not be kept: " + e.getMessage());
+        } finally {
+            PostageThreads.unmute(state);
+        }
+    }
+}

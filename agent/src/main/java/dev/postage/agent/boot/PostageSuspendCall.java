@@ -1,0 +1,47 @@
+package dev.postage.agent.boot;
+
+/**
+ * One call of a delivery point or test that is a Kotlin suspend function. It lasts until the function has its result, and may
+ * run on several threads in the meantime.
+ */
+public final class PostageSuspendCall {
+    /** The class number of a Kotest test, which is no method; its {@link #self} is Kotest's {@code TestCase}. */
+    public static final int KOTEST = -1;
+
+    /** The call that this one is nested in, or null. */
+    final PostageSuspendCall around;
+
+    final int classNumber;
+
+    /** The method's first slot in the page of its class. */
+    final int method;
+
+    /** Whether this call is a delivery, as opposed to a test or a call nested in a delivery. */
+    final boolean delivery;
+
+    /** The test's instance until the call completes; otherwise null. */
+    Object self;
+
+    /** The call that tail-called this one, so that both complete by resuming the same continuation; or null. */
+    PostageSuspendCall tailCaller;
+
+    /** Whether the function has returned its result or thrown. */
+    volatile boolean completed;
+
+    /** Whether this is a Kotest test that has registered nested tests. It is not reported, because it runs Kotest's engine. */
+    volatile boolean container;
+
+    /** For a Kotest test, the class name of the user's lambda once that has started; otherwise null. */
+    public volatile String body;
+
+    /** Where the agent adds up the cost of this call; null if it does not. */
+    public Object cost;
+
+    PostageSuspendCall(PostageSuspendCall around, int classNumber, int method, boolean delivery, Object self) {
+        this.around = around;
+        this.classNumber = classNumber;
+        this.method = method;
+        this.delivery = delivery;
+        this.self = self;
+    }
+}

@@ -1,0 +1,101 @@
+package dev.postage.agent.boot;
+
+import jdk.internal.misc.Unsafe;
+
+/**
+ * Numbers that the JDK draws from one sequence for all threads, so that which one a thread gets would hang on which was first. Here
+ * each thread has a sequence of its own, by its name; the one that starts the program goes on with the JDK's.
+ */
+public final class PostageThreadSeeds {
+    /** The JDK's own step, which spreads numbers over tables of any size that is a power of two. */
+    private static final int STEP = 0x61c88647;
+
+    private static final Unsafe UNSAFE = Unsafe.getUnsafe();
+    private static final long NAME = UNSAFE.objectFieldOffset(Thread.class, "name");
+    private static final long VALUE = UNSAFE.objectFieldOffset(String.class, "value");
+
+    /** Any odd number that fills 64 bits. */
+    private static final long SEED = 0xbb67ae8584caa73bL;
+
+    /** More than a thread makes. */
+    private static final int SEQUENCE = 1 << 12;
+
+    private static final long HASH = UNSAFE.objectFieldOffset(ThreadLocal.class, "threadLocalHashCode");
+
+    private static final PostageLock LOCK = new PostageLock();
+    private static final int PRIME = 1_000_003;
+    private static final int ORDERS = 1 << 12;
+
+    /** How many threads have names that lead to a place. */
+    private static int[] orders = new int[ORDERS];
+
+    /** Whether every JVM draws different random numbers; to be set before the program starts. */
+    public static boolean freshSeeds;
+
+    private static Thread main;
+    private static int first;
+
+    private PostageThreadSeeds() {}
+
+    /** The program is about to begin on the current thread. */
+    static void begin() {
+        first = UNSAFE.getInt(new ThreadLocal<Object>(), HASH);
+        main = Thread.currentThread();
+    }
+
+    /** The hash code for the thread-local variable that the current thread makes: where it is found, and past how many others. */
+    public static int hashCode(int given) {
+        PostageThread state = PostageThreads.current().proper();
+        if (main == null) {
+            return given;
+        }
+        int sequence = state.thread == main ? 0 : numberOf(state) * SEQUENCE;
+        return first + STEP * (sequence + state.locals++);
+    }
+
+    /** Where the random numbers of the current thread begin. */
+    public static long seed(long given) {
+        PostageThread state = PostageThreads.current().proper();
+        return state.thread == main || main == null || freshSeeds ? given : numberOf(state) * SEED;
+    }
+
+    /** By which it finds its place among others that do the same; never 0. */
+    public static int probe(int given) {
+        PostageThread state = PostageThreads.current().proper();
+        return state.thread == main || main == null ? given : numberOf(state) * STEP | 1;
+    }
+
+    private static int numberOf(PostageThread state) {
+        if (state.nameNumber == 0) {
+            int name = numberOf(state.thread);
+            int number = name + PRIME * (next(name & ORDERS - 1) - 1);
+            state.nameNumber = number == 0 ? 1 : number;
+        }
+        return state.nameNumber;
+    }
+
+    /** Which thread it is of those that share this place, from 1. */
+    private static int next(int place) {
+        Thread self = Thread.currentThread();
+        try {
+            LOCK.acquire();
+            return ++orders[place];
+        } finally {
+            if (LOCK.holder == self) {
+                LOCK.holder = null;
+            }
+        }
+    }
+
+    /** A number that follows from the thread's name. No method of {@code String} is called: the program would be charged for it. */
+    private static int numberOf(Thread thread) {
+        Object name = UNSAFE.getReference(thread, NAME);
+        int number = 1;
+        if (name != null) {
+            for (byte b : (byte[]) UNSAFE.getReference(name, VALUE)) {
+                number = 31 * number + b;
+            }
+        }
+        return number;
+    }
+}

@@ -1,0 +1,148 @@
+package dev.postage.agent.cache;
+
+import dev.postage.agent.instrument.InstrumentedClass;
+import java.io.FileInputStream;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.zip.CRC32;
+
+/** The classes of a file, each read when it is asked for. Immutable. */
+final class FileClassCache implements InstrumentedClassCache, CacheLookup {
+    private static final int PIECE = 1 << 13;
+    private static final long LARGEST = 1L << 30;
+
+    private final byte[] file;
+    /** An open hash table at most half full; offset 0 marks a free place. */
+    private final long[] keys;
+
+    private final int[] offsets;
+
+    private FileClassCache(byte[] file, int places) {
+        this.file = file;
+        this.keys = new long[places];
+        this.offsets = new int[places];
+    }
+
+    static FileClassCache read(Path path, String owner) throws IOException {
+        try (FileInputStream in = new FileInputStream(path.toFile())) {
+            byte[] file = new byte[(int) Math.min(LARGEST, path.toFile().length())];
+            int length = readInPieces(in, file);
+            return read(length == file.length ? file : Arrays.copyOf(file, length), owner);
+        }
+    }
+
+    /** In small pieces, for which the JDK needs no second buffer of the whole size. */
+    private static int readInPieces(FileInputStream in, byte[] file) throws IOException {
+        int length = 0;
+        while (length < file.length) {
+            int more = in.read(file, length, Math.min(PIECE, file.length - length));
+            if (more < 0) {
+                break;
+            }
+            length += more;
+        }
+        return length;
+    }
+
+    private static FileClassCache read(byte[] file, String owner) throws IOException {
+        CacheInput head = new CacheInput(file, 0);
+        if (head.key() != CacheFormat.MAGIC) {
+            throw new IOException("it holds no woven classes");
+        }
+        int last = checked(file) - Integer.BYTES;
+        String found = head.text();
+        if (!found.equals(owner)) {
+            throw new IOException("its classes were woven for '" + found + "', expected '" + owner + "'");
+        }
+        int number = new CacheInput(file, Math.max(0, last)).number();
+        long index = last - (long) number * CacheFormat.INDEX_ENTRY;
+        if (number < 0 || index < head.position()) {
+            throw new IOException("it is damaged: " + file.length + " bytes cannot hold " + number + " classes");
+        }
+        return indexed(file, number, (int) index);
+    }
+
+    /** Where the checksum begins, which is right. The VM has used CRC-32 by now: it has opened the agent's jar. */
+    private static int checked(byte[] file) throws IOException {
+        int end = Math.max(0, file.length - CacheFormat.CHECKSUM);
+        CRC32 checksum = new CRC32();
+        checksum.update(file, 0, end);
+        int expected = (int) checksum.getValue();
+        int found = new CacheInput(file, end).number();
+        if (found != expected) {
+            throw new IOException("it is damaged: checksum " + Integer.toHexString(found) + " found, "
+                    + Integer.toHexString(expected) + " expected");
+        }
+        return end;
+    }
+
+    private static FileClassCache indexed(byte[] file, int number, int index) throws IOException {
+        FileClassCache kept = new FileClassCache(file, Integer.highestOneBit(Math.max(1, number)) * 4);
+        CacheInput in = new CacheInput(file, index);
+        for (int i = 0; i < number; i++) {
+            long key = in.key();
+            int offset = in.number();
+            if (offset <= 0 || offset >= index) {
+                throw new IOException("it is damaged: a class is said to begin at " + offset + " of " + index);
+            }
+            int place = kept.place(key);
+            kept.keys[place] = key;
+            kept.offsets[place] = offset;
+        }
+        return kept;
+    }
+
+    /** Where the key is, or the free place where it belongs. */
+    private int place(long key) {
+        int mask = keys.length - 1;
+        int place = (int) (key ^ (key >>> 32)) & mask;
+        while (offsets[place] != 0 && keys[place] != key) {
+            place = (place + 1) & mask;
+        }
+        return place;
+    }
+
+    @Override
+    public Optional<InstrumentedClass> find(byte[] classFile) {
+        return find(ClassKey.of(classFile));
+    }
+
+    @Override
+    public Optional<InstrumentedClass> find(long key) {
+        int offset = offsets[place(key)];
+        try {
+            return offset == 0 ? Optional.empty() : Optional.of(woven(offset));
+        } catch (IOException e) {
+            return Optional.empty();
+        }
+    }
+
+    private InstrumentedClass woven(int offset) throws IOException {
+        CacheInput in = new CacheInput(file, offset);
+        byte[] classFile = in.bytes();
+        int numberOffset = in.number();
+        int slots = in.number();
+        int methods = in.number();
+        List<String> tooLarge = new ArrayList<>();
+        for (int left = in.number(); left > 0; left--) {
+            tooLarge.add(in.text());
+        }
+        CachedSites sites = new CachedSites(file, in.position(), slots, methods);
+        return new InstrumentedClass(
+                classFile, numberOffset, new InstrumentedClass.Extent(slots, methods), sites, tooLarge);
+    }
+
+    @Override
+    public void woven(byte[] classFile, InstrumentedClass woven) {
+        // the file stays as it is, so that every JVM that reads it finds the same
+    }
+
+    @Override
+    public void save() {
+        // nothing to save
+    }
+}

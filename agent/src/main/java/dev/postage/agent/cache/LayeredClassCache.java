@@ -1,0 +1,36 @@
+package dev.postage.agent.cache;
+
+import dev.postage.agent.instrument.InstrumentedClass;
+import java.io.IOException;
+import java.util.Optional;
+
+/** The classes of one program, and behind them those of the JDK, which were woven beforehand and are the same for all. */
+final class LayeredClassCache implements InstrumentedClassCache {
+    private final InstrumentedClassCache program;
+    private final FileClassCache jdk;
+
+    LayeredClassCache(InstrumentedClassCache program, FileClassCache jdk) {
+        this.program = program;
+        this.jdk = jdk;
+    }
+
+    @Override
+    public Optional<InstrumentedClass> find(byte[] classFile) {
+        long key = ClassKey.of(classFile);
+        Optional<InstrumentedClass> found = jdk.find(key);
+        if (found.isPresent()) {
+            return found;
+        }
+        return program instanceof CacheLookup kept ? kept.find(key) : program.find(classFile);
+    }
+
+    @Override
+    public void woven(byte[] classFile, InstrumentedClass woven) {
+        program.woven(classFile, woven);
+    }
+
+    @Override
+    public void save() throws IOException {
+        program.save();
+    }
+}

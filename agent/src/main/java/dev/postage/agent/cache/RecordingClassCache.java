@@ -1,0 +1,102 @@
+package dev.postage.agent.cache;
+
+import dev.postage.agent.instrument.InstrumentedClass;
+import java.io.FileOutputStream;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Remembers what was woven and writes it down at the end. What an earlier JVM has woven is taken from there and written down
+ * again, so that the file holds what this program has loaded and nothing else.
+ */
+final class RecordingClassCache implements InstrumentedClassCache, CacheLookup {
+    private final Path file;
+    private final String owner;
+    private final Optional<FileClassCache> earlier;
+    private final List<Item> items = new ArrayList<>();
+
+    RecordingClassCache(Path file, String owner) {
+        this.file = file;
+        this.owner = owner;
+        this.earlier = earlier(file.resolveSibling(file.getFileName() + InstrumentedClassCache.EARLIER), owner);
+    }
+
+    /** None costs time only: whoever puts the file there has seen that it is whole. */
+    private static Optional<FileClassCache> earlier(Path file, String owner) {
+        if (!Files.exists(file)) {
+            return Optional.empty();
+        }
+        try {
+            return Optional.of(FileClassCache.read(file, owner));
+        } catch (IOException e) {
+            return Optional.empty();
+        }
+    }
+
+    @Override
+    public Optional<InstrumentedClass> find(byte[] classFile) {
+        return earlier.isEmpty() ? Optional.empty() : find(ClassKey.of(classFile));
+    }
+
+    @Override
+    public Optional<InstrumentedClass> find(long key) {
+        if (earlier.isEmpty()) {
+            return Optional.empty();
+        }
+        Optional<InstrumentedClass> found = earlier.get().find(key);
+        if (found.isPresent()) {
+            add(new Item(key, found.get()));
+        }
+        return found;
+    }
+
+    @Override
+    public void woven(byte[] classFile, InstrumentedClass woven) {
+        add(new Item(ClassKey.of(classFile), woven));
+    }
+
+    private synchronized void add(Item item) {
+        items.add(item);
+    }
+
+    private synchronized List<Item> recorded() {
+        return new ArrayList<>(items);
+    }
+
+    @Override
+    public void save() throws IOException {
+        Path part = file.resolveSibling(file.getFileName() + ".part");
+        try {
+            try (FileOutputStream out = new FileOutputStream(part.toFile())) {
+                // a copy: writing loads classes, which are woven
+                write(recorded(), new CacheOutput(out));
+            }
+            Files.move(part, file, StandardCopyOption.ATOMIC_MOVE);
+        } finally {
+            Files.deleteIfExists(part);
+        }
+    }
+
+    private void write(List<Item> recorded, CacheOutput out) throws IOException {
+        out.key(CacheFormat.MAGIC);
+        out.text(owner);
+        int[] offsets = new int[recorded.size()];
+        for (int i = 0; i < offsets.length; i++) {
+            offsets[i] = out.size();
+            out.woven(recorded.get(i).woven);
+        }
+        for (int i = 0; i < offsets.length; i++) {
+            out.key(recorded.get(i).key);
+            out.number(offsets[i]);
+        }
+        out.number(offsets.length);
+        out.checksum();
+    }
+
+    private record Item(long key, InstrumentedClass woven) {}
+}

@@ -1,0 +1,76 @@
+package dev.postage.agent.collect;
+
+import dev.postage.agent.boot.PostageInside;
+import dev.postage.agent.boot.PostageTasks;
+import dev.postage.agent.boot.PostageThread;
+import dev.postage.agent.boot.PostageThreads;
+import dev.postage.agent.counts.Handovers;
+import dev.postage.agent.counts.Mark;
+import dev.postage.agent.counts.ThreadCounts;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** A copy of all threads' counters, taken at one mark; it can be taken again into the same arrays. */
+final class CounterSnapshot {
+    Mark mark;
+    Handovers handovers = Handovers.NONE;
+    private Map<PostageThread, ThreadSnapshot> live = new HashMap<>();
+    private List<ThreadSnapshot> threads = List.of();
+
+    /** Copies the counters as they are now. */
+    void take(Mark at, AllocatedBytes allocated, List<ThreadSnapshot> retired) {
+        mark = at;
+        handovers = new Handovers(PostageTasks.unfollowedTasks, PostageTasks.unfollowedDispatches);
+        boolean byPath = at.kind() != Mark.Kind.DELIVERY_END;
+        List<ThreadSnapshot> taken = new ArrayList<>();
+        // without those that have ended since: there may be many in the course of time
+        Map<PostageThread, ThreadSnapshot> living = new HashMap<>();
+        for (PostageThread state : PostageThreads.all()) {
+            ThreadSnapshot image = live.get(state);
+            if (image == null) {
+                image = new ThreadSnapshot(name(state));
+            }
+            living.put(state, image);
+            image.copy(state, allocated(state, allocated), byPath);
+            taken.add(image);
+        }
+        live = living;
+        for (ThreadSnapshot ended : retired) {
+            ThreadSnapshot image = new ThreadSnapshot(ended.name);
+            image.copy(ended, byPath);
+            taken.add(image);
+        }
+        threads = taken;
+    }
+
+    /** The name at the first mark: what a thread did before and after it was renamed stays together. */
+    static String name(PostageThread state) {
+        if (state.name == null) {
+            state.name = state.thread.getName();
+        }
+        return state.name;
+    }
+
+    /** Threads and sums of ended threads. */
+    List<ThreadSnapshot> threads() {
+        return threads;
+    }
+
+    /** What the VM says the thread has allocated since counting began, without the agent's part. */
+    static long allocated(PostageThread state, AllocatedBytes allocated) {
+        if (PostageInside.on) {
+            return ThreadCounts.VM_BYTES_UNKNOWN;
+        }
+        if (state.thread == Thread.currentThread() && !state.ended) {
+            // muted: the agent's part began with -allocated() and stands open, so both cancel out
+            return -state.agentBytes - state.allocatedBefore;
+        }
+        long bytes = allocated.of(state.thread);
+        if (state.ended) {
+            return state.endedBytes;
+        }
+        return bytes < 0 ? ThreadCounts.VM_BYTES_UNKNOWN : bytes - state.agentBytes - state.allocatedBefore;
+    }
+}

@@ -1,0 +1,93 @@
+package dev.postage.agent.collect;
+
+import dev.postage.agent.sites.AllocationSite;
+import dev.postage.agent.sites.ClassSites;
+import dev.postage.agent.sites.MethodSite;
+import dev.postage.agent.sites.SiteRegistry;
+import java.lang.instrument.Instrumentation;
+import java.util.Arrays;
+import java.util.List;
+
+/**
+ * Adds up pages of counters while the program runs. What each slot stands for is looked up once a class. Safe for use by
+ * several threads.
+ */
+final class CounterTotals {
+    /** Instructions, blocks and bytes. */
+    static final int NUMBERS = 3;
+
+    private static final long UNKNOWN = -1;
+
+    private final Instrumentation vm;
+    private final SiteRegistry registry;
+    private final CoverageLog coverage;
+    private ClassSlots[] known = new ClassSlots[1024];
+
+    CounterTotals(Instrumentation vm, SiteRegistry registry, CoverageLog coverage) {
+        this.vm = vm;
+        this.registry = registry;
+        this.coverage = coverage;
+    }
+
+    /** The slots of a class: of instructions, of blocks, and the size of each of the latter's or where their bytes are. */
+    private static final class ClassSlots {
+        private final int[] instructions;
+        private final AllocationSite[] allocations;
+        private final long[] sizes;
+
+        private ClassSlots(ClassSites sites) {
+            List<MethodSite> methods = sites.methods();
+            instructions = new int[methods.size()];
+            for (int i = 0; i < instructions.length; i++) {
+                instructions[i] = methods.get(i).slot();
+            }
+            allocations = sites.allocations().toArray(new AllocationSite[0]);
+            sizes = new long[allocations.length];
+            Arrays.fill(sizes, UNKNOWN);
+        }
+    }
+
+    /** Sums over all pages, by class number; missing ones are null. */
+    synchronized long[] of(long[][] pages) {
+        long[] sums = new long[NUMBERS];
+        for (int number = 0; number < pages.length; number++) {
+            if (pages[number] != null) {
+                add(slots(number), pages[number], number, sums);
+            }
+        }
+        return sums;
+    }
+
+    private ClassSlots slots(int number) {
+        if (number >= known.length) {
+            known = Arrays.copyOf(known, number * 2);
+        }
+        if (known[number] == null) {
+            known[number] = new ClassSlots(registry.entry(number).sites());
+        }
+        return known[number];
+    }
+
+    private void add(ClassSlots slots, long[] page, int number, long[] sums) {
+        for (int slot : slots.instructions) {
+            sums[0] += page[slot];
+        }
+        for (int i = 0; i < slots.allocations.length; i++) {
+            AllocationSite site = slots.allocations[i];
+            long blocks = page[site.slot()];
+            // what has no method is counted for those that made it too
+            if (blocks != 0 && site.method() != AllocationSite.ANY_METHOD) {
+                sums[1] += blocks;
+                sums[2] += site.measured() ? page[site.slot() + 1] : blocks * size(slots, i, number);
+            }
+        }
+    }
+
+    private long size(ClassSlots slots, int site, int number) {
+        if (slots.sizes[site] == UNKNOWN) {
+            String type = slots.allocations[site].type();
+            slots.sizes[site] = TypeSizes.now(vm, coverage, registry.entry(number), type);
+        }
+        return slots.sizes[site];
+    }
+}

@@ -1,0 +1,207 @@
+package dev.postage.agent.collect;
+
+import dev.postage.agent.boot.PostageExecution;
+import dev.postage.agent.boot.PostagePages;
+import dev.postage.agent.boot.PostageSuspendCall;
+import dev.postage.agent.boot.PostageThread;
+import dev.postage.agent.counts.MethodName;
+import dev.postage.agent.counts.PointCounts;
+import dev.postage.agent.sites.ClassSites;
+import dev.postage.agent.sites.MethodSite;
+import dev.postage.agent.sites.SiteRegistry;
+import java.lang.instrument.Instrumentation;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * What each delivery point costs. A thread that enters one gets empty counters, and has those from before back with the new
+ * ones added when it leaves, so that a delivery point within another counts for both. Recursion is part of the first call.
+ * Safe for use by several threads.
+ */
+public final class InvocationCosts {
+    private final SiteRegistry registry;
+    private final CounterTotals sums;
+    private final Map<Place, InvocationStatistics> places = new HashMap<>();
+
+    /** Source names that differ from JVM names, by place in the declaring class. */
+    private final Map<Place, String> sourceNames = new HashMap<>();
+
+    /** The same by name, since a class may be there several times; in the order in which they are written. */
+    private final Map<String, InvocationStatistics> points = new TreeMap<>();
+
+    /** Runs of suspend functions that have their result while one of their slices is still running. */
+    private final List<SuspendedInvocation> finishing = new ArrayList<>();
+
+    public InvocationCosts(Instrumentation vm, SiteRegistry registry, CoverageLog coverage) {
+        this.registry = registry;
+        this.sums = new CounterTotals(vm, registry, coverage);
+    }
+
+    /**
+     * Where a delivery point is.
+     *
+     * @param method its first slot in the page of its class
+     * @param className of the object whose method it is; empty where the declaring class is meant
+     */
+    private record Place(int classNumber, int method, String className) {}
+
+    /** The test method at this slot of the class's page has this name in its source code. */
+    public synchronized void named(int classNumber, int method, String name) {
+        sourceNames.put(new Place(classNumber, method, ""), name);
+    }
+
+    /** The current thread enters a delivery point; {@code self} may be null, and {@code call} is unless it is a suspend function. */
+    public void enters(PostageThread state, int classNumber, int method, Object self, PostageSuspendCall call) {
+        InvocationStatistics point = point(classNumber, method, self, call);
+        if (point == null) {
+            return;
+        }
+        PostageExecution execution = new PostageExecution(point, state.execution);
+        if (state.tree != null && state.execution == null) {
+            state.tree.beginsPoint(execution);
+        }
+        if (isInside(state, point)) {
+            state.execution = execution;
+            return;
+        }
+        if (call != null) {
+            execution.call = call;
+            run(call, point).sliceBegins();
+        }
+        if (state.tree != null) {
+            execution.counted = counted(state);
+        } else {
+            execution.before = PostagePages.setAside(state);
+        }
+        state.execution = execution;
+    }
+
+    private synchronized SuspendedInvocation run(PostageSuspendCall call, InvocationStatistics point) {
+        if (call.cost == null) {
+            call.cost = new SuspendedInvocation(point);
+        }
+        return (SuspendedInvocation) call.cost;
+    }
+
+    private static boolean isInside(PostageThread state, InvocationStatistics point) {
+        for (PostageExecution inside = state.execution; inside != null; inside = inside.around) {
+            if (inside.point == point) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** The current thread leaves the innermost delivery point. */
+    public void leaves(PostageThread state, boolean thrown) {
+        PostageExecution execution = state.execution;
+        if (state.tree != null && execution.around == null) {
+            state.tree.endsPoint(execution);
+        }
+        if (execution.counted != null) {
+            long[] cost = counted(state);
+            for (int i = 0; i < cost.length; i++) {
+                cost[i] -= execution.counted[i];
+            }
+            state.execution = execution.around;
+            add(execution, cost, thrown);
+        } else if (execution.before != null) {
+            long[] cost = sums.of(state.counts);
+            state.execution = execution.around;
+            PostagePages.putBack(state, execution.before);
+            add(execution, cost, thrown);
+        } else {
+            state.execution = execution.around;
+        }
+    }
+
+    private synchronized void add(PostageExecution execution, long[] cost, boolean thrown) {
+        if (execution.call == null) {
+            ((InvocationStatistics) execution.point).add(cost, thrown);
+        } else if (((SuspendedInvocation) execution.call.cost).sliceEnds(cost)) {
+            finishing.remove(execution.call.cost);
+        }
+    }
+
+    /** A call of a suspend function has its result. */
+    public synchronized void completes(PostageSuspendCall call, boolean thrown) {
+        if (call.body != null && call.cost instanceof SuspendedInvocation run) {
+            run.point().bodyIn(call.body);
+        }
+        if (call.cost instanceof SuspendedInvocation run && !run.completes(thrown)) {
+            finishing.add(run);
+        }
+    }
+
+    private long[] counted(PostageThread state) {
+        return sums.of(CallTreeSnapshot.pages(state.tree));
+    }
+
+    /** Null for a Kotest test that is counted as an annotated method instead. */
+    private InvocationStatistics point(int classNumber, int method, Object self, PostageSuspendCall call) {
+        if (classNumber != PostageSuspendCall.KOTEST) {
+            return point(
+                    classNumber, method, self == null ? "" : self.getClass().getName());
+        }
+        if (call.cost instanceof SuspendedInvocation run) {
+            return run.point();
+        }
+        KotestCase test = new KotestCase(self);
+        return test.callsAnnotatedMethod() ? null : kotestPoint(test.spec(), test.path());
+    }
+
+    private synchronized InvocationStatistics kotestPoint(String spec, String path) {
+        String key = spec + "#kotest " + path;
+        if (!points.containsKey(key)) {
+            MethodName body = new MethodName(spec, "invokeSuspend", "(Ljava/lang/Object;)Ljava/lang/Object;");
+            points.put(key, new InvocationStatistics(spec, body, path));
+        }
+        return points.get(key);
+    }
+
+    private synchronized InvocationStatistics point(int classNumber, int method, String className) {
+        Place place = new Place(classNumber, method, className);
+        InvocationStatistics known = places.get(place);
+        if (known == null) {
+            MethodName name = name(place);
+            String type = className.isEmpty() ? name.className() : className;
+            String key = type + '#' + name.name() + name.descriptor();
+            known = points.get(key);
+            if (known == null) {
+                known = new InvocationStatistics(
+                        type, name, sourceNames.getOrDefault(new Place(classNumber, method, ""), name.name()));
+                points.put(key, known);
+            }
+            places.put(place, known);
+        }
+        return known;
+    }
+
+    private MethodName name(Place place) {
+        ClassSites sites = registry.entry(place.classNumber()).sites();
+        for (MethodSite method : sites.methods()) {
+            if (method.slot() == place.method()) {
+                return new MethodName(sites.className(), method.name(), method.descriptor());
+            }
+        }
+        throw new IllegalStateException("no method at slot " + place.method() + " of " + sites.className());
+    }
+
+    /** Those that were left at least once, in the order of their names. */
+    synchronized List<PointCounts> counts() {
+        for (SuspendedInvocation run : finishing) {
+            run.report();
+        }
+        List<PointCounts> counts = new ArrayList<>();
+        for (InvocationStatistics point : points.values()) {
+            PointCounts found = point.counts();
+            if (found.runs() > 0) {
+                counts.add(found);
+            }
+        }
+        return counts;
+    }
+}

@@ -1,0 +1,196 @@
+package dev.postage.agent.collect;
+
+import dev.postage.agent.boot.PostageTreeNode;
+import dev.postage.agent.counts.MethodName;
+import dev.postage.agent.counts.Snapshot;
+import dev.postage.agent.counts.ThreadCounts;
+import dev.postage.agent.sites.AllocationSite;
+import dev.postage.agent.sites.MethodSite;
+import dev.postage.agent.sites.SiteRegistry;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+
+/** Turns pages of counters into counts by method and type. */
+final class NameResolver {
+    private final List<SiteRegistry.Entry> entries;
+    /** By the numbers of classes; several marks and threads ask for each. */
+    private final ResolvedClass[] known;
+
+    private final TypeSizes sizes;
+    private final Map<String, Integer> methodIndex = new HashMap<>();
+    private final Map<String, Integer> typeIndex = new HashMap<>();
+    final List<MethodName> methods = new ArrayList<>();
+    final List<String> types = new ArrayList<>();
+
+    NameResolver(List<SiteRegistry.Entry> entries, TypeSizes sizes) {
+        this.entries = entries;
+        this.known = new ResolvedClass[entries.size()];
+        this.sizes = sizes;
+    }
+
+    /** Names an image; only threads that match one of the patterns, or all when there are none. */
+    Snapshot snapshot(CounterSnapshot image, List<Pattern> patterns) {
+        List<ThreadCounts> threads = new ArrayList<>();
+        for (ThreadSnapshot thread : image.threads()) {
+            if (matches(thread.name, patterns)) {
+                threads.add(counts(thread));
+            }
+        }
+        return new Snapshot(image.mark, threads, image.handovers);
+    }
+
+    static boolean matches(String name, List<Pattern> patterns) {
+        for (Pattern pattern : patterns) {
+            if (pattern.matcher(name).matches()) {
+                return true;
+            }
+        }
+        return patterns.isEmpty();
+    }
+
+    private ThreadCounts counts(ThreadSnapshot thread) {
+        ThreadCountsBuilder sums = new ThreadCountsBuilder();
+        long[][] pages = thread.pages();
+        for (int number = 0; number < pages.length; number++) {
+            if (pages[number] != null) {
+                add(sums, number, pages[number]);
+            }
+        }
+        return sums.counts(thread);
+    }
+
+    private void add(ThreadCountsBuilder sums, int number, long[] page) {
+        ResolvedClass named = named(number);
+        for (int i = 0; i < named.slots.length; i++) {
+            if (page[named.slots[i]] != 0) {
+                sums.executed(method(named, i), page[named.slots[i]]);
+            }
+        }
+        for (int i = 0; i < named.allocations.length; i++) {
+            AllocationSite site = named.allocations[i];
+            long blocks = page[site.slot()];
+            if (blocks != 0) {
+                long bytes = site.measured() ? page[site.slot() + 1] : blocks * blockBytes(named, number, i);
+                if (site.method() != AllocationSite.ANY_METHOD) {
+                    sums.madeBy(method(named, site.method()), blocks, bytes);
+                }
+                if (!named.apart[i]) {
+                    sums.madeOf(type(named, i), blocks, bytes);
+                }
+            }
+        }
+    }
+
+    /** Takes what a method has allocated on one path, a type at a time; one may come twice. */
+    interface Allocations {
+        /**
+         * Takes what was allocated of one type.
+         *
+         * @param type index of the name under which it stands among methods
+         */
+        void add(int type, long blocks, long bytes);
+    }
+
+    /** Index of the last method of a path. */
+    int method(PostageTreeNode path) {
+        ResolvedClass named = named(path.classNumber);
+        return method(named, named.methodAt(path.method));
+    }
+
+    /**
+     * Reads what the last method of a path has allocated on it.
+     *
+     * @param counts where its slots are, from {@code place} on
+     * @param made takes it, but for what has paths of its own because only the run knows its type
+     */
+    void allocations(PostageTreeNode path, long[] counts, int place, Allocations made) {
+        ResolvedClass named = named(path.classNumber);
+        int method = named.methodAt(path.method);
+        for (int i = named.firstSite(method);
+                i < named.allocations.length && named.allocations[i].method() == method;
+                i++) {
+            AllocationSite site = named.allocations[i];
+            int slot = place + site.slot() - path.method;
+            long blocks = counts[slot];
+            if (blocks != 0 && !named.apart[i]) {
+                long bytes = site.measured() ? counts[slot + 1] : blocks * blockBytes(named, path.classNumber, i);
+                made.add(allocated(named, i), blocks, bytes);
+            }
+        }
+    }
+
+    /** Whether a path is that of a type whose objects the method before it has made. */
+    boolean isType(PostageTreeNode path) {
+        return named(path.classNumber).slots.length == 0;
+    }
+
+    /** Index of the name under which a path's type stands among methods. */
+    int allocated(PostageTreeNode path) {
+        return allocated(named(path.classNumber), 0);
+    }
+
+    private int allocated(ResolvedClass named, int site) {
+        if (named.allocated[site] < 0) {
+            MethodName name = MethodName.allocated(named.allocations[site].type());
+            Integer known = methodIndex.get(name.className());
+            if (known == null) {
+                known = methods.size();
+                methodIndex.put(name.className(), known);
+                methods.add(name);
+            }
+            named.allocated[site] = known;
+        }
+        return named.allocated[site];
+    }
+
+    private long blockBytes(ResolvedClass named, int number, int site) {
+        if (named.blockBytes[site] < 0) {
+            named.blockBytes[site] = sizes.of(entries.get(number), named.allocations[site].type());
+        }
+        return named.blockBytes[site];
+    }
+
+    private ResolvedClass named(int number) {
+        if (known[number] == null) {
+            known[number] = new ResolvedClass(entries.get(number).sites());
+        }
+        return known[number];
+    }
+
+    /** Classes of one name are one class in the file. */
+    private int method(ResolvedClass named, int number) {
+        if (named.methods[number] < 0) {
+            MethodSite method = named.sites.methods().get(number);
+            String className = named.sites.className();
+            String key = className + '#' + method.name() + method.descriptor();
+            Integer index = methodIndex.get(key);
+            if (index == null) {
+                index = methods.size();
+                methodIndex.put(key, index);
+                methods.add(new MethodName(className, method.name(), method.descriptor()));
+            }
+            named.methods[number] = index;
+        }
+        return named.methods[number];
+    }
+
+    private int type(ResolvedClass named, int site) {
+        if (named.types[site] < 0) {
+            named.types[site] = type(named.allocations[site].type());
+        }
+        return named.types[site];
+    }
+
+    private int type(String name) {
+        Integer known = typeIndex.get(name);
+        if (known == null) {
+            known = types.size();
+            typeIndex.put(name, known);
+            types.add(name);
+        }
+        return known;
+    }
+}

@@ -1,0 +1,57 @@
+package dev.postage.agent.collect;
+
+/** One run of a test or listener that is a suspend function, added up over its slices. Safe for use by several threads. */
+final class SuspendedInvocation {
+    private final InvocationStatistics point;
+    private final long[] cost = new long[CounterTotals.NUMBERS];
+    private int running;
+    private boolean completed;
+    private boolean thrown;
+    private boolean reported;
+
+    SuspendedInvocation(InvocationStatistics point) {
+        this.point = point;
+    }
+
+    InvocationStatistics point() {
+        return point;
+    }
+
+    synchronized void sliceBegins() {
+        running++;
+    }
+
+    /** Adds a slice's instructions, objects and bytes, and returns whether that was the end of the run. */
+    synchronized boolean sliceEnds(long[] slice) {
+        for (int i = 0; i < cost.length; i++) {
+            cost[i] += slice[i];
+        }
+        running--;
+        return reportIfOver();
+    }
+
+    /**
+     * The function has its result. Returns whether that was the end of the run: the thread on which it suspended may not have
+     * finished its slice yet.
+     */
+    synchronized boolean completes(boolean byException) {
+        completed = true;
+        thrown = byException;
+        return reportIfOver();
+    }
+
+    private boolean reportIfOver() {
+        if (completed && running == 0) {
+            report();
+        }
+        return reported;
+    }
+
+    /** Adds the run to its test or listener, unless that has been done. */
+    synchronized void report() {
+        if (!reported) {
+            reported = true;
+            point.add(cost.clone(), thrown);
+        }
+    }
+}

@@ -1,0 +1,72 @@
+package dev.postage.agent.collect;
+
+import dev.postage.agent.counts.MethodCounts;
+import dev.postage.agent.counts.ThreadCounts;
+import dev.postage.agent.counts.TypeCounts;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+
+/** What one thread has counted, by the indexes of methods and types. In arrays: lists of the JDK are woven. */
+final class ThreadCountsBuilder {
+    /** Instructions, blocks and bytes of each; null where there are none. */
+    private long[][] methods = {};
+
+    private long[][] types = {};
+
+    void executed(int method, long instructions) {
+        methods = with(methods, method);
+        methods[method][0] += instructions;
+    }
+
+    void madeBy(int method, long blocks, long bytes) {
+        methods = with(methods, method);
+        add(methods[method], blocks, bytes);
+    }
+
+    void madeOf(int type, long blocks, long bytes) {
+        types = with(types, type);
+        add(types[type], blocks, bytes);
+    }
+
+    /** The same sums, or more of them, with one at the index. */
+    private static long[][] with(long[][] sums, int index) {
+        long[][] all = index < sums.length ? sums : Arrays.copyOf(sums, 2 * index + 1);
+        if (all[index] == null) {
+            all[index] = new long[3];
+        }
+        return all;
+    }
+
+    private static void add(long[] sum, long blocks, long bytes) {
+        sum[1] += blocks;
+        sum[2] += bytes;
+    }
+
+    ThreadCounts counts(ThreadSnapshot thread) {
+        long[] total = new long[3];
+        List<MethodCounts> methodCounts = new ArrayList<>();
+        for (int i = 0; i < methods.length; i++) {
+            long[] sum = methods[i];
+            if (sum != null) {
+                methodCounts.add(new MethodCounts(i, sum[0], sum[1], sum[2]));
+                total[0] += sum[0];
+                add(total, sum[1], sum[2]);
+            }
+        }
+        long vm = thread.allocated == ThreadCounts.VM_BYTES_UNKNOWN
+                ? ThreadCounts.VM_BYTES_UNKNOWN
+                : thread.allocated - total[2];
+        return new ThreadCounts(thread.name, total[0], total[1], total[2], vm, methodCounts, typeCounts());
+    }
+
+    private List<TypeCounts> typeCounts() {
+        List<TypeCounts> counts = new ArrayList<>();
+        for (int i = 0; i < types.length; i++) {
+            if (types[i] != null) {
+                counts.add(new TypeCounts(i, types[i][1], types[i][2]));
+            }
+        }
+        return counts;
+    }
+}

@@ -1,0 +1,50 @@
+package dev.postage.agent.instrument;
+
+import net.bytebuddy.jar.asm.MethodVisitor;
+import net.bytebuddy.jar.asm.Opcodes;
+
+/** A call with what is written around it: objects that native code makes, intrinsics, and the handler of exceptions. */
+final class CallSiteEmitter {
+    private final MethodVisitor mv;
+    private final MethodPlan plan;
+    private final CatchAllHandler wayOut;
+
+    CallSiteEmitter(MethodVisitor mv, MethodPlan plan, CatchAllHandler wayOut) {
+        this.mv = mv;
+        this.plan = plan;
+        this.wayOut = wayOut;
+    }
+
+    /** @param initialises whether this is the call that initialises {@code this} in a constructor */
+    void emit(int opcode, String owner, String name, String descriptor, boolean isInterface, boolean initialises) {
+        if (!initialises) {
+            wayOut.mayThrow();
+        }
+        if (UninstrumentedCallee.mayLinkObjectInit(opcode, owner, name, descriptor)) {
+            CounterCalls.linking(mv, plan.pageLocal(), plan.slot());
+        }
+        TaskHandover handover = TaskHandover.at(plan, opcode, owner, name, descriptor);
+        handover.before(mv);
+        NativeAllocation allocation = NativeAllocation.at(opcode, owner, name, descriptor);
+        allocation.before(mv, plan, opcode, owner);
+        if (plan.outsideIntrinsics()) {
+            IntrinsicCall.before(mv, opcode, owner, name);
+        }
+        if (initialises && plan.guarded()) {
+            wayOut.beforeInitialising(isObjectInit(opcode, owner, name));
+            mv.visitMethodInsn(opcode, owner, name, descriptor, isInterface);
+            wayOut.afterInitialising();
+        } else {
+            plan.clock().emit(mv, opcode, owner, name, descriptor, isInterface);
+        }
+        handover.after(mv);
+        allocation.after(mv, plan, owner);
+        if (plan.outsideIntrinsics()) {
+            IntrinsicCall.after(mv, plan, opcode, owner, name, descriptor);
+        }
+    }
+
+    private static boolean isObjectInit(int opcode, String owner, String name) {
+        return opcode == Opcodes.INVOKESPECIAL && owner.equals("java/lang/Object") && name.equals("<init>");
+    }
+}

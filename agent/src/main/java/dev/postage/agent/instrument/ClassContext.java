@@ -1,0 +1,164 @@
+package dev.postage.agent.instrument;
+
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import net.bytebuddy.jar.asm.ClassReader;
+import net.bytebuddy.jar.asm.Opcodes;
+
+/** What the methods of one class have in common while they are woven. */
+final class ClassContext {
+    private final String className;
+    private final String superName;
+    private final String[] interfaces;
+    private final int version;
+    private final DeliveryPoints deliveries;
+    private final CountingUnit unit;
+    private final boolean byPath;
+    private final ClockCalls clock;
+    private final SlotAllocator sites;
+    private final ClassReader reader;
+
+    /** Null until a test needs them. */
+    private Map<String, String> sourceNames;
+
+    private Set<String> annotations = Set.of();
+    private boolean framesLacking;
+    private boolean candidates;
+
+    ClassContext(
+            String className,
+            String superName,
+            String[] interfaces,
+            int version,
+            DeliveryPoints deliveries,
+            CountingUnit unit,
+            boolean byPath,
+            ClockCalls clock,
+            ClassReader reader) {
+        this.reader = reader;
+        this.className = className;
+        this.superName = superName;
+        this.interfaces = interfaces;
+        this.version = version;
+        this.deliveries = deliveries;
+        this.unit = unit;
+        this.byPath = byPath;
+        this.clock = clock;
+        this.sites = new SlotAllocator(byPath);
+    }
+
+    /** Internal name with slashes. */
+    String className() {
+        return className;
+    }
+
+    /** Major version of the class file. */
+    int version() {
+        return version;
+    }
+
+    /** Whether there are stack map frames (JVMS 4.10.1: from version 51; version 50 may go without). */
+    boolean framed() {
+        return version > Opcodes.V1_6 || (version == Opcodes.V1_6 && !framesLacking);
+    }
+
+    /** A method has jumps and no frames. */
+    void framesLacking() {
+        framesLacking = true;
+    }
+
+    /** Whether bodies that a compiler may replace are not counted. */
+    boolean outsideIntrinsics() {
+        return unit == CountingUnit.OUTSIDE_INTRINSICS;
+    }
+
+    /** Whether counters are kept by call path. */
+    boolean byPath() {
+        return byPath;
+    }
+
+    /** How its calls learn the time. */
+    ClockCalls clock() {
+        return clock;
+    }
+
+    /** What becomes of a method's body. */
+    Intrinsics.Body body(String method, MethodFacts facts) {
+        return outsideIntrinsics() ? Intrinsics.body(className, method, facts, candidates) : Intrinsics.Body.COUNTED;
+    }
+
+    /** The class has an annotation. */
+    void annotate(String descriptor) {
+        Set<String> more = new HashSet<>(annotations);
+        more.add(descriptor);
+        annotations = more;
+    }
+
+    /** Whether the class itself has the annotation. */
+    boolean annotated(String descriptor) {
+        return annotations.contains(descriptor);
+    }
+
+    /** Some method is one that a compiler may replace. */
+    void hasCandidates() {
+        candidates = true;
+    }
+
+    SlotAllocator sites() {
+        return sites;
+    }
+
+    SuperCallDetector superCall(String method) {
+        return new SuperCallDetector(method.equals("<init>"), className, superName);
+    }
+
+    Optional<ConstructorScanner> constructorScan(String method) {
+        return method.equals("<init>") ? Optional.of(new ConstructorScanner(className, superName)) : Optional.empty();
+    }
+
+    boolean delivers(int access, String name, String descriptor, MethodFacts facts) {
+        return deliveries.match(this, access, name, descriptor, facts);
+    }
+
+    /** Whether a test framework runs the method as a test, and that is a delivery. */
+    boolean tests(int access, String name, String descriptor, MethodFacts facts) {
+        return deliveries.matchTest(this, access, name, descriptor, facts);
+    }
+
+    boolean findsTests() {
+        return deliveries.findsTests();
+    }
+
+    /** The name that a method has in its source code. */
+    String sourceName(String method) {
+        if (sourceNames == null) {
+            sourceNames = SourceNames.of(reader);
+        }
+        return sourceNames.getOrDefault(method, method);
+    }
+
+    /** Whether what runs below a method is counted, and nothing else. */
+    boolean countsInside(int access, String name, String descriptor, MethodFacts facts) {
+        return deliveries.matchInside(this, access, name, descriptor, facts);
+    }
+
+    /** Whether the class is the state machine of a Kotlin suspend function or lambda. */
+    boolean isContinuation() {
+        return CoroutineCalls.isContinuation(superName);
+    }
+
+    /** Whether the class is the one named, or directly extends or implements it. */
+    boolean is(String internalName) {
+        if (className.equals(internalName) || internalName.equals(superName)) {
+            return true;
+        }
+        for (String implemented : interfaces) {
+            if (implemented.equals(internalName)) {
+                return true;
+            }
+        }
+        return false;
+    }
+}

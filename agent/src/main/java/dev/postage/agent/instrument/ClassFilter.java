@@ -1,0 +1,107 @@
+package dev.postage.agent.instrument;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/** Which classes and methods are left as they are, and why. */
+public final class ClassFilter {
+    private static final String COUNTERS = "java/lang/Postage";
+
+    private static final String[][] EXCLUDED = {
+        {COUNTERS, "the agent's counters"},
+        {"sun/instrument/", "runs only because an agent is there"},
+    };
+
+    /** With those nested in them. Classes of like names, as of carriers' local variables or builders of threads, run on one thread. */
+    private static final List<String> SWITCHING = List.of(
+            "java/lang/VirtualThread",
+            "java/lang/BaseVirtualThread",
+            "jdk/internal/vm/Continuation",
+            "jdk/internal/misc/CarrierThread");
+
+    private static final String AGENT = "dev/postage/agent/";
+    private static final List<String> PACKAGES = List.of(
+            "boot", "contact", "determinism", "instrument", "cache", "sites", "collect", "counts", "flags", "shaded");
+
+    private final List<Pattern> userExcluded;
+
+    /** @param userExcluded class name patterns the user named, over names with dots */
+    public ClassFilter(List<Pattern> userExcluded) {
+        this.userExcluded = List.copyOf(userExcluded);
+    }
+
+    /** Why the class is not counted; empty when it is. */
+    public Optional<String> excluded(String internalName) {
+        if (ofAgent(internalName)) {
+            return Optional.of("the agent itself");
+        }
+        if (SWITCHING.contains(outermost(internalName))) {
+            return Optional.of("changes the current thread while it runs");
+        }
+        for (String[] rule : EXCLUDED) {
+            if (internalName.startsWith(rule[0])) {
+                return Optional.of(rule[1]);
+            }
+        }
+        String name = internalName.replace('/', '.');
+        for (Pattern pattern : userExcluded) {
+            if (pattern.matcher(name).matches()) {
+                return Optional.of("excluded by option " + pattern.pattern());
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** Whether the class would be counted but for what the user named. */
+    public boolean excludedByUser(String internalName) {
+        return excluded(internalName).isPresent()
+                && new ClassFilter(List.of()).excluded(internalName).isEmpty();
+    }
+
+    /** Whether the class came with the agent, so that nothing at all is changed in it. */
+    public static boolean isOwn(String internalName) {
+        return internalName.startsWith(COUNTERS) || ofAgent(internalName);
+    }
+
+    private static String outermost(String internalName) {
+        int nested = internalName.indexOf('$');
+        return nested < 0 ? internalName : internalName.substring(0, nested);
+    }
+
+    private static boolean ofAgent(String internalName) {
+        if (!internalName.startsWith(AGENT)) {
+            return false;
+        }
+        int slash = internalName.indexOf('/', AGENT.length());
+        return slash < 0 || PACKAGES.contains(internalName.substring(AGENT.length(), slash));
+    }
+
+    /**
+     * Whether the method keeps its body: the interpreter runs it by a routine of its own, so that no bytecode of it is
+     * executed in any mode (HotSpot's {@code AbstractInterpreter::MethodKind}), or its callers are charged.
+     */
+    static boolean leavesBody(String className, String name, String descriptor, MethodFacts facts) {
+        return switch (className) {
+            // runs on uninitialised objects; its one instruction is charged to the caller
+            case "java/lang/Object" -> name.equals("<init>");
+            // a class of events has these, or inherits the same from here
+            case "jdk/internal/event/Event" -> UninstrumentedCallee.ofEvent(name, descriptor) > 0;
+            // where there is one it stands in for a native method
+            case "java/lang/Class" -> name.equals("hashCode");
+            case "java/lang/Math" ->
+                switch (name) {
+                    case "sin", "cos", "tan", "sqrt", "log", "log10", "exp", "pow" -> true;
+                    case "abs" -> descriptor.equals("(D)D");
+                    case "fma" -> true;
+                    default -> false;
+                };
+            case "java/lang/StrictMath" -> name.equals("sqrt");
+            // later updates of each release call a native method there, and have no routine for the caller
+            case "java/lang/ref/Reference" -> name.equals("get") && !facts.calling;
+            case "java/util/zip/CRC32C" -> name.equals("updateBytes") || name.equals("updateDirectByteBuffer");
+            case "java/lang/Float" -> name.equals("float16ToFloat") || name.equals("floatToFloat16");
+            default -> false;
+        };
+    }
+}

@@ -1,0 +1,181 @@
+package dev.postage.agent.instrument;
+
+import dev.postage.agent.sites.ClassSites;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import net.bytebuddy.jar.asm.ClassReader;
+import net.bytebuddy.jar.asm.ClassTooLargeException;
+import net.bytebuddy.jar.asm.ClassVisitor;
+import net.bytebuddy.jar.asm.ClassWriter;
+import net.bytebuddy.jar.asm.MethodTooLargeException;
+import net.bytebuddy.jar.asm.MethodVisitor;
+import net.bytebuddy.jar.asm.Opcodes;
+
+/** Weaves one class. Stateless but for its settings; safe for use by several threads. */
+public final class ClassInstrumenter {
+    private static final int VERSION = 6;
+
+    private final DeliveryPoints deliveries;
+    private final CountingUnit unit;
+    private final boolean byPath;
+    private final boolean timed;
+    private final boolean tracksContacts;
+
+    /**
+     * @param byPath whether counters are kept by call path
+     * @param timed whether time follows the work
+     * @param tracksContacts whether contacts with the outside world are reported
+     */
+    public ClassInstrumenter(
+            DeliveryPoints deliveries, CountingUnit unit, boolean byPath, boolean timed, boolean tracksContacts) {
+        this.deliveries = deliveries;
+        this.unit = unit;
+        this.byPath = byPath;
+        this.timed = timed;
+        this.tracksContacts = tracksContacts;
+    }
+
+    /**
+     * Weaves the class.
+     *
+     * @throws InstrumentationException when the class file cannot be read or the class has no room
+     */
+    public InstrumentedClass weave(byte[] classFile) {
+        ClassFileHeader.require(classFile);
+        try {
+            OffsetReader reader = new OffsetReader(classFile);
+            return weave(reader, timed ? ClockCalls.of(reader.getClassName()) : ClockCalls.REAL);
+        } catch (ClassTooLargeException e) {
+            throw new InstrumentationException("woven it would exceed the 65535 constants a class may have", e);
+        } catch (InstrumentationException e) {
+            throw e;
+        } catch (RuntimeException e) {
+            throw ClassFileHeader.unreadable(e);
+        }
+    }
+
+    private InstrumentedClass weave(OffsetReader reader, ClockCalls clock) {
+        Set<String> left = new HashSet<>();
+        List<String> tooLarge = new ArrayList<>();
+        while (true) {
+            try {
+                return weave(reader, clock, left, tooLarge);
+            } catch (MethodTooLargeException e) {
+                if (!left.add(e.getMethodName() + e.getDescriptor())) {
+                    throw e;
+                }
+                tooLarge.add(e.getMethodName() + e.getDescriptor());
+            }
+        }
+    }
+
+    private InstrumentedClass weave(OffsetReader reader, ClockCalls clock, Set<String> left, List<String> tooLarge) {
+        ClassScanner scan = new ClassScanner(deliveries, unit, byPath, clock, reader);
+        // frames cost time, and whether there are any is known but for one version
+        boolean look = reader.readUnsignedShort(VERSION) == Opcodes.V1_6;
+        reader.accept(scan, ClassReader.SKIP_DEBUG | (look ? 0 : ClassReader.SKIP_FRAMES));
+        ClassWriter writer = new ClassWriter(reader, 0);
+        int numberOffset = scan.facts().isEmpty() ? -1 : numberOffset(reader, writer);
+        reader.accept(new Rewriting(tracked(writer), scan, left, tooLarge, timed), ClassReader.EXPAND_FRAMES);
+        ClassSites sites =
+                scan.context().sites().build(scan.context().className().replace('/', '.'));
+        InstrumentedClass.Extent extent =
+                new InstrumentedClass.Extent(sites.slots(), sites.methods().size());
+        return new InstrumentedClass(writer.toByteArray(), numberOffset, extent, sites, tooLarge);
+    }
+
+    /**
+     * The class with no more changed in it than how it learns the time and reports contacts, for one that is not counted.
+     *
+     * @return the same array if there is nothing to change
+     * @throws IllegalArgumentException when the class file cannot be read, such as a version newer than the reader knows
+     */
+    public byte[] timed(byte[] classFile) {
+        if (!tracksContacts) {
+            return classFile;
+        }
+        ClassReader reader = new ClassReader(classFile);
+        ClassWriter writer = new ClassWriter(reader, 0);
+        ClockCalls clock = timed ? ClockCalls.of(reader.getClassName()) : ClockCalls.REAL;
+        reader.accept(
+                new ClassVisitor(Opcodes.ASM9, tracked(writer)) {
+                    @Override
+                    public MethodVisitor visitMethod(
+                            int access, String name, String descriptor, String signature, String[] exceptions) {
+                        MethodVisitor written = cv.visitMethod(access, name, descriptor, signature, exceptions);
+                        return new ClockMethodVisitor(written, clock);
+                    }
+                },
+                0);
+        return writer.toByteArray();
+    }
+
+    private ClassVisitor tracked(ClassVisitor writer) {
+        return tracksContacts ? ContactCalls.in(writer) : writer;
+    }
+
+    /** Makes room for the number of the class: the first constant behind those it has, which stay as they are. */
+    private static int numberOffset(ClassReader reader, ClassWriter writer) {
+        if (writer.newConst(CounterCalls.CLASS_NUMBER) < reader.getItemCount()) {
+            throw new InstrumentationException("the constant " + CounterCalls.CLASS_NUMBER
+                    + " found in it, which stands for the numbers of classes in woven code");
+        }
+        return reader.header + 1;
+    }
+
+    /** The second pass. */
+    private static final class Rewriting extends ClassVisitor {
+        private final ClassScanner scan;
+        private final Set<String> left;
+        private final List<String> tooLarge;
+        private final boolean timed;
+        private int bodies;
+
+        private Rewriting(
+                ClassVisitor next, ClassScanner scan, Set<String> left, List<String> tooLarge, boolean timed) {
+            super(Opcodes.ASM9, next);
+            this.scan = scan;
+            this.left = left;
+            this.tooLarge = tooLarge;
+            this.timed = timed;
+        }
+
+        @Override
+        public MethodVisitor visitMethod(
+                int access, String name, String descriptor, String signature, String[] exceptions) {
+            MethodVisitor written = cv.visitMethod(access, name, descriptor, signature, exceptions);
+            if (!ClassScanner.hasCode(access)) {
+                return written;
+            }
+            MethodVisitor next =
+                    timed ? new ClockMethodVisitor(written, scan.context().clock()) : written;
+            MethodFacts facts = scan.facts().get(bodies++);
+            if ((!left.isEmpty() && left.contains(name + descriptor))
+                    || ClassFilter.leavesBody(scan.context().className(), name, descriptor, facts)) {
+                return next;
+            }
+            if (facts.full()) {
+                left.add(name + descriptor);
+                tooLarge.add(name + descriptor);
+                return next;
+            }
+            if (JdkHooks.followsAgent(scan.context().className(), name, descriptor)) {
+                return new MutingMethodVisitor(next, CounterCalls.FOR_AGENT);
+            }
+            Intrinsics.Body body = scan.context().body(name, facts);
+            if (body == Intrinsics.Body.COUNTED) {
+                return new CountingMethodVisitor(
+                        written, new MethodPlan(scan.context(), facts, access, name, descriptor, false));
+            }
+            if (body == Intrinsics.Body.MUTED) {
+                return new MutingMethodVisitor(next, CounterCalls.COUNTERS);
+            }
+            return facts.creating
+                    ? new CountingMethodVisitor(
+                            written, new MethodPlan(scan.context(), facts, access, name, descriptor, true))
+                    : next;
+        }
+    }
+}

@@ -1,0 +1,80 @@
+package dev.postage.agent.instrument;
+
+import java.util.ArrayList;
+import java.util.List;
+import net.bytebuddy.jar.asm.AnnotationVisitor;
+import net.bytebuddy.jar.asm.ClassReader;
+import net.bytebuddy.jar.asm.ClassVisitor;
+import net.bytebuddy.jar.asm.MethodVisitor;
+import net.bytebuddy.jar.asm.Opcodes;
+
+/** The first pass over a class. */
+final class ClassScanner extends ClassVisitor {
+    private final List<MethodFacts> facts = new ArrayList<>();
+    private final DeliveryPoints deliveries;
+    private final CountingUnit unit;
+    private final boolean byPath;
+    private final ClockCalls clock;
+    private final ClassReader reader;
+    private ClassContext context;
+
+    ClassScanner(DeliveryPoints deliveries, CountingUnit unit, boolean byPath, ClockCalls clock, ClassReader reader) {
+        super(Opcodes.ASM9);
+        this.deliveries = deliveries;
+        this.unit = unit;
+        this.byPath = byPath;
+        this.clock = clock;
+        this.reader = reader;
+    }
+
+    ClassContext context() {
+        return context;
+    }
+
+    /** Whether the method has a body. */
+    static boolean hasCode(int access) {
+        return (access & (Opcodes.ACC_ABSTRACT | Opcodes.ACC_NATIVE)) == 0;
+    }
+
+    /** What was learnt about the methods that have code, in the order of the class file. */
+    List<MethodFacts> facts() {
+        return facts;
+    }
+
+    @Override
+    public void visit(int version, int access, String name, String signature, String superName, String[] interfaces) {
+        context = new ClassContext(
+                name, superName, interfaces, version & 0xFFFF, deliveries, unit, byPath, clock, reader);
+    }
+
+    @Override
+    public AnnotationVisitor visitAnnotation(String descriptor, boolean visible) {
+        context.annotate(descriptor);
+        return null;
+    }
+
+    @Override
+    public MethodVisitor visitMethod(
+            int access, String name, String descriptor, String signature, String[] exceptions) {
+        if (!hasCode(access)) {
+            return null;
+        }
+        MethodFacts found = new MethodFacts();
+        facts.add(found);
+        boolean isStatic = (access & Opcodes.ACC_STATIC) != 0;
+        MethodScanner scan = new MethodScanner(found, isStatic, context.constructorScan(name));
+        return byPath ? new CallPathEmitter.Scan(found, scan) : scan;
+    }
+
+    @Override
+    public void visitEnd() {
+        for (MethodFacts found : facts) {
+            if (!found.framed && !found.singlePath()) {
+                context.framesLacking();
+            }
+            if (Intrinsics.candidate(found)) {
+                context.hasCandidates();
+            }
+        }
+    }
+}

@@ -1,0 +1,205 @@
+package dev.postage.agent.instrument;
+
+import java.util.List;
+import net.bytebuddy.jar.asm.MethodVisitor;
+import net.bytebuddy.jar.asm.Opcodes;
+
+/**
+ * The calls by which a class learns the time, or waits, where time follows the work: one that asks becomes one that asks the
+ * agent's clock, and around one that waits the clock is told. Neither counts anything. For one class, and one thread.
+ */
+abstract class ClockCalls {
+    /** How many slots what is written around a call needs beyond the call. */
+    static final int STACK = 3;
+
+    /** Those of a class in which nothing is changed. */
+    static final ClockCalls REAL = new ClockCalls() {
+        @Override
+        void emit(MethodVisitor mv, int opcode, String owner, String name, String descriptor, boolean ofInterface) {
+            mv.visitMethodInsn(opcode, owner, name, descriptor, ofInterface);
+        }
+    };
+
+    private static final List<String> WAITING = List.of("sleep", "wait", "poll", "read0", "readv0");
+    private static final String CLOCK = "dev/postage/agent/boot/PostageClock";
+    private static final String DATE = "dev/postage/agent/boot/PostageDate";
+    private static final String WAITS = "dev/postage/agent/boot/PostageWaits";
+
+    private ClockCalls() {}
+
+    /** Those of a class, where time follows the work. */
+    static ClockCalls of(String className) {
+        return new Followed(className);
+    }
+
+    /** Writes the call with what belongs around it. */
+    abstract void emit(MethodVisitor mv, int opcode, String owner, String name, String descriptor, boolean ofInterface);
+
+    private static final class Followed extends ClockCalls {
+        private final String className;
+        private ClockUse known;
+
+        private Followed(String className) {
+            this.className = className;
+        }
+
+        /** Found out for the few classes that ask. */
+        private ClockUse use() {
+            if (known == null) {
+                known = ClockUse.of(className);
+            }
+            return known;
+        }
+
+        @Override
+        void emit(MethodVisitor mv, int opcode, String owner, String name, String descriptor, boolean ofInterface) {
+            switch (owner) {
+                case "java/lang/System", "jdk/internal/misc/VM" -> asked(mv, opcode, owner, name, descriptor);
+                case "java/lang/Object", "sun/nio/ch/EPoll", "sun/nio/ch/Net", "sun/nio/ch/SocketDispatcher" ->
+                    waiting(mv, opcode, owner, name, descriptor);
+                case "java/util/Timer" -> {
+                    scheduled(mv, name + descriptor);
+                    mv.visitMethodInsn(opcode, owner, name, descriptor, ofInterface);
+                }
+                case "java/util/concurrent/locks/LockSupport" -> parking(mv, owner, name, descriptor);
+                case "java/util/concurrent/locks/Condition" -> {
+                    if (name.equals("awaitUntil") && !use().ofJdk()) {
+                        date(mv, "realDate"); // date
+                    }
+                    mv.visitMethodInsn(opcode, owner, name, descriptor, ofInterface);
+                }
+                case "java/util/concurrent/atomic/AtomicInteger",
+                        "java/util/concurrent/atomic/AtomicLong",
+                        "jdk/internal/misc/Unsafe",
+                        "java/util/concurrent/atomic/LongAdder" -> {
+                    if (!StartupRaceCalls.emit(mv, className, owner, name, descriptor)) {
+                        mv.visitMethodInsn(opcode, owner, name, descriptor, ofInterface);
+                    }
+                }
+                default -> {
+                    // a class that extends Thread calls it by its own name
+                    if (opcode == Opcodes.INVOKESTATIC && name.equals("sleep")) {
+                        waiting(mv, opcode, owner, name, descriptor);
+                    } else {
+                        dated(mv, opcode, owner, name, descriptor, ofInterface);
+                    }
+                }
+            }
+        }
+
+        private void asked(MethodVisitor mv, int opcode, String owner, String name, String descriptor) {
+            String asked = switch (name) {
+                case "nanoTime" -> use().nanoseconds();
+                case "currentTimeMillis" -> use().millis();
+                case "getNanoTimeAdjustment" -> "nanoTimeAdjustment";
+                default -> "";
+            };
+            if (asked.isEmpty()) {
+                mv.visitMethodInsn(opcode, owner, name, descriptor, false);
+            } else {
+                call(mv, name.equals("nanoTime") ? CLOCK : DATE, asked, descriptor);
+            }
+        }
+
+        private static void waiting(MethodVisitor mv, int opcode, String owner, String name, String descriptor) {
+            boolean waits = WAITING.contains(name) && waits(mv, name + descriptor);
+            mv.visitMethodInsn(opcode, owner, name, descriptor, false);
+            if (waits) {
+                call(mv, WAITS, "ends", "()V");
+            }
+        }
+
+        /** The JDK's timers go by the time that passes: a date of the program becomes the one of theirs. */
+        private void scheduled(MethodVisitor mv, String kind) {
+            if (use().ofJdk()) {
+                return;
+            }
+            switch (kind) {
+                case "schedule(Ljava/util/TimerTask;Ljava/util/Date;)V" -> date(mv, "passingDate"); // date
+                case "schedule(Ljava/util/TimerTask;Ljava/util/Date;J)V",
+                        "scheduleAtFixedRate(Ljava/util/TimerTask;Ljava/util/Date;J)V" -> {
+                    mv.visitInsn(Opcodes.DUP2_X1); // period, date, period
+                    mv.visitInsn(Opcodes.POP2); // period, date
+                    date(mv, "passingDate"); // period, date
+                    mv.visitInsn(Opcodes.DUP_X2); // date, period, date
+                    mv.visitInsn(Opcodes.POP); // date, period
+                }
+                default -> {
+                    return;
+                }
+            }
+        }
+
+        /** Stack: ..., date -> ..., date. */
+        private static void date(MethodVisitor mv, String helper) {
+            call(mv, WAITS, helper, "(Ljava/lang/Object;)Ljava/lang/Object;"); // date
+            mv.visitTypeInsn(Opcodes.CHECKCAST, "java/util/Date"); // date
+        }
+
+        /** Tells of the wait, the limit of which is the call's last argument or the last but one. */
+        private static boolean waits(MethodVisitor mv, String kind) {
+            switch (kind) {
+                case "sleep(J)V", "wait(J)V", "poll(Ljava/io/FileDescriptor;IJ)I" ->
+                    mv.visitInsn(Opcodes.DUP2); // ms, ms
+                case "sleep(JI)V", "wait(JI)V" -> {
+                    mv.visitInsn(Opcodes.DUP_X2); // ns, ms, ns
+                    mv.visitInsn(Opcodes.POP); // ns, ms
+                    mv.visitInsn(Opcodes.DUP2_X1); // ms, ns, ms
+                }
+                case "wait(IJII)I" -> {
+                    mv.visitInsn(Opcodes.DUP); // ms, ms
+                    mv.visitInsn(Opcodes.I2L); // ms, ms
+                }
+                case "sleep(Ljava/time/Duration;)V" -> {
+                    mv.visitInsn(Opcodes.DUP); // duration, duration
+                    call(mv, WAITS, "millis", "(Ljava/lang/Object;)J"); // duration, ms
+                }
+                // a socket without a time-out
+                case "read0(Ljava/io/FileDescriptor;JI)I", "readv0(Ljava/io/FileDescriptor;JI)J" ->
+                    mv.visitInsn(Opcodes.LCONST_0); // 0
+                default -> {
+                    return false;
+                }
+            }
+            call(mv, WAITS, "beginsMillis", "(J)V"); // as before
+            return true;
+        }
+
+        private void parking(MethodVisitor mv, String owner, String name, String descriptor) {
+            boolean parks = name.startsWith("park");
+            if (name.equals("parkUntil") && !use().ofJdk()) {
+                call(mv, WAITS, "realMillis", "(J)J"); // time
+            }
+            if (name.equals("parkNanos")) {
+                mv.visitInsn(Opcodes.DUP2); // ns, ns
+                call(mv, WAITS, "begins", "(J)V"); // ns
+            } else if (name.equals("parkUntil")) {
+                mv.visitInsn(Opcodes.DUP2); // time, time
+                call(mv, WAITS, "beginsUntil", "(J)V"); // time
+            } else if (parks) {
+                mv.visitInsn(Opcodes.LCONST_0); // 0
+                call(mv, WAITS, "begins", "(J)V"); // (empty)
+            }
+            mv.visitMethodInsn(Opcodes.INVOKESTATIC, owner, name, descriptor, false);
+            if (parks) {
+                call(mv, WAITS, "ends", "()V");
+            }
+        }
+
+        private void dated(
+                MethodVisitor mv, int opcode, String owner, String name, String descriptor, boolean ofInterface) {
+            boolean passing = ClockUse.tellsDate(owner, name, descriptor) && use().passes();
+            if (passing) {
+                call(mv, DATE, "asksPassing", "()V");
+            }
+            mv.visitMethodInsn(opcode, owner, name, descriptor, ofInterface);
+            if (passing) {
+                call(mv, DATE, "asked", "()V");
+            }
+        }
+
+        private static void call(MethodVisitor mv, String owner, String name, String descriptor) {
+            mv.visitMethodInsn(Opcodes.INVOKESTATIC, owner, name, descriptor, false);
+        }
+    }
+}

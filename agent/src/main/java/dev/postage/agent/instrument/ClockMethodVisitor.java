@@ -1,0 +1,24 @@
+package dev.postage.agent.instrument;
+
+import net.bytebuddy.jar.asm.MethodVisitor;
+import net.bytebuddy.jar.asm.Opcodes;
+
+/** A method that is not counted, and learns the time as those that are. */
+final class ClockMethodVisitor extends MethodVisitor {
+    private final ClockCalls clock;
+
+    ClockMethodVisitor(MethodVisitor next, ClockCalls clock) {
+        super(Opcodes.ASM9, next);
+        this.clock = clock;
+    }
+
+    @Override
+    public void visitMethodInsn(int opcode, String owner, String name, String descriptor, boolean ofInterface) {
+        clock.emit(mv, opcode, owner, name, descriptor, ofInterface);
+    }
+
+    @Override
+    public void visitMaxs(int maxStack, int maxLocals) {
+        mv.visitMaxs(maxStack + ClockCalls.STACK, maxLocals);
+    }
+}

@@ -1,0 +1,193 @@
+package dev.postage.agent.instrument;
+
+import net.bytebuddy.jar.asm.MethodVisitor;
+import net.bytebuddy.jar.asm.Opcodes;
+
+/**
+ * The calls that woven code makes, one method each, with the operand stack written after every emitted instruction. The
+ * names are those of {@code boot}; the build moves them together with the classes.
+ */
+final class CounterCalls {
+    static final String COUNTERS = "dev/postage/agent/boot/PostageCounters";
+
+    /** Keeps out what runs because there is an agent. */
+    static final String FOR_AGENT = "dev/postage/agent/boot/PostageAgentOverhead";
+
+    private static final String DELIVERIES = "dev/postage/agent/boot/PostageDeliveries";
+    private static final String INSIDE = "dev/postage/agent/boot/PostageInside";
+
+    /** Stands in woven code for the number of its class, which is put in its place when the class is registered. */
+    static final Integer CLASS_NUMBER = 0x50A7A6E5;
+
+    private static final long UNSIGNED = 0xFFFFFFFFL;
+
+    /** What is added needs at most so many slots on the operand stack beyond what the method itself uses. */
+    static final int STACK = 8;
+
+    /** The same where no number has to be made unsigned. HotSpot's first compiler gives each frame room for all of them. */
+    static final int SIGNED_STACK = 6;
+
+    private CounterCalls() {}
+
+    /** Writes the frame a method begins with, one value on the stack. */
+    interface BeginFrames {
+        void emit(MethodVisitor mv, String onStack);
+    }
+
+    static void push(MethodVisitor mv, int value) {
+        if (value >= -1 && value <= 5) {
+            mv.visitInsn(Opcodes.ICONST_0 + value);
+        } else if (value >= Byte.MIN_VALUE && value <= Byte.MAX_VALUE) {
+            mv.visitIntInsn(Opcodes.BIPUSH, value);
+        } else if (value >= Short.MIN_VALUE && value <= Short.MAX_VALUE) {
+            mv.visitIntInsn(Opcodes.SIPUSH, value);
+        } else {
+            mv.visitLdcInsn(value);
+        }
+    }
+
+    /**
+     * Stack: unchanged; the thread's page of the class is in the local afterwards.
+     *
+     * @param inlined whether compilers are to put the look-up into the method
+     */
+    static void openPage(MethodVisitor mv, int pageLocal, boolean inlined) {
+        mv.visitLdcInsn(CLASS_NUMBER); // class
+        call(mv, inlined ? "pageInlined" : "page", "(I)[J"); // page
+        mv.visitVarInsn(Opcodes.ASTORE, pageLocal); // (empty)
+    }
+
+    /** Stack: unchanged; adds the local to the slot, as an unsigned number where it may have run over. */
+    static void add(MethodVisitor mv, int pageLocal, int slot, int local, boolean unsigned) {
+        mv.visitVarInsn(Opcodes.ALOAD, pageLocal); // page
+        push(mv, slot); // page, slot
+        mv.visitInsn(Opcodes.DUP2); // page, slot, page, slot
+        mv.visitInsn(Opcodes.LALOAD); // page, slot, long
+        mv.visitVarInsn(Opcodes.ILOAD, local); // page, slot, long, int
+        mv.visitInsn(Opcodes.I2L); // page, slot, long, long
+        if (unsigned) {
+            mv.visitLdcInsn(UNSIGNED); // page, slot, long, long, long
+            mv.visitInsn(Opcodes.LAND); // page, slot, long, long
+        }
+        mv.visitInsn(Opcodes.LADD); // page, slot, long
+        mv.visitInsn(Opcodes.LASTORE); // (empty)
+    }
+
+    /** Stack: unchanged; adds a number known beforehand to the slot. */
+    static void add(MethodVisitor mv, int pageLocal, int slot, int number) {
+        mv.visitVarInsn(Opcodes.ALOAD, pageLocal); // page
+        push(mv, slot); // page, slot
+        mv.visitInsn(Opcodes.DUP2); // page, slot, page, slot
+        mv.visitInsn(Opcodes.LALOAD); // page, slot, long
+        if (number == 1) {
+            mv.visitInsn(Opcodes.LCONST_1); // page, slot, long, long
+        } else {
+            push(mv, number); // page, slot, long, int
+            mv.visitInsn(Opcodes.I2L); // page, slot, long, long
+        }
+        mv.visitInsn(Opcodes.LADD); // page, slot, long
+        mv.visitInsn(Opcodes.LASTORE); // (empty)
+    }
+
+    /** Stack: ..., array -> ..., array. */
+    static void array(MethodVisitor mv, int pageLocal, int slot, int type) {
+        mv.visitInsn(Opcodes.DUP); // array, array
+        mv.visitInsn(Opcodes.ARRAYLENGTH); // array, length
+        mv.visitVarInsn(Opcodes.ALOAD, pageLocal); // array, length, page
+        push(mv, slot); // array, length, page, slot
+        push(mv, type); // array, length, page, slot, type
+        call(mv, "array", "(I[JII)V"); // array
+    }
+
+    /** Stack: ..., made -> ..., made; {@code helper} is {@code object} or {@code arrays}. */
+    static void made(MethodVisitor mv, MethodPlan plan, String helper, int slot) {
+        mv.visitInsn(Opcodes.DUP); // made, made
+        CallPathEmitter.call(mv, plan, helper, "Ljava/lang/Object;", slot); // made
+    }
+
+    /** Stack: ..., made -> ..., made; {@code given} is a local that may hold the same. */
+    static void madeUnless(MethodVisitor mv, MethodPlan plan, int given, int slot) {
+        mv.visitInsn(Opcodes.DUP); // made, made
+        mv.visitVarInsn(Opcodes.ALOAD, given); // made, made, given
+        CallPathEmitter.call(mv, plan, "objectUnless", "Ljava/lang/Object;Ljava/lang/Object;", slot); // made
+    }
+
+    /** Stack: ..., original, from -> ..., original; {@code from} is a class, its name or null. */
+    static void cloning(MethodVisitor mv, MethodPlan plan, String fromType, int slot) {
+        mv.visitInsn(Opcodes.SWAP); // from, original
+        mv.visitInsn(Opcodes.DUP_X1); // original, from, original
+        mv.visitInsn(Opcodes.SWAP); // original, original, from
+        CallPathEmitter.call(mv, plan, "cloning", "Ljava/lang/Object;" + fromType, slot); // original
+    }
+
+    /** Stack: ..., member -> ..., member. */
+    static void linking(MethodVisitor mv, int pageLocal, int slot) {
+        mv.visitInsn(Opcodes.DUP); // member, member
+        mv.visitVarInsn(Opcodes.ALOAD, pageLocal); // member, member, page
+        push(mv, slot); // member, member, page, slot
+        call(mv, "linking", "(Ljava/lang/Object;[JI)V"); // member
+    }
+
+    /** Stack: unchanged; a delivery point is entered, {@code method} being its first slot in the page of the class. */
+    static void deliveryBegins(MethodVisitor mv, int method) {
+        mv.visitLdcInsn(CLASS_NUMBER); // class
+        push(mv, method); // class, method
+        mv.visitMethodInsn(Opcodes.INVOKESTATIC, DELIVERIES, "begins", "(II)V", false); // (empty)
+    }
+
+    /** Stack: unchanged; a delivery point is left. */
+    static void deliveryEnds(MethodVisitor mv, boolean thrown) {
+        push(mv, thrown ? 1 : 0); // thrown
+        mv.visitMethodInsn(Opcodes.INVOKESTATIC, DELIVERIES, "ends", "(Z)V", false); // (empty)
+    }
+
+    /** Stack: unchanged; a test begins. */
+    static void testBegins(MethodVisitor mv, boolean isStatic, int method) {
+        if (isStatic) {
+            mv.visitInsn(Opcodes.ACONST_NULL); // null
+        } else {
+            mv.visitVarInsn(Opcodes.ALOAD, 0); // this
+        }
+        mv.visitLdcInsn(CLASS_NUMBER); // self, class
+        push(mv, method); // self, class, method
+        mv.visitMethodInsn(Opcodes.INVOKESTATIC, DELIVERIES, "testBegins", "(Ljava/lang/Object;II)V", false); // (empty)
+    }
+
+    /** Stack: unchanged; the test that is about to begin has this name in its source. */
+    static void testNamed(MethodVisitor mv, int method, String name) {
+        mv.visitLdcInsn(CLASS_NUMBER); // class
+        push(mv, method); // class, method
+        mv.visitLdcInsn(name); // class, method, name
+        mv.visitMethodInsn(Opcodes.INVOKESTATIC, DELIVERIES, "testNamed", "(IILjava/lang/String;)V", false); // (empty)
+    }
+
+    /** Stack: unchanged; a test ends. */
+    static void testEnds(MethodVisitor mv, boolean thrown) {
+        push(mv, thrown ? 1 : 0); // thrown
+        mv.visitMethodInsn(Opcodes.INVOKESTATIC, DELIVERIES, "testEnds", "(Z)V", false); // (empty)
+    }
+
+    /** Stack: unchanged; a method begins below which alone is counted. */
+    static void insideBegins(MethodVisitor mv) {
+        mv.visitMethodInsn(Opcodes.INVOKESTATIC, INSIDE, "begins", "()V", false);
+    }
+
+    /** Stack: unchanged; it ends. */
+    static void insideEnds(MethodVisitor mv) {
+        mv.visitMethodInsn(Opcodes.INVOKESTATIC, INSIDE, "ends", "()V", false);
+    }
+
+    /** Stack: unchanged; a body begins that is not counted. {@code muting} is {@link #COUNTERS} or {@link #FOR_AGENT}. */
+    static void mutes(MethodVisitor mv, String muting) {
+        mv.visitMethodInsn(Opcodes.INVOKESTATIC, muting, "mutes", "()V", false);
+    }
+
+    /** Stack: unchanged; it ends. */
+    static void unmutes(MethodVisitor mv, String muting) {
+        mv.visitMethodInsn(Opcodes.INVOKESTATIC, muting, "unmutes", "()V", false);
+    }
+
+    static void call(MethodVisitor mv, String name, String descriptor) {
+        mv.visitMethodInsn(Opcodes.INVOKESTATIC, COUNTERS, name, descriptor, false);
+    }
+}

@@ -1,0 +1,265 @@
+package dev.postage.agent.instrument;
+
+import net.bytebuddy.jar.asm.AnnotationVisitor;
+import net.bytebuddy.jar.asm.Handle;
+import net.bytebuddy.jar.asm.Label;
+import net.bytebuddy.jar.asm.MethodVisitor;
+import net.bytebuddy.jar.asm.Opcodes;
+import net.bytebuddy.jar.asm.TypePath;
+
+/**
+ * The second pass over a method: passes every instruction on and adds the counting.
+ *
+ * <p>Instructions are counted in a new local variable, one {@code iinc} before each instruction that can throw and
+ * before each place where paths part or meet. The variable reaches the thread's counters when the method returns, when
+ * it is left by an exception (a handler of everything, last in the table, that throws on) and at the head of each loop
+ * that calls something, so that a mark taken inside a long-running loop finds it counted. A loop that calls nothing only
+ * watches for overflow.
+ */
+final class CountingMethodVisitor extends MethodVisitor {
+    private final MethodPlan plan;
+    private final StackMapFrames frames;
+    private final SuperCallDetector superCall;
+    private final AllocationLabels creations = new AllocationLabels();
+    private final InstructionCounter count;
+    private final CallPathEmitter paths;
+    private final CatchAllHandler wayOut;
+    private final CallSiteEmitter call;
+    private final KotestCalls kotest;
+    private int place = -1;
+    private boolean afterThis;
+
+    CountingMethodVisitor(MethodVisitor next, MethodPlan plan) {
+        super(Opcodes.ASM9, next);
+        this.plan = plan;
+        this.frames = new StackMapFrames(plan);
+        this.superCall = plan.superCall();
+        this.count = new InstructionCounter(next, plan);
+        this.paths = new CallPathEmitter(next, plan);
+        this.kotest = new KotestCalls(next, plan);
+        this.wayOut = new CatchAllHandler(next, plan, frames, count, paths, kotest);
+        this.call = new CallSiteEmitter(next, plan, wayOut);
+    }
+
+    @Override
+    public void visitCode() {
+        mv.visitCode();
+        plan.prologue(mv, frames);
+        plan.begins(mv);
+        kotest.methodBegins();
+        if (plan.byPath()) {
+            paths.enter();
+        } else {
+            CounterCalls.openPage(mv, plan.pageLocal(), plan.outsideIntrinsics());
+        }
+        if (plan.local()) {
+            count.zero();
+        }
+        wayOut.begin();
+    }
+
+    // ---- counting
+
+    private void count(int instructions) {
+        count.add(instructions);
+        afterThis = false;
+        place = -1;
+    }
+
+    private void countAndSettle(int instructions) {
+        count(instructions);
+        settle();
+        wayOut.mayThrow();
+    }
+
+    private void settle() {
+        count.settle();
+        paths.settle();
+    }
+
+    private void leave() {
+        paths.leave();
+        count.flushAtReturn();
+        plan.epilogue(mv);
+        plan.ends(mv, false);
+    }
+
+    // ---- places
+
+    @Override
+    public void visitLabel(Label label) {
+        int offset = OffsetReader.offsetOf(label);
+        if (plan.facts().targets.contains(offset)) {
+            settle();
+        }
+        mv.visitLabel(label);
+        paths.at(offset);
+        place = offset;
+        afterThis = false;
+        if (!plan.framed()) {
+            count.loopHead(offset, frames);
+        }
+    }
+
+    @Override
+    public void visitFrame(int type, int numLocal, Object[] local, int numStack, Object[] stack) {
+        if (!plan.framed()) {
+            return;
+        }
+        frames.shift(numLocal, local, numStack, stack, creations);
+        frames.emit(mv);
+        if (place >= 0) {
+            count.loopHead(place, frames);
+        }
+    }
+
+    // ---- instructions
+
+    @Override
+    public void visitInsn(int opcode) {
+        if (opcode >= Opcodes.IRETURN && opcode <= Opcodes.RETURN) {
+            count(1);
+            leave();
+        } else if (ThrowingInstructions.plain(opcode)) {
+            count(1);
+            count.settle();
+            wayOut.mayThrow();
+            if (opcode == Opcodes.ATHROW) {
+                paths.thrown();
+            }
+        } else {
+            count(1);
+        }
+        mv.visitInsn(opcode);
+    }
+
+    @Override
+    public void visitIntInsn(int opcode, int operand) {
+        if (opcode == Opcodes.NEWARRAY) {
+            countAndSettle(1);
+            mv.visitIntInsn(opcode, operand);
+            if (!plan.objectsOnly()) {
+                CounterCalls.array(mv, plan.pageLocal(), plan.sites().measured(ArrayTypes.name(operand)), operand);
+            }
+        } else {
+            count(1);
+            mv.visitIntInsn(opcode, operand);
+        }
+    }
+
+    @Override
+    public void visitVarInsn(int opcode, int variable) {
+        count(1);
+        if (opcode == Opcodes.RET) {
+            settle();
+        }
+        mv.visitVarInsn(opcode, variable);
+        afterThis = opcode == Opcodes.ALOAD && plan.isThis(variable);
+    }
+
+    @Override
+    public void visitIincInsn(int variable, int increment) {
+        count(1);
+        mv.visitIincInsn(variable, increment);
+    }
+
+    @Override
+    public void visitTypeInsn(int opcode, String type) {
+        int offset = place;
+        countAndSettle(1);
+        if (opcode == Opcodes.NEW) {
+            superCall.created();
+            mv.visitLabel(offset < 0 ? new Label() : creations.at(offset));
+        }
+        mv.visitTypeInsn(opcode, type);
+        if (opcode == Opcodes.NEW) {
+            int slot = plan.sites().fixed(type.replace('/', '.'));
+            CounterCalls.add(mv, plan.pageLocal(), slot, 1);
+        } else if (opcode == Opcodes.ANEWARRAY && !plan.objectsOnly()) {
+            CounterCalls.array(mv, plan.pageLocal(), plan.sites().measured(ArrayTypes.of(type)), ArrayTypes.REFERENCE);
+        }
+    }
+
+    @Override
+    public void visitMultiANewArrayInsn(String descriptor, int dimensions) {
+        countAndSettle(1);
+        mv.visitMultiANewArrayInsn(descriptor, dimensions);
+        CounterCalls.made(mv, plan, "arrays", plan.sites().measured(ArrayTypes.readable(descriptor)));
+    }
+
+    @Override
+    public void visitFieldInsn(int opcode, String owner, String name, String descriptor) {
+        if (opcode == Opcodes.GETFIELD && afterThis) {
+            count(1);
+        } else {
+            countAndSettle(1);
+        }
+        mv.visitFieldInsn(opcode, owner, name, descriptor);
+    }
+
+    @Override
+    public void visitMethodInsn(int opcode, String owner, String name, String descriptor, boolean isInterface) {
+        boolean initialises = superCall.initialised(opcode, owner, name);
+        count(1 + UninstrumentedCallee.instructions(opcode, owner, name, descriptor));
+        settle();
+        kotest.before(owner, name);
+        call.emit(opcode, owner, name, descriptor, isInterface, initialises);
+        kotest.after(owner);
+    }
+
+    @Override
+    public void visitInvokeDynamicInsn(String name, String descriptor, Handle bootstrap, Object... arguments) {
+        countAndSettle(1);
+        mv.visitInvokeDynamicInsn(name, descriptor, bootstrap, arguments);
+    }
+
+    @Override
+    public void visitJumpInsn(int opcode, Label label) {
+        countAndSettle(1);
+        mv.visitJumpInsn(opcode, label);
+    }
+
+    @Override
+    public void visitLdcInsn(Object value) {
+        if (ThrowingInstructions.constant(value)) {
+            countAndSettle(1);
+        } else {
+            count(1);
+        }
+        mv.visitLdcInsn(value);
+    }
+
+    @Override
+    public void visitTableSwitchInsn(int min, int max, Label dflt, Label... labels) {
+        countAndSettle(1);
+        mv.visitTableSwitchInsn(min, max, dflt, labels);
+    }
+
+    @Override
+    public void visitLookupSwitchInsn(Label dflt, int[] keys, Label[] labels) {
+        countAndSettle(1);
+        mv.visitLookupSwitchInsn(dflt, keys, labels);
+    }
+
+    // ---- the way out
+
+    @Override
+    public void visitLocalVariable(String name, String type, String signature, Label from, Label to, int index) {
+        wayOut.end();
+        mv.visitLocalVariable(name, type, signature, from, to, index);
+    }
+
+    @Override
+    public AnnotationVisitor visitLocalVariableAnnotation(
+            int typeRef, TypePath typePath, Label[] from, Label[] to, int[] index, String descriptor, boolean visible) {
+        wayOut.end();
+        return mv.visitLocalVariableAnnotation(typeRef, typePath, from, to, index, descriptor, visible);
+    }
+
+    @Override
+    public void visitMaxs(int maxStack, int maxLocals) {
+        wayOut.end();
+        paths.end();
+        mv.visitMaxs(plan.stack(maxStack), maxLocals + plan.inserted());
+    }
+}

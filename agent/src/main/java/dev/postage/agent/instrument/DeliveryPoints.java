@@ -1,0 +1,81 @@
+package dev.postage.agent.instrument;
+
+import java.util.List;
+import net.bytebuddy.jar.asm.Opcodes;
+
+/** The methods whose execution is one delivery. */
+public final class DeliveryPoints {
+    private static final List<String> KNOWN_LISTENERS = List.of(
+            "Lorg/springframework/amqp/rabbit/annotation/RabbitListener;",
+            "Lorg/springframework/kafka/annotation/KafkaListener;",
+            "Lorg/springframework/jms/annotation/JmsListener;",
+            "Lio/awspring/cloud/sqs/annotation/SqsListener;",
+            "Lorg/eclipse/microprofile/reactive/messaging/Incoming;");
+
+    private final List<DeliveryPoint> points;
+    private final List<DeliveryPoint> inside;
+    private final TestMethods tests;
+
+    /**
+     * @param points what the user named; when empty, methods with a known listener annotation are delivery points
+     * @param inside methods below which alone is counted; empty where everything is
+     * @param tests what is a delivery point besides
+     */
+    public DeliveryPoints(List<DeliveryPoint> points, List<DeliveryPoint> inside, TestMethods tests) {
+        this.points = List.copyOf(points);
+        this.inside = List.copyOf(inside);
+        this.tests = tests;
+    }
+
+    boolean match(ClassContext context, int access, String name, String descriptor, MethodFacts facts) {
+        return points.isEmpty()
+                ? !isBridge(access) && annotated(facts, KNOWN_LISTENERS)
+                : matches(points, context, access, name, descriptor, facts);
+    }
+
+    boolean findsTests() {
+        return tests.wanted();
+    }
+
+    boolean matchTest(ClassContext context, int access, String name, String descriptor, MethodFacts facts) {
+        return tests.match(context, access, name, descriptor, facts);
+    }
+
+    boolean matchInside(ClassContext context, int access, String name, String descriptor, MethodFacts facts) {
+        return matches(inside, context, access, name, descriptor, facts);
+    }
+
+    private static boolean isBridge(int access) {
+        return (access & (Opcodes.ACC_BRIDGE | Opcodes.ACC_SYNTHETIC)) == Opcodes.ACC_BRIDGE + Opcodes.ACC_SYNTHETIC;
+    }
+
+    static boolean matches(
+            List<DeliveryPoint> named,
+            ClassContext context,
+            int access,
+            String name,
+            String descriptor,
+            MethodFacts facts) {
+        for (DeliveryPoint point : named) {
+            boolean matches = point.isAnnotation()
+                    ? facts.annotations.contains("L" + point.internalName() + ";")
+                    : point.names(name, descriptor) && context.is(point.internalName());
+            if (matches && !isBridge(access)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private static boolean annotated(MethodFacts facts, List<String> descriptors) {
+        if (facts.annotations.isEmpty()) {
+            return false;
+        }
+        for (String descriptor : descriptors) {
+            if (facts.annotations.contains(descriptor)) {
+                return true;
+            }
+        }
+        return false;
+    }
+}

@@ -1,0 +1,144 @@
+package dev.postage.agent.instrument;
+
+import net.bytebuddy.jar.asm.Label;
+import net.bytebuddy.jar.asm.MethodVisitor;
+import net.bytebuddy.jar.asm.Opcodes;
+import net.bytebuddy.jar.asm.Type;
+
+/** The few methods in which the agent does more than count, nearly all of the JDK. */
+final class JdkHooks {
+    private static final String LOADERS = "dev/postage/agent/boot/PostageLoaders";
+
+    private static final String DEFINE_HIDDEN =
+            "(Ljava/lang/ClassLoader;Ljava/lang/Class;Ljava/lang/String;[BLjava/security/ProtectionDomain;ZILjava/lang/Object;)Ljava/lang/Class;";
+
+    private static final String FILTER_METHODS =
+            "(Ljava/lang/Class;[Ljava/lang/reflect/Method;)[Ljava/lang/reflect/Method;";
+
+    private static final String CHECK_PACKAGE = "(Ljava/lang/Class;Ljava/security/ProtectionDomain;)V";
+
+    private JdkHooks() {}
+
+    /**
+     * Whether the method is {@code JavaLangAccess.defineClass}, through which lambdas, method handles and string
+     * concatenation define hidden classes, which the VM shows to no transformer.
+     */
+    static boolean definesHidden(String className, String name, String descriptor) {
+        return className.startsWith("java/lang/System$")
+                && name.equals("defineClass")
+                && descriptor.equals(DEFINE_HIDDEN);
+    }
+
+    /** Stack: unchanged; the bytes in the method's fourth parameter are instrumented, if they are a hidden class. */
+    static void weaveHidden(MethodVisitor mv) {
+        mv.visitVarInsn(Opcodes.ALOAD, 1); // loader
+        mv.visitVarInsn(Opcodes.ALOAD, 2); // loader, lookup class
+        mv.visitVarInsn(Opcodes.ALOAD, 3); // loader, lookup class, name
+        mv.visitVarInsn(Opcodes.ALOAD, 4); // loader, lookup class, name, bytes
+        mv.visitVarInsn(Opcodes.ILOAD, 7); // loader, lookup class, name, bytes, flags
+        CounterCalls.call(mv, "hidden", "(Ljava/lang/ClassLoader;Ljava/lang/Class;Ljava/lang/String;[BI)[B"); // bytes
+        mv.visitVarInsn(Opcodes.ASTORE, 4); // (empty)
+    }
+
+    /** Whether the method is the one every array of a class's methods passes on its way from the VM into reflection. */
+    static boolean filtersMethods(String className, String name, String descriptor) {
+        return className.equals("jdk/internal/reflect/Reflection")
+                && name.equals("filterMethods")
+                && descriptor.equals(FILTER_METHODS);
+    }
+
+    /** Stack: unchanged; the array in the method's second parameter is ordered. */
+    static void orderMethods(MethodVisitor mv) {
+        mv.visitVarInsn(Opcodes.ALOAD, 1); // methods
+        CounterCalls.call(mv, "order", "([Ljava/lang/Object;)V"); // (empty)
+    }
+
+    /** Whether the method is the one by which the VM asks a loader for a class, if its class is one of loaders. */
+    static boolean loadsClass(int access, String name, String descriptor) {
+        return name.equals("loadClass")
+                && descriptor.equals("(Ljava/lang/String;)Ljava/lang/Class;")
+                && (access & Opcodes.ACC_STATIC) == 0;
+    }
+
+    /** Stack: unchanged; asked for the counters, the method has returned them. */
+    static void answerForLoader(MethodVisitor mv, CounterCalls.BeginFrames frames) {
+        returnCounters(mv, frames, "Ljava/lang/String;", Opcodes.ARETURN);
+    }
+
+    /**
+     * Whether the method is the one by which the VM asks, for each class that code names, whether a security manager lets that
+     * code use its package. From JDK 24 on there is none.
+     */
+    static boolean checksPackage(String className, String name, String descriptor) {
+        return className.equals("java/lang/ClassLoader")
+                && name.equals("checkPackageAccess")
+                && descriptor.equals(CHECK_PACKAGE);
+    }
+
+    /** Stack: unchanged; asked about the counters, the method has returned, and no manager has heard of them. */
+    static void allowCounters(MethodVisitor mv, CounterCalls.BeginFrames frames) {
+        returnCounters(mv, frames, "Ljava/lang/Class;", Opcodes.RETURN);
+    }
+
+    /** Stack: unchanged; the method has returned if its first parameter stands for one of the counters. */
+    private static void returnCounters(MethodVisitor mv, CounterCalls.BeginFrames frames, String asked, int returning) {
+        Label other = new Label();
+        mv.visitVarInsn(Opcodes.ALOAD, 1); // asked
+        mv.visitMethodInsn(
+                Opcodes.INVOKESTATIC, LOADERS, "counters", "(" + asked + ")Ljava/lang/Class;", false); // class
+        mv.visitInsn(Opcodes.DUP); // class, class
+        mv.visitJumpInsn(Opcodes.IFNULL, other); // class
+        mv.visitInsn(returning);
+        mv.visitLabel(other);
+        frames.emit(mv, "java/lang/Class"); // null
+        mv.visitInsn(Opcodes.POP); // (empty)
+    }
+
+    /**
+     * Whether the method is the one by which the VM lets the module of a woven class read those in which agents may have their
+     * classes. It runs once for each module, and without an agent never.
+     */
+    static boolean followsAgent(String className, String name, String descriptor) {
+        return className.equals("jdk/internal/module/Modules")
+                && name.equals("transformedByAgent")
+                && descriptor.equals("(Ljava/lang/Module;)V");
+    }
+
+    /** Whether the method is the constructor of threads that all others call, with the size of the stack that was asked for. */
+    static boolean makesThread(String className, int access, String name, String descriptor) {
+        return className.equals("java/lang/Thread")
+                && name.equals("<init>")
+                && (access & Opcodes.ACC_PUBLIC) == 0
+                && descriptor.contains("J");
+    }
+
+    /** Stack: unchanged; the constructor's parameter of type {@code long} has become what woven code needs. */
+    static void enlargeStack(MethodVisitor mv, String descriptor) {
+        int size = 1;
+        for (Type parameter : Type.getArgumentTypes(descriptor)) {
+            if (parameter.getSort() == Type.LONG) {
+                break;
+            }
+            size += parameter.getSize();
+        }
+        mv.visitVarInsn(Opcodes.LLOAD, size); // size
+        CounterCalls.call(mv, "stackSize", "(J)J"); // size
+        mv.visitVarInsn(Opcodes.LSTORE, size); // (empty)
+    }
+
+    /** Whether the method is the one the VM calls as a thread's last. */
+    static boolean endsThread(String className, String name, String descriptor) {
+        return className.equals("java/lang/Thread") && name.equals("exit") && descriptor.equals("()V");
+    }
+
+    /** Whether the method is the one a carrier calls for a virtual thread that has ended, from JDK 21 on. */
+    static boolean clearsReferences(String className, String name, String descriptor) {
+        return className.equals("java/lang/Thread") && name.equals("clearReferences") && descriptor.equals("()V");
+    }
+
+    /** Stack: unchanged; the counters of the thread, which is {@code this}, are taken over. */
+    static void takeOverCounters(MethodVisitor mv) {
+        mv.visitVarInsn(Opcodes.ALOAD, 0); // thread
+        CounterCalls.call(mv, "referencesCleared", "(Ljava/lang/Thread;)V"); // (empty)
+    }
+}

@@ -1,0 +1,287 @@
+package dev.postage.agent.instrument;
+
+import java.util.ArrayList;
+import java.util.List;
+import net.bytebuddy.jar.asm.MethodVisitor;
+import net.bytebuddy.jar.asm.Opcodes;
+import net.bytebuddy.jar.asm.Type;
+
+/** How one method is going to be woven: which locals are added, and what happens at its ends. */
+final class MethodPlan {
+    /** How many locals are added at most. */
+    static final int MOST_INSERTED = 2;
+
+    private final ClassContext context;
+    private final MethodFacts facts;
+    private final int access;
+    private final String name;
+    private final String descriptor;
+    private final boolean objectsOnly;
+    private final boolean delivery;
+    private final boolean test;
+    private final boolean inside;
+    private final boolean task;
+    private final boolean acceptsTasks;
+    private final boolean coroutine;
+    private final int slot;
+
+    /** @param objectsOnly whether neither its instructions nor arrays it makes are counted */
+    MethodPlan(
+            ClassContext context, MethodFacts facts, int access, String name, String descriptor, boolean objectsOnly) {
+        this.context = context;
+        this.facts = facts;
+        this.access = access;
+        this.name = name;
+        this.descriptor = descriptor;
+        this.objectsOnly = objectsOnly;
+        this.delivery = context.delivers(access, name, descriptor, facts);
+        this.test = !delivery && context.tests(access, name, descriptor, facts);
+        this.inside = context.countsInside(access, name, descriptor, facts);
+        this.task = TaskCalls.isTask(access, name, descriptor);
+        this.acceptsTasks = (access & Opcodes.ACC_STATIC) == 0
+                && TaskHandover.of(context.className(), name, descriptor) != TaskHandover.NONE;
+        this.coroutine = context.isContinuation() && CoroutineCalls.isBody(name, descriptor);
+        if (inside && direct()) {
+            throw new InstrumentationException("the constructor " + name + descriptor
+                    + " has an order of code that does not tell where it ends: count inside of what calls it");
+        }
+        this.slot = context.sites().method(name, descriptor);
+    }
+
+    /** What the locals hold when the method begins, as a frame writes it. */
+    Object[] parameters() {
+        List<Object> found = new ArrayList<>();
+        if (constructor()) {
+            found.add(Opcodes.UNINITIALIZED_THIS);
+        } else if ((access & Opcodes.ACC_STATIC) == 0) {
+            found.add(context.className());
+        }
+        for (Type argument : Type.getArgumentTypes(descriptor)) {
+            found.add(
+                    switch (argument.getSort()) {
+                        case Type.FLOAT -> Opcodes.FLOAT;
+                        case Type.LONG -> Opcodes.LONG;
+                        case Type.DOUBLE -> Opcodes.DOUBLE;
+                        case Type.ARRAY, Type.OBJECT -> argument.getInternalName();
+                        default -> Opcodes.INTEGER;
+                    });
+        }
+        return found.toArray();
+    }
+
+    String className() {
+        return context.className();
+    }
+
+    String name() {
+        return name;
+    }
+
+    String descriptor() {
+        return descriptor;
+    }
+
+    MethodFacts facts() {
+        return facts;
+    }
+
+    SlotAllocator sites() {
+        return context.sites();
+    }
+
+    int slot() {
+        return slot;
+    }
+
+    /** Whether objects it creates are all that is counted. */
+    boolean objectsOnly() {
+        return objectsOnly;
+    }
+
+    /** Whether bodies that a compiler may replace are not counted. */
+    boolean outsideIntrinsics() {
+        return context.outsideIntrinsics();
+    }
+
+    /** Whether counters are kept by call path. */
+    boolean byPath() {
+        return context.byPath();
+    }
+
+    /** How the calls of the class learn the time. */
+    ClockCalls clock() {
+        return context.clock();
+    }
+
+    /** Whether there are stack map frames. */
+    boolean framed() {
+        return context.framed();
+    }
+
+    /** Whether constants may be classes (JVMS 4.4: from version 49). */
+    boolean classConstants() {
+        return context.version() >= Opcodes.V1_5;
+    }
+
+    boolean constructor() {
+        return name.equals("<init>");
+    }
+
+    /** Emits the calls that decide where the method is counted; the page of its class is not open yet. */
+    void begins(MethodVisitor mv) {
+        if (coroutine) {
+            CoroutineCalls.resumes(mv);
+        } else if (CoroutineCalls.takesResult(access, name, descriptor)) {
+            CoroutineCalls.receives(mv);
+        }
+        if (inside) {
+            CounterCalls.insideBegins(mv);
+        }
+        if (task) {
+            TaskCalls.begins(mv);
+        }
+        deliveryBegins(mv);
+    }
+
+    /** Emits the counterparts of those calls; everything that the method counted has reached the page. */
+    void ends(MethodVisitor mv, boolean thrown) {
+        if (thrown && acceptsTasks) {
+            TaskCalls.rejected(mv);
+        }
+        if (!thrown && constructor() && context.isContinuation()) {
+            CoroutineCalls.created(mv);
+        }
+        if (task) {
+            TaskCalls.ends(mv);
+        }
+        if (inside) {
+            CounterCalls.insideEnds(mv);
+        }
+        deliveryEnds(mv, thrown);
+        if (coroutine) {
+            CoroutineCalls.pauses(mv);
+        }
+    }
+
+    private boolean suspendingPoint() {
+        return (delivery || test) && CoroutineCalls.isSuspendFunction(descriptor);
+    }
+
+    /** Whether tests are counted one by one in this JVM. */
+    boolean findsTests() {
+        return context.findsTests();
+    }
+
+    private void deliveryBegins(MethodVisitor mv) {
+        if (test && !context.sourceName(name).equals(name)) {
+            CounterCalls.testNamed(mv, sites().methodStart(), context.sourceName(name));
+        }
+        if (suspendingPoint()) {
+            CoroutineCalls.callBegins(mv, access, descriptor, sites().methodStart(), delivery);
+        } else if (delivery) {
+            CounterCalls.deliveryBegins(mv, sites().methodStart());
+        } else if (test) {
+            // a constructor may not pass on what it has not initialised
+            boolean objectless = (access & Opcodes.ACC_STATIC) != 0 || constructor();
+            CounterCalls.testBegins(mv, objectless, sites().methodStart());
+        }
+    }
+
+    private void deliveryEnds(MethodVisitor mv, boolean thrown) {
+        if (suspendingPoint()) {
+            CoroutineCalls.callEnds(mv, thrown);
+        } else if (delivery) {
+            CounterCalls.deliveryEnds(mv, thrown);
+        } else if (test) {
+            CounterCalls.testEnds(mv, thrown);
+        }
+    }
+
+    /** Whether a handler of everything is added. */
+    boolean guarded() {
+        return (facts.throwing || delivery || test || inside || task || acceptsTasks || coroutine)
+                && !direct()
+                && !objectsOnly;
+    }
+
+    /**
+     * Whether instructions go to the thread's counters at once: no handler can be added, because its frame has to say
+     * whether {@code this} is initialised.
+     */
+    boolean direct() {
+        return facts.thisUnclear;
+    }
+
+    /** Whether instructions are counted in a local variable. */
+    boolean local() {
+        return !direct() && !objectsOnly && (!facts.singlePath() || guarded());
+    }
+
+    /** Whether the local may count over into the sign before it is read: a loop without calls watches only for that. */
+    boolean mayRunOver() {
+        return !facts.plainLoops.isEmpty();
+    }
+
+    /** Operand stack slots of the woven method, whose handler begins with one of them taken. */
+    int stack(int unwoven) {
+        return Math.max(unwoven, 1) + (mayRunOver() ? CounterCalls.STACK : CounterCalls.SIGNED_STACK);
+    }
+
+    int inserted() {
+        return local() ? MOST_INSERTED : 1;
+    }
+
+    /**
+     * Keeps the page of counters of the class. The added locals are behind the program's: the VM names a local by its number
+     * when it says what was null.
+     */
+    int pageLocal() {
+        return facts.maxLocals;
+    }
+
+    int countLocal() {
+        return pageLocal() + 1;
+    }
+
+    boolean isThis(int variable) {
+        return variable == 0 && (access & Opcodes.ACC_STATIC) == 0 && !facts.thisOverwritten;
+    }
+
+    SuperCallDetector superCall() {
+        return context.superCall(name);
+    }
+
+    /** Emits what the agent itself wants at the begin of a few methods. */
+    void prologue(MethodVisitor mv, CounterCalls.BeginFrames frames) {
+        if (JdkHooks.loadsClass(access, name, descriptor)) {
+            JdkHooks.answerForLoader(mv, frames);
+        }
+        if (JdkHooks.checksPackage(context.className(), name, descriptor)) {
+            JdkHooks.allowCounters(mv, frames);
+        }
+        if (JdkHooks.makesThread(context.className(), access, name, descriptor)) {
+            JdkHooks.enlargeStack(mv, descriptor);
+        }
+        if (JdkHooks.definesHidden(context.className(), name, descriptor)) {
+            JdkHooks.weaveHidden(mv);
+        }
+        if (JdkHooks.filtersMethods(context.className(), name, descriptor)) {
+            JdkHooks.orderMethods(mv);
+        }
+    }
+
+    /** Emits what the agent itself wants at the end of a few methods of the JDK. */
+    void epilogue(MethodVisitor mv) {
+        threadEnds(mv);
+        if (JdkHooks.clearsReferences(context.className(), name, descriptor)) {
+            JdkHooks.takeOverCounters(mv);
+        }
+    }
+
+    /** Emits the end of a thread, also where an exception leaves its last method, as when the heap is full. */
+    void threadEnds(MethodVisitor mv) {
+        if (JdkHooks.endsThread(context.className(), name, descriptor)) {
+            CounterCalls.call(mv, "threadEnds", "()V");
+        }
+    }
+}

@@ -1,0 +1,64 @@
+package dev.postage.agent.instrument;
+
+import dev.postage.agent.sites.AllocationSite;
+import dev.postage.agent.sites.ClassSites;
+import dev.postage.agent.sites.MethodSite;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Hands out the slots of a class while it is woven. */
+final class SlotAllocator {
+    private final List<MethodSite> methods = new ArrayList<>();
+    private final List<AllocationSite> allocations = new ArrayList<>();
+    private final boolean byPath;
+    private int slots;
+    private int methodStart;
+
+    /** @param byPath whether each method has counters of its own, in which its slots begin with 1 */
+    SlotAllocator(boolean byPath) {
+        this.byPath = byPath;
+    }
+
+    /** Gives the method its slot; sites asked for next belong to it. */
+    int method(String name, String descriptor) {
+        methods.add(new MethodSite(name, descriptor, slots));
+        methodStart = slots++;
+        return emitted(methodStart);
+    }
+
+    /** The first slot of the method in the page of the class. */
+    int methodStart() {
+        return methodStart;
+    }
+
+    /** How many slots the method has by now. */
+    int methodSlots() {
+        return slots - methodStart;
+    }
+
+    /** As woven code names the slot. */
+    private int emitted(int slot) {
+        return byPath ? slot - methodStart + 1 : slot;
+    }
+
+    /** A site whose blocks all have the size of the type. */
+    int fixed(String type) {
+        return site(type, false);
+    }
+
+    /** A site that adds up bytes in the slot after its own. */
+    int measured(String type) {
+        return site(type, true);
+    }
+
+    private int site(String type, boolean measured) {
+        int slot = slots;
+        slots += measured ? 2 : 1;
+        allocations.add(new AllocationSite(methods.size() - 1, type, slot, measured));
+        return emitted(slot);
+    }
+
+    ClassSites build(String className) {
+        return new ClassSites(className, slots, methods, allocations);
+    }
+}

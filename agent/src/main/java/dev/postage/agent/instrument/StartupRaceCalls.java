@@ -1,0 +1,62 @@
+package dev.postage.agent.instrument;
+
+import net.bytebuddy.jar.asm.MethodVisitor;
+import net.bytebuddy.jar.asm.Opcodes;
+
+/** The few calls within the JDK by which threads that start a program leave behind which of them was first. */
+final class StartupRaceCalls {
+    private static final String LOCALS = "dev/postage/agent/boot/PostageThreadSeeds";
+    private static final String ADDERS = "dev/postage/agent/boot/PostageAdders";
+
+    private StartupRaceCalls() {}
+
+    /**
+     * Writes the call if it is one of them, with its result in the place of the one that would tell.
+     *
+     * @param className of the calling class
+     * @return whether it is
+     */
+    static boolean emit(MethodVisitor mv, String className, String owner, String name, String descriptor) {
+        switch (className) {
+            case "java/lang/ThreadLocal" -> {
+                return name.equals("getAndAdd") && replaced(mv, owner, name, descriptor, "hashCode", "(I)I");
+            }
+            case "java/util/concurrent/ThreadLocalRandom" -> {
+                return switch (name + descriptor) {
+                    case "addAndGet(I)I" -> replaced(mv, owner, name, descriptor, "probe", "(I)I");
+                    case "getAndAdd(J)J" -> replaced(mv, owner, name, descriptor, "seed", "(J)J");
+                    default -> false;
+                };
+            }
+            case "java/util/concurrent/ConcurrentHashMap" -> {
+                if (!name.equals("compareAndSetLong")) {
+                    return false;
+                }
+                mv.visitMethodInsn(
+                        Opcodes.INVOKESTATIC, ADDERS, "add", "(L" + owner + ";Ljava/lang/Object;JJJ)Z", false); // done
+                return true;
+            }
+            case "java/util/concurrent/atomic/LongAdder" -> {
+                if (!name.equals("casBase")) {
+                    return false;
+                }
+                mv.visitMethodInsn(Opcodes.INVOKEVIRTUAL, owner, name, descriptor, false); // done
+                // those of the method add
+                mv.visitVarInsn(Opcodes.ALOAD, 0); // done, this
+                mv.visitVarInsn(Opcodes.LLOAD, 1); // done, this, added
+                mv.visitMethodInsn(Opcodes.INVOKESTATIC, ADDERS, "addToBase", "(ZLjava/lang/Object;J)Z", false); // done
+                return true;
+            }
+            default -> {
+                return false;
+            }
+        }
+    }
+
+    private static boolean replaced(
+            MethodVisitor mv, String owner, String name, String descriptor, String helper, String type) {
+        mv.visitMethodInsn(Opcodes.INVOKEVIRTUAL, owner, name, descriptor, false); // number
+        mv.visitMethodInsn(Opcodes.INVOKESTATIC, LOCALS, helper, type, false); // number
+        return true;
+    }
+}

@@ -1,0 +1,209 @@
+package dev.postage.agent.cache;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.sun.management.ThreadMXBean;
+import dev.postage.agent.instrument.ClassInstrumenter;
+import dev.postage.agent.instrument.CountingUnit;
+import dev.postage.agent.instrument.DeliveryPoints;
+import dev.postage.agent.instrument.InstrumentedClass;
+import dev.postage.agent.instrument.TestMethods;
+import java.io.IOException;
+import java.io.InputStream;
+import java.lang.management.ManagementFactory;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Random;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class InstrumentedClassCacheTest {
+    private static final String OWNER = "pinned, a/B#c";
+    private static final List<Class<?>> CLASSES = List.of(String.class, List.class, InstrumentedClassCacheTest.class);
+
+    @TempDir
+    private Path folder;
+
+    private Path file;
+
+    @BeforeEach
+    void save() throws IOException {
+        file = folder.resolve("woven");
+        InstrumentedClassCache recorded = InstrumentedClassCache.at(file, OWNER);
+        for (Class<?> type : CLASSES) {
+            recorded.woven(bytes(type), woven(type));
+        }
+        recorded.save();
+    }
+
+    @Test
+    void hasWhatWasRecorded() throws IOException {
+        InstrumentedClassCache kept = InstrumentedClassCache.at(file, OWNER);
+        for (Class<?> type : CLASSES) {
+            InstrumentedClass expected = woven(type);
+            InstrumentedClass found = kept.find(bytes(type)).orElseThrow();
+            assertThat(found.sites().sites()).isEqualTo(expected.sites().sites());
+            assertThat(found.extent()).isEqualTo(expected.extent());
+            assertThat(found.tooLarge()).isEqualTo(expected.tooLarge());
+            assertThat(found.numbered(7)).isEqualTo(expected.numbered(7));
+        }
+    }
+
+    @Test
+    void hasNoOtherClass() throws IOException {
+        InstrumentedClassCache kept = InstrumentedClassCache.at(file, OWNER);
+        assertThat(kept.find(bytes(Integer.class))).isEmpty();
+        byte[] changed = bytes(String.class);
+        changed[changed.length / 2] ^= 1;
+        assertThat(kept.find(changed)).isEmpty();
+    }
+
+    @Test
+    void staysAsItIsOnceSaved() throws IOException {
+        byte[] before = Files.readAllBytes(file);
+        InstrumentedClassCache kept = InstrumentedClassCache.at(file, OWNER);
+        kept.woven(bytes(Integer.class), woven(Integer.class));
+        kept.save();
+        assertThat(file).hasBinaryContent(before);
+        assertThat(folder).isDirectoryContaining(path -> path.equals(file));
+    }
+
+    @Test
+    void aRecordTakesWhatEarlierOnesHaveAndHoldsOnlyWhatWasAskedFor() throws IOException {
+        Path later = folder.resolve("later");
+        Files.copy(file, folder.resolve("later" + InstrumentedClassCache.EARLIER));
+        InstrumentedClassCache record = InstrumentedClassCache.at(later, OWNER);
+        assertThat(record.find(bytes(String.class)).orElseThrow().numbered(7))
+                .isEqualTo(woven(String.class).numbered(7));
+        assertThat(record.find(bytes(Integer.class))).isEmpty();
+        record.woven(bytes(Integer.class), woven(Integer.class));
+        record.save();
+        InstrumentedClassCache kept = InstrumentedClassCache.at(later, OWNER);
+        assertThat(kept.find(bytes(String.class)).orElseThrow().numbered(3))
+                .isEqualTo(woven(String.class).numbered(3));
+        assertThat(kept.find(bytes(Integer.class))).isPresent();
+        assertThat(kept.find(bytes(List.class))).isEmpty();
+    }
+
+    @Test
+    void aRecordDoesWithoutEarlierOnesThatCannotBeUsed() throws IOException {
+        Files.move(file, folder.resolve("woven" + InstrumentedClassCache.EARLIER));
+        assertThat(InstrumentedClassCache.at(file, "pinned").find(bytes(String.class)))
+                .isEmpty();
+        Files.writeString(folder.resolve("woven" + InstrumentedClassCache.EARLIER), "damaged");
+        assertThat(InstrumentedClassCache.at(file, OWNER).find(bytes(String.class)))
+                .isEmpty();
+    }
+
+    @Test
+    void isRefusedToAnotherOwner() {
+        assertThatThrownBy(() -> InstrumentedClassCache.at(file, "pinned"))
+                .isInstanceOf(IOException.class)
+                .hasMessage("its classes were woven for 'pinned, a/B#c', expected 'pinned'");
+    }
+
+    @Test
+    void aFlippedBitIsNoticedInEveryByte() throws IOException {
+        byte[] whole = saveSmallFile();
+        for (int place = 0; place < whole.length; place++) {
+            byte[] damaged = whole.clone();
+            damaged[place] ^= (byte) (1 << place % Byte.SIZE);
+            Files.write(file, damaged);
+            assertRefused("bit in byte " + place);
+        }
+    }
+
+    @Test
+    void everyTruncationIsNoticed() throws IOException {
+        byte[] whole = saveSmallFile();
+        for (int length = 0; length < whole.length; length++) {
+            Files.write(file, Arrays.copyOf(whole, length));
+            assertRefused("cut to " + length);
+        }
+    }
+
+    private byte[] saveSmallFile() throws IOException {
+        Files.delete(file);
+        InstrumentedClassCache recorded = InstrumentedClassCache.at(file, OWNER);
+        recorded.woven(bytes(Small.class), woven(Small.class));
+        recorded.save();
+        return Files.readAllBytes(file);
+    }
+
+    /** Its constructor is all there is to weave. */
+    private static class Small {}
+
+    private void assertRefused(String how) {
+        assertThatThrownBy(() -> InstrumentedClassCache.at(file, OWNER))
+                .as(how)
+                .isInstanceOf(IOException.class)
+                .hasMessageMatching("it is damaged: .+|it holds no woven classes");
+    }
+
+    @Test
+    void damageIsNoticedInALargeFileWithoutReservingMemoryForWhatItSays() throws IOException {
+        byte[] whole = Files.readAllBytes(file);
+        ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+        Random random = new Random(1);
+        for (int i = 0; i < 60; i++) {
+            byte[] damaged = whole.clone();
+            int place = random.nextInt(damaged.length - Integer.BYTES);
+            // a length or a number of things that says as much as there can be
+            ByteBuffer.wrap(damaged).putInt(place, Integer.MAX_VALUE - random.nextInt(9));
+            Files.write(file, damaged);
+            long before = threads.getCurrentThreadAllocatedBytes();
+            assertRefused("four bytes at " + place);
+            assertThat(threads.getCurrentThreadAllocatedBytes() - before).isLessThan(whole.length + 100_000);
+        }
+    }
+
+    @Test
+    void saysWhatIsWrongWithTheFile() throws IOException {
+        byte[] damaged = Files.readAllBytes(file);
+        damaged[damaged.length / 2] ^= 4;
+        Files.write(file, damaged);
+        assertThatThrownBy(() -> InstrumentedClassCache.at(file, OWNER))
+                .hasMessageMatching("it is damaged: checksum [0-9a-f]+ found, [0-9a-f]+ expected");
+    }
+
+    @Test
+    void orderOfMethodsDoesNotCount() throws IOException {
+        byte[] classFile = bytes(InstrumentedClassCacheTest.class);
+        assertThat(ClassKey.of(ReversedMethods.of(classFile)))
+                .isEqualTo(ClassKey.of(classFile))
+                .isNotEqualTo(ClassKey.of(bytes(String.class)));
+        assertThat(ReversedMethods.of(classFile)).isNotEqualTo(classFile).hasSameSizeAs(classFile);
+    }
+
+    @Test
+    void keyOfAnythingIsFound() {
+        Random random = new Random(2);
+        for (int length = 0; length < 2_000; length++) {
+            byte[] noClass = new byte[length];
+            random.nextBytes(noClass);
+            assertThat(ClassKey.of(noClass)).isEqualTo(ClassKey.of(noClass.clone()));
+        }
+    }
+
+    private static InstrumentedClass woven(Class<?> type) throws IOException {
+        return new ClassInstrumenter(
+                        new DeliveryPoints(List.of(), List.of(), TestMethods.NONE),
+                        CountingUnit.INSTRUCTIONS,
+                        false,
+                        false,
+                        false)
+                .weave(bytes(type));
+    }
+
+    private static byte[] bytes(Class<?> type) throws IOException {
+        String name = type.getName().substring(type.getName().lastIndexOf('.') + 1) + ".class";
+        try (InputStream in = type.getResourceAsStream(name)) {
+            return in.readAllBytes();
+        }
+    }
+}

@@ -1,0 +1,57 @@
+package dev.postage.report.bench;
+
+import java.time.Duration;
+import java.util.Optional;
+
+/**
+ * How much is measured.
+ *
+ * @param rounds how often each loop runs; by default as often as {@link #TIME} allows, within {@link #FEWEST} and
+ *     {@link #MOST}
+ * @param runSeconds how long each run lasts at least, 1 or more
+ * @param prefetch messages that may be on their way to the consumer, 1 to 65,535
+ */
+public record BenchSettings(Optional<Integer> rounds, int runSeconds, int prefetch) {
+    /** What a person waits for; six minutes with the start of a broker and all else. */
+    static final Duration TIME = Duration.ofSeconds(320);
+
+    /** With fewer no interval is of use. */
+    static final int FEWEST = 3;
+
+    /** More make the interval little smaller. */
+    static final int MOST = 10;
+
+    private static final int USUAL_SECONDS = 5;
+    private static final long FEWEST_MESSAGES = 50_000;
+    private static final long MOST_MESSAGES = 5_000_000;
+    private static final long FEWEST_IN_SHORT_RUNS = 1_000;
+
+    /** A loop may be that much faster than in its probe. */
+    private static final double MARGIN = 1.15;
+
+    /** Messages of a probe: 50,000, fewer when runs are shorter than usual. */
+    long probe() {
+        return Math.max(FEWEST_IN_SHORT_RUNS, Math.min(FEWEST_MESSAGES, FEWEST_MESSAGES * runSeconds / USUAL_SECONDS));
+    }
+
+    /**
+     * Messages of a run: as many as the fastest loop needs the time for, within 50,000 and 5,000,000; with runs shorter than
+     * usual 1,000 are enough.
+     *
+     * @param perSecond of the fastest loop
+     */
+    long messages(double perSecond) {
+        long fewest = runSeconds < USUAL_SECONDS ? FEWEST_IN_SHORT_RUNS : FEWEST_MESSAGES;
+        return Math.max(fewest, Math.min(MOST_MESSAGES, Math.round(perSecond * runSeconds * MARGIN)));
+    }
+
+    /**
+     * How often each loop runs.
+     *
+     * @param roundSeconds how long a round takes
+     * @param leftSeconds what is left of the time for all of them
+     */
+    int rounds(double roundSeconds, double leftSeconds) {
+        return rounds.orElseGet(() -> (int) Math.max(FEWEST, Math.min(MOST, Math.floor(leftSeconds / roundSeconds))));
+    }
+}

@@ -1,0 +1,14 @@
+package dev.postage.report.bench;
+
+/** Is told how far the runs have come. */
+public interface ProgressListener {
+
+    /** So many runs there will be, those that have ended among them; may be corrected later. */
+    void expects(int runs);
+
+    /** A run begins. */
+    void begins(String what, long messages);
+
+    /** The run has ended. */
+    void ends();
+}

@@ -1,0 +1,129 @@
+package dev.postage.report.bench;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.postage.report.bench.result.Delay;
+import dev.postage.report.launch.LaunchException;
+import dev.postage.report.launch.ServiceProcess;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.SplittableRandom;
+import java.util.concurrent.TimeUnit;
+
+/** Broker, feeder and consumer, ready for runs. One thread uses it. */
+public final class Testbed {
+    /** The programs give up much earlier when nothing moves. */
+    private static final Duration RUN_LIMIT = Duration.ofMinutes(20);
+
+    private static final Duration SHORT_LIMIT = Duration.ofMinutes(2);
+
+    private final ServiceProcess consumer;
+    private final ServiceProcess feeder;
+    private final Optional<ServiceProcess> broker;
+    private final ObjectMapper json = new ObjectMapper();
+    private final SplittableRandom random = new SplittableRandom();
+
+    /**
+     * @param consumer carries the messages and times them
+     * @param feeder publishes beside it
+     * @param broker the one both use, unless it runs by itself
+     */
+    public Testbed(ServiceProcess consumer, ServiceProcess feeder, Optional<ServiceProcess> broker) {
+        this.consumer = consumer;
+        this.feeder = feeder;
+        this.broker = broker;
+    }
+
+    /**
+     * What can be measured.
+     *
+     * @throws LaunchException when the consumer does not reach the broker
+     */
+    public Capabilities offer() throws LaunchException, InterruptedException {
+        return read(consumer.order("offer", "look at the broker", SHORT_LIMIT), Capabilities.class);
+    }
+
+    /**
+     * One run.
+     *
+     * @param messages in all
+     * @param head how many wait in the queue before the consumer begins
+     * @param most how many may wait there at any time
+     */
+    record Plan(String queue, String loop, int prefetch, long messages, long head, long most) {}
+
+    /**
+     * How one run went.
+     *
+     * @param headNs how long the head start took
+     * @param run what the consumer said
+     * @param feed what the feeder said
+     */
+    record Outcome(long headNs, Replies.Run run, Replies.Feed feed) {}
+
+    /** Carries messages through a new queue, which is deleted afterwards. */
+    Outcome run(Plan plan) throws LaunchException, InterruptedException {
+        String queue = newQueue();
+        try {
+            long startNs = System.nanoTime();
+            feeder.order(
+                    "feed %s %s %d %d %d".formatted(queue, plan.queue(), plan.messages(), plan.head(), plan.most()),
+                    "publish a head start",
+                    RUN_LIMIT);
+            long headNs = System.nanoTime() - startNs;
+            String run = consumer.order(
+                    "run %s %s %d %d".formatted(plan.loop(), queue, plan.prefetch(), plan.messages()),
+                    "consume " + plan.messages() + " messages",
+                    RUN_LIMIT);
+            return new Outcome(headNs, read(run, Replies.Run.class), read(end(queue), Replies.Feed.class));
+        } catch (LaunchException e) {
+            throw cause(e);
+        }
+    }
+
+    /** Carries messages that are sent at a fixed rate. */
+    Delay delay(Plan plan, long perSecond) throws LaunchException, InterruptedException {
+        String queue = newQueue();
+        long intervalNs = TimeUnit.SECONDS.toNanos(1) / perSecond;
+        try {
+            String start = feeder.order(
+                    "pace %s %s %d %d".formatted(queue, plan.queue(), plan.messages(), intervalNs),
+                    "publish at a fixed rate",
+                    SHORT_LIMIT);
+            String answer = consumer.order(
+                    "delay %s %s %d %d %s %d"
+                            .formatted(plan.loop(), queue, plan.prefetch(), plan.messages(), start, intervalNs),
+                    "consume " + plan.messages() + " messages",
+                    RUN_LIMIT);
+            end(queue);
+            Replies.Delays delays = read(answer, Replies.Delays.class);
+            return new Delay(
+                    perSecond, delays.messages(), delays.p50Ns(), delays.p99Ns(), delays.p999Ns(), delays.maxNs());
+        } catch (LaunchException e) {
+            throw cause(e);
+        }
+    }
+
+    /** A queue that is left after a failure is deleted by the feeder when it ends. */
+    private String end(String queue) throws LaunchException, InterruptedException {
+        return feeder.order("end " + queue, "delete a queue", SHORT_LIMIT);
+    }
+
+    private String newQueue() {
+        return "postage-bench-" + Long.toHexString(random.nextLong());
+    }
+
+    /** A client only sees that its connection is gone. */
+    private LaunchException cause(LaunchException seen) throws InterruptedException {
+        return broker.isPresent() ? broker.get().death().orElse(seen) : seen;
+    }
+
+    private <T> T read(String answer, Class<T> type) throws LaunchException {
+        try {
+            return json.readValue(answer, type);
+        } catch (JsonProcessingException e) {
+            throw new LaunchException("'" + answer + "' found as an answer, expected JSON for " + type.getSimpleName()
+                    + ": use the programs that belong to this Postage");
+        }
+    }
+}

@@ -1,0 +1,142 @@
+package dev.postage.report.bench;
+
+import dev.postage.report.bench.result.Ledger;
+import dev.postage.report.bench.result.Sample;
+import dev.postage.report.launch.LaunchException;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/** Measures scenarios: probes first, then the rounds, then how long messages take below the highest rate. */
+public final class ThroughputBenchmark {
+    private static final long DELAY_SECONDS = 3;
+
+    /** Messages a second when delays are measured; less where a loop manages less than five times as many. */
+    private static final long DELAY_RATE = 2_000;
+
+    private static final int BELOW_HIGHEST = 5;
+
+    private final Testbed stage;
+    private final Capabilities offer;
+    private final BenchSettings effort;
+    private final Ledger ledger;
+    private final ProgressListener watcher;
+    private final Set<String> warm = new HashSet<>();
+    private int runs;
+
+    /**
+     * @param stage where the runs are
+     * @param offer what the consumer said of the broker
+     * @param ledger takes each result as soon as there is one
+     */
+    public ThroughputBenchmark(
+            Testbed stage, Capabilities offer, BenchSettings effort, Ledger ledger, ProgressListener watcher) {
+        this.stage = stage;
+        this.offer = offer;
+        this.effort = effort;
+        this.ledger = ledger;
+        this.watcher = watcher;
+    }
+
+    /**
+     * Measures these scenarios.
+     *
+     * @throws LaunchException when a program or the broker fails; what was measured before is in the ledger
+     */
+    public void measure(List<Capabilities.Scenario> scenarios) throws LaunchException, InterruptedException {
+        long startNs = System.nanoTime();
+        int loops = scenarios.stream().mapToInt(each -> each.loops().size()).sum();
+        watcher.expects(loops * (2 + effort.rounds().orElse(BenchSettings.FEWEST)));
+        List<CalibratedScenario> trials = new ArrayList<>();
+        for (Capabilities.Scenario scenario : scenarios) {
+            ledger.announce(scenario.name(), scenario.queue(), scenario.bodyBytes(), scenario.loops());
+            trials.add(probe(scenario));
+        }
+        double roundSeconds =
+                trials.stream().mapToDouble(CalibratedScenario::roundSeconds).sum();
+        double left =
+                BenchSettings.TIME.toSeconds() - (System.nanoTime() - startNs) / 1e9 - loops * (DELAY_SECONDS + 1);
+        int rounds = effort.rounds(roundSeconds, left);
+        watcher.expects(runs + loops * (rounds + 1));
+        for (int round = 1; round <= rounds; round++) {
+            for (CalibratedScenario trial : trials) {
+                round(trial, round);
+            }
+        }
+        for (CalibratedScenario trial : trials) {
+            delays(trial);
+        }
+        ledger.complete();
+    }
+
+    /**
+     * Runs that are not kept: they compile the code of each loop that has not run before, and tell how many messages take
+     * the time that is wanted. The first loop runs for each scenario.
+     */
+    private CalibratedScenario probe(Capabilities.Scenario scenario) throws LaunchException, InterruptedException {
+        long messages = effort.probe();
+        long head = Math.min(messages, offer.mostBacklog());
+        double consumed = 0;
+        double fed = 0;
+        for (String loop : scenario.loops()) {
+            if (warm.add(loop) || consumed == 0) {
+                Testbed.Outcome outcome = run(scenario, loop, messages, head, "probe of ");
+                consumed = Math.max(consumed, outcome.run().latePerSecond());
+                fed = Math.max(fed, head * 1e9 / outcome.headNs());
+            }
+        }
+        return CalibratedScenario.of(scenario, effort, consumed, fed, offer.mostBacklog());
+    }
+
+    private void round(CalibratedScenario trial, int round) throws LaunchException, InterruptedException {
+        for (String loop : trial.order(round)) {
+            Testbed.Outcome outcome =
+                    run(trial.scenario(), loop, trial.messages(), trial.head(), "round " + round + ", ");
+            ledger.add(trial.scenario().name(), loop, sample(round, outcome.run(), outcome.feed()));
+        }
+    }
+
+    private static Sample sample(int round, Replies.Run run, Replies.Feed feed) {
+        return new Sample(
+                round,
+                run.messages(),
+                run.windowNs(),
+                run.cpuNs(),
+                run.busyNs(),
+                run.allocatedBytes(),
+                run.collectionNs(),
+                feed.messages(),
+                feed.activeNs(),
+                feed.lowestBacklog(),
+                feed.emptyNs());
+    }
+
+    private Testbed.Outcome run(Capabilities.Scenario scenario, String loop, long messages, long head, String what)
+            throws LaunchException, InterruptedException {
+        begin(what + scenario.name() + " " + loop, messages);
+        Testbed.Outcome outcome = stage.run(plan(scenario, loop, messages, head));
+        watcher.ends();
+        return outcome;
+    }
+
+    private void delays(CalibratedScenario trial) throws LaunchException, InterruptedException {
+        String name = trial.scenario().name();
+        long perSecond = Math.max(1, Math.min(DELAY_RATE, ledger.slowestPerSecond(name) / BELOW_HIGHEST));
+        for (String loop : trial.scenario().loops()) {
+            long messages = perSecond * DELAY_SECONDS;
+            begin("delays, " + name + " " + loop, messages);
+            ledger.add(name, loop, stage.delay(plan(trial.scenario(), loop, messages, 0), perSecond));
+            watcher.ends();
+        }
+    }
+
+    private void begin(String what, long messages) {
+        runs++;
+        watcher.begins(what, messages);
+    }
+
+    private Testbed.Plan plan(Capabilities.Scenario scenario, String loop, long messages, long head) {
+        return new Testbed.Plan(scenario.queue(), loop, effort.prefetch(), messages, head, offer.mostBacklog());
+    }
+}

@@ -1,0 +1,28 @@
+package dev.postage.report.bench.page;
+
+import dev.postage.report.bench.result.Limit;
+import dev.postage.report.bench.result.ScenarioResult;
+
+/** Says what held the messages back. */
+final class BottleneckFormatter {
+    private BottleneckFormatter() {}
+
+    static String of(ScenarioResult scenario) {
+        Limit limit = scenario.limit();
+        String loop = scenario.loops().get(0).name();
+        String waited = loop + " waited for messages " + ThroughputNumbers.share(limit.idleShare()) + " of the time";
+        if (limit.feederBound()) {
+            return "Feeder-bound: the queue was empty " + ThroughputNumbers.share(limit.emptyShare())
+                    + " of the time because the feeder was behind; the rates are the feeder's.";
+        }
+        if (limit.brokerBound()) {
+            return "Broker-bound: " + waited + " while the queue was not empty; loops may differ by more than shows.";
+        }
+        if (limit.roundTripBound()) {
+            return "Broker-bound: round trips take " + ThroughputNumbers.micros(limit.roundTripNsPerMessage())
+                    + " µs of each message, half of its time or more; a larger prefetch would help.";
+        }
+        return "Neither broker nor feeder held " + loop + " back: " + waited + ", round trips take "
+                + ThroughputNumbers.micros(limit.roundTripNsPerMessage()) + " µs of each message.";
+    }
+}

@@ -1,0 +1,52 @@
+package dev.postage.report.cli;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.lang.ProcessBuilder.Redirect;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Locale;
+
+/** The streams of this process at which a person may look. */
+enum StandardStream {
+    OUT(1),
+    ERR(2);
+
+    /** Names those that are terminals, set by the start script, which can ask for each. */
+    private static final String KNOWN = "postage.terminals";
+
+    private final int descriptor;
+
+    StandardStream(int descriptor) {
+        this.descriptor = descriptor;
+    }
+
+    boolean isTerminal() {
+        String known = System.getProperty(KNOWN);
+        return known == null ? looksLikeOne() : known.contains(name().toLowerCase(Locale.ROOT));
+    }
+
+    /** Rows and columns, as in {@code 24 80}; empty where nothing tells. */
+    String size() {
+        // the program asks the terminal behind its input
+        ProcessBuilder stty = new ProcessBuilder("/bin/sh", "-c", "exec stty size <&2").redirectError(Redirect.INHERIT);
+        try (InputStream answer = stty.start().getInputStream()) {
+            return new String(answer.readAllBytes(), StandardCharsets.US_ASCII).strip();
+        } catch (IOException e) {
+            return "";
+        }
+    }
+
+    /** Linux says it of each stream; elsewhere the JDK says it of the input and {@code OUT} together. */
+    @SuppressWarnings("SystemConsoleNull") // with the property there is no console for files in any version
+    private boolean looksLikeOne() {
+        try {
+            Path device = Files.readSymbolicLink(Path.of("/proc/self/fd", Integer.toString(descriptor)));
+            return device.startsWith("/dev/pts") || device.toString().startsWith("/dev/tty");
+        } catch (IOException | UnsupportedOperationException e) {
+            System.setProperty("jdk.console", "java.base");
+            return System.console() != null;
+        }
+    }
+}

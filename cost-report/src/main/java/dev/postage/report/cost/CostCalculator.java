@@ -1,0 +1,129 @@
+package dev.postage.report.cost;
+
+import dev.postage.report.runs.Counts;
+import dev.postage.report.runs.Run;
+import dev.postage.report.runs.RunSet;
+import dev.postage.report.runs.Tally;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.stream.IntStream;
+
+/** Turns the measurements of one scenario into its cost. */
+final class CostCalculator {
+
+    private final List<RunSet> measurements;
+    private final List<Tally> steady;
+    private final Owners owners;
+
+    CostCalculator(List<RunSet> measurements, Owners owners) {
+        requireAlike(measurements);
+        this.measurements = List.copyOf(measurements);
+        this.steady = measurements.stream().map(RunSet::steady).toList();
+        this.owners = owners;
+    }
+
+    Cost cost(Scenario scenario) {
+        Exactness exactness = new ExactnessCheck(measurements, steady).exactness();
+        if (scenario.expectation() != Expectation.OPEN || exactness instanceof Exactness.Once) {
+            return told(scenario, exactness);
+        }
+        PerJvmCosts each = PerJvmCosts.of(measurements);
+        boolean agreed = exactness instanceof Exactness.Identical;
+        Cost cost = agreed ? told(scenario, exactness) : fromEachJvm(scenario, exactness, each);
+        if (!each.middle() || followsNumberOfMessages(exactness)) {
+            return cost;
+        }
+        Cost other = fromEachJvm(scenario, exactness, agreed ? each : PerJvmCosts.ofSecondHalves(measurements));
+        return cost.spread().overlaps(other.spread()) ? cost : cost.withOtherWindow(other);
+    }
+
+    private static boolean followsNumberOfMessages(Exactness exactness) {
+        return exactness instanceof Exactness.Differing differing
+                && differing.methods().stream().allMatch(method -> method.cause() == Cause.NUMBER_OF_MESSAGES);
+    }
+
+    /** The median of what each JVM counted by itself, which needs no agreement on whole runs. */
+    private Cost fromEachJvm(Scenario scenario, Exactness whole, PerJvmCosts each) {
+        boolean byNumber = followsNumberOfMessages(whole);
+        List<Tally> tallies = each.tallies();
+        int middle = middle(tallies);
+        Tally tally = tallies.get(middle);
+        RunSet runs = measurements.get(middle % measurements.size());
+        Figures difference = Figures.of(runs);
+        Figures figures =
+                new Figures(runs.messages(), tally.total(), difference.cold(), difference.run(), difference.metrics());
+        Exactness.Comparison comparison = each.middle()
+                ? Exactness.Comparison.ofMiddle(measurements.size(), tallies.size(), runs.messages())
+                : new Exactness.Comparison(tallies.size(), 2 * tallies.size(), OptionalLong.empty());
+        Exactness exactness = ExactnessCheck.differing(comparison, runs.messages(), tallies)
+                .map(Exactness.class::cast)
+                .orElseGet(() -> byNumber ? whole : new Exactness.Identical(comparison));
+        List<Counts> values = new ArrayList<>(tallies.stream().map(Tally::total).toList());
+        if (byNumber) {
+            // what it costs in a run of fewer messages is as true
+            values.addAll(PerJvmCosts.ofSmallerRuns(measurements));
+        }
+        return new Cost(
+                scenario,
+                figures,
+                tally.methods(),
+                tally.types(),
+                owners.split(tally.methods()),
+                owners.split(runs.cold().whole().methods()),
+                exactness,
+                Optional.empty(),
+                runs,
+                measurements.size() == 1
+                        ? List.of(figures)
+                        : measurements.stream().map(Figures::of).toList(),
+                Spread.of(values));
+    }
+
+    private Cost told(Scenario scenario, Exactness exactness) {
+        int middle = middle(steady);
+        Tally tally = steady.get(middle);
+        return new Cost(
+                scenario,
+                Figures.of(measurements.get(middle)),
+                tally.methods(),
+                tally.types(),
+                owners.split(tally.methods()),
+                owners.split(measurements.get(middle).cold().whole().methods()),
+                exactness,
+                Linearity.of(measurements, !(exactness instanceof Exactness.Differing)),
+                withAllDisturbed(middle),
+                measurements.stream().map(Figures::of).toList());
+    }
+
+    /** The runs of one measurement, and whatever was left out of any. */
+    private RunSet withAllDisturbed(int index) {
+        RunSet runs = measurements.get(index);
+        List<Run> disturbed =
+                measurements.stream().flatMap(set -> set.disturbed().stream()).toList();
+        return new RunSet(runs.runs(), runs.further(), runs.controls(), disturbed, runs.oneJvm());
+    }
+
+    private static int middle(List<Tally> tallies) {
+        List<Integer> byCost = IntStream.range(0, tallies.size())
+                .boxed()
+                .sorted(Comparator.comparing(index -> tallies.get(index).total(), Counts.BY_COST))
+                .toList();
+        return byCost.get((byCost.size() - 1) / 2);
+    }
+
+    private static void requireAlike(List<RunSet> measurements) {
+        List<List<Long>> numbers =
+                measurements.stream().map(CostCalculator::deliveries).distinct().toList();
+        if (numbers.size() != 1) {
+            throw new IllegalArgumentException(
+                    "measurements with deliveries " + numbers + " found, expected one or more with the same ones");
+        }
+    }
+
+    private static List<Long> deliveries(RunSet runs) {
+        return runs.all().stream().map(Run::n).toList();
+    }
+}

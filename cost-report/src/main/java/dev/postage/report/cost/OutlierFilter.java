@@ -1,0 +1,38 @@
+package dev.postage.report.cost;
+
+import dev.postage.report.runs.Run;
+import dev.postage.report.runs.RunSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Leaves out the one JVM that was disturbed, as happens on a busy machine: where it alone counted something else, at least
+ * three others agree against it.
+ */
+public final class OutlierFilter {
+    private OutlierFilter() {}
+
+    /** Whether all runs that control each other counted the same. */
+    public static boolean agreed(RunSet runs) {
+        return new ExactnessCheck(List.of(runs), List.of(runs.steady())).exactness() instanceof Exactness.Identical;
+    }
+
+    /** The runs without the one that alone counted something else; nothing when there is no such run. */
+    public static Optional<RunSet> of(RunSet runs) {
+        return Stream.concat(runs.repeated(runs.lower()).stream(), runs.largest().stream())
+                .flatMap(run -> without(runs, run).stream())
+                .findFirst();
+    }
+
+    private static Optional<RunSet> without(RunSet runs, Run disturbed) {
+        return runs.without(disturbed).filter(OutlierFilter::isControlled).filter(OutlierFilter::agreed);
+    }
+
+    /** The smaller run is held against the first deliveries of the larger ones, where deliveries are seen. */
+    private static boolean isControlled(RunSet runs) {
+        return runs.largest().size() > 1
+                && (runs.upper().window().isPresent()
+                        || runs.repeated(runs.lower()).size() > 1);
+    }
+}

@@ -1,0 +1,65 @@
+package dev.postage.report.cost;
+
+import dev.postage.report.runs.Counts;
+import dev.postage.report.runs.Middle;
+import dev.postage.report.runs.Run;
+import dev.postage.report.runs.RunSet;
+import dev.postage.report.runs.Tally;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * The steady cost as each JVM by itself says it: the messages in the middle of its run, where the program's start and the end
+ * of its input have no part. Without a delivery point, and where the last messages are of another kind, each needs a smaller
+ * run beside it.
+ *
+ * @param tallies one for each JVM, or for each two
+ * @param middle whether they are of the middle
+ */
+record PerJvmCosts(List<Tally> tallies, boolean middle) {
+
+    static PerJvmCosts of(List<RunSet> measurements) {
+        long messages = measurements.get(0).messages();
+        List<Run> largest =
+                measurements.stream().flatMap(runs -> runs.largest().stream()).toList();
+        List<Tally> middles = largest.stream()
+                .flatMap(run -> run.middle().stream())
+                .filter(middle -> middle.messages() == messages && middle.goesOn())
+                .map(Middle::tally)
+                .toList();
+        return middles.size() == largest.size() ? new PerJvmCosts(middles, true) : ofSecondHalves(measurements);
+    }
+
+    /** What each of the largest runs cost more than a smaller one. */
+    static PerJvmCosts ofSecondHalves(List<RunSet> measurements) {
+        return new PerJvmCosts(
+                measurements.stream().flatMap(PerJvmCosts::differences).toList(), false);
+    }
+
+    /** What as many messages would cost if they cost what those in the middle of the smaller runs do. */
+    static List<Counts> ofSmallerRuns(List<RunSet> measurements) {
+        long messages = measurements.get(0).messages();
+        return measurements.stream()
+                .flatMap(runs -> runs.repeated(runs.lower()).stream())
+                .flatMap(run -> run.middle().stream())
+                .map(middle -> scaled(middle.tally().total(), messages, middle.messages()))
+                .toList();
+    }
+
+    private static Counts scaled(Counts counts, long messages, long measured) {
+        return counts.map(value -> Math.multiplyExact(value, messages) / measured);
+    }
+
+    private static Stream<Tally> differences(RunSet runs) {
+        List<Run> larger = runs.largest();
+        List<Run> smaller = runs.repeated(runs.lower());
+        List<Tally> differences = new ArrayList<>();
+        for (int i = 0; i < larger.size(); i++) {
+            Tally beside = smaller.get(Math.min(i, smaller.size() - 1)).measured();
+            Tally own = larger.get(i).beginnings().get(runs.lower().n());
+            differences.add(larger.get(i).measured().minus(runs.oneJvm() && own != null ? own : beside));
+        }
+        return differences.stream();
+    }
+}

@@ -1,0 +1,24 @@
+package dev.postage.report.document;
+
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.databind.DeserializationContext;
+import com.fasterxml.jackson.databind.JsonDeserializer;
+import com.fasterxml.jackson.databind.JsonMappingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.math.BigDecimal;
+
+/** Reads numbers that can be written without an exponent in few digits. */
+final class DecimalDeserializer extends JsonDeserializer<BigDecimal> {
+    private static final int MOST_DIGITS = 40;
+
+    @Override
+    public BigDecimal deserialize(JsonParser parser, DeserializationContext context) throws IOException {
+        JsonNode node = context.readTree(parser);
+        BigDecimal number = node.isNumber() ? node.decimalValue() : BigDecimal.ZERO;
+        if (!node.isNumber() || number.precision() > MOST_DIGITS || Math.abs((long) number.scale()) > MOST_DIGITS) {
+            throw JsonMappingException.from(parser, "a number of at most " + MOST_DIGITS + " digits");
+        }
+        return number;
+    }
+}

@@ -1,0 +1,233 @@
+package dev.postage.report.document;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonInclude.Include;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonPropertyOrder;
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.JsonSubTypes;
+import com.fasterxml.jackson.annotation.JsonTypeInfo;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import com.fasterxml.jackson.annotation.JsonValue;
+import com.fasterxml.jackson.annotation.Nulls;
+import com.fasterxml.jackson.databind.EnumNamingStrategies.KebabCaseStrategy;
+import com.fasterxml.jackson.databind.annotation.EnumNaming;
+import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
+import com.fasterxml.jackson.databind.module.SimpleModule;
+import dev.postage.report.cost.Amount;
+import dev.postage.report.cost.Cause;
+import dev.postage.report.cost.Disturbance;
+import dev.postage.report.cost.Exactness;
+import dev.postage.report.cost.Expectation;
+import dev.postage.report.cost.Linearity;
+import dev.postage.report.cost.Loop;
+import dev.postage.report.cost.Measure;
+import dev.postage.report.cost.MethodChange;
+import dev.postage.report.cost.MethodSpread;
+import dev.postage.report.runs.Counts;
+import dev.postage.report.runs.Coverage;
+import dev.postage.report.runs.MethodKey;
+import dev.postage.report.runs.ThreadTotals;
+import dev.postage.report.runs.Unit;
+import dev.postage.report.verdict.Allowance;
+import dev.postage.report.verdict.Bound;
+import dev.postage.report.verdict.Limit;
+import dev.postage.report.verdict.LimitCheck;
+import dev.postage.report.verdict.MethodGrowth;
+import dev.postage.report.verdict.Origin;
+import dev.postage.report.verdict.ReplacedLimit;
+import dev.postage.report.verdict.Verdict.Obstacle;
+import java.math.BigDecimal;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.SortedMap;
+
+/**
+ * The JSON of values that other packages own: each record here lends its annotations to the one that has the same
+ * components.
+ */
+final class JsonMixIns {
+    /** Stands for a method among its owner's components, whose own properties include one of that name. */
+    static final String METHOD = "(method)";
+
+    private static final Map<Class<?>, Class<?>> SHAPES = Map.ofEntries(
+            Map.entry(Amount.class, AmountShape.class),
+            Map.entry(Counts.class, CountsShape.class),
+            Map.entry(Allowance.class, AllowanceShape.class),
+            Map.entry(MethodKey.class, MethodShape.class),
+            Map.entry(MethodGrowth.class, GrowthShape.class),
+            Map.entry(MethodSpread.class, SpreadShape.class),
+            Map.entry(MethodChange.class, ChangeShape.class),
+            Map.entry(Exactness.Suspect.class, SuspectShape.class),
+            Map.entry(Disturbance.class, DisturbanceShape.class),
+            Map.entry(Linearity.class, LinearityShape.class),
+            Map.entry(ThreadTotals.class, ThreadShape.class),
+            Map.entry(Coverage.class, CoverageShape.class),
+            Map.entry(Coverage.Uncounted.class, UncountedShape.class),
+            Map.entry(Limit.class, LimitShape.class),
+            Map.entry(Bound.AtMost.class, AtMostShape.class),
+            Map.entry(LimitCheck.class, CheckShape.class),
+            Map.entry(Obstacle.OtherThreads.class, OthersShape.class),
+            Map.entry(ReplacedLimit.class, ReplacedShape.class),
+            Map.entry(Origin.class, OriginShape.class),
+            Map.entry(Origin.ConfigurationLine.class, LineShape.class),
+            Map.entry(Obstacle.class, ObstacleShape.class),
+            Map.entry(Obstacle.OtherFingerprint.class, EntriesShape.class),
+            Map.entry(Obstacle.LowerCoverage.class, LowerShape.class),
+            Map.entry(Measure.class, Labelled.class),
+            Map.entry(Unit.class, Labelled.class),
+            Map.entry(Cause.class, Labelled.class));
+
+    private static final List<Class<?>> WORDS = List.of(
+            Loop.class,
+            Expectation.class,
+            LimitCheck.Outcome.class,
+            Obstacle.LowerCoverage.Kind.class,
+            Judgement.Word.class,
+            Certainty.Sameness.class);
+
+    private JsonMixIns() {}
+
+    static void addTo(SimpleModule module) {
+        SHAPES.forEach(module::setMixInAnnotation);
+        WORDS.forEach(words -> module.setMixInAnnotation(words, Words.class));
+    }
+
+    /** {@code NOT_EXACT} is {@code not-exact}. */
+    @EnumNaming(KebabCaseStrategy.class)
+    private interface Words {}
+
+    private interface Labelled {
+        @JsonValue
+        String label();
+    }
+
+    private record AmountShape(long difference, @AtLeast(1) long messages) {}
+
+    private record CountsShape(
+            long instructions,
+            long blocks,
+            long bytes,
+
+            @JsonProperty("metrics") @JsonInclude(Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
+            SortedMap<String, Long> extra) {}
+
+    private record AllowanceShape(
+            @JsonProperty("difference") BigDecimal total,
+            @AtLeast(1) long messages) {}
+
+    private record MethodShape(
+            @JsonProperty("class") String className,
+            @JsonProperty("method") String name,
+            String descriptor) {}
+
+    private record GrowthShape(
+            @JsonUnwrapped @JsonProperty(METHOD) MethodKey method,
+            Counts before,
+            Counts now,
+
+            @JsonProperty("renamedFrom") @JsonInclude(Include.NON_ABSENT)
+            Optional<MethodKey> earlier) {}
+
+    @JsonPropertyOrder({METHOD, "cause"})
+    private record SpreadShape(
+            @JsonUnwrapped @JsonProperty(METHOD) MethodKey method, Counts lowest, Counts highest, Cause cause) {}
+
+    @JsonPropertyOrder({METHOD, "cause"})
+    private record ChangeShape(
+            @JsonUnwrapped @JsonProperty(METHOD) MethodKey method, Counts earlier, Counts later, Cause cause) {}
+
+    private record SuspectShape(
+            @JsonUnwrapped @JsonProperty(METHOD) MethodKey method,
+            Cause cause,
+
+            @JsonProperty("calledIn") @JsonInclude(Include.NON_ABSENT)
+            Optional<String> caller) {}
+
+    private record DisturbanceShape(
+            @AtLeast(1) long deliveries,
+            Counts more,
+            @JsonInclude(Include.NON_ABSENT) Optional<MethodSpread> method) {}
+
+    @JsonPropertyOrder("linear")
+    private record LinearityShape(
+            @AtLeast(2) long first,
+            @AtLeast(1) long messages,
+            Counts earlier,
+            Counts later,
+            List<MethodChange> methods) {
+        @JsonProperty(access = JsonProperty.Access.READ_ONLY)
+        boolean linear() {
+            return methods.isEmpty();
+        }
+    }
+
+    private record ThreadShape(@JsonUnwrapped Counts counts, OptionalLong vmBytes, boolean included) {}
+
+    private record CoverageShape(
+            @AtLeast(0) long classes,
+            @AtLeast(0) long methods,
+            @AtLeast(0) long hiddenCounted,
+            @AtLeast(0) long hiddenUncounted,
+            List<Coverage.Uncounted> excluded,
+            List<Coverage.Uncounted> failed) {}
+
+    private record UncountedShape(@JsonProperty("class") String className, String reason) {}
+
+    private record LimitShape(
+            Measure measure,
+
+            @JsonUnwrapped @JsonDeserialize(using = BoundDeserializer.class)
+            Bound bound,
+
+            Origin origin) {}
+
+    private record AtMostShape(@JsonProperty("atMost") BigDecimal value) {}
+
+    @JsonPropertyOrder({"limit", "outcome"})
+    private record CheckShape(
+            @JsonUnwrapped Limit limit,
+            Amount actual,
+
+            @JsonProperty("baseline") @JsonInclude(Include.NON_ABSENT)
+            Optional<Amount> before,
+
+            @JsonInclude(Include.NON_ABSENT) Optional<Allowance> allowed,
+            LimitCheck.Outcome outcome) {}
+
+    private record ReplacedShape(@JsonProperty("limit") Limit replaced, Limit by, boolean loosened) {}
+
+    @JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "kind")
+    @JsonSubTypes({
+        @JsonSubTypes.Type(name = "command-line", value = Origin.CommandLine.class),
+        @JsonSubTypes.Type(name = "configuration", value = Origin.ConfigurationLine.class),
+        @JsonSubTypes.Type(name = "built-in", value = Origin.BuiltIn.class)
+    })
+    private interface OriginShape {}
+
+    private record LineShape(String file, @AtLeast(1) int line) {}
+
+    @JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "kind")
+    @JsonSubTypes({
+        @JsonSubTypes.Type(name = "other-fingerprint", value = Obstacle.OtherFingerprint.class),
+        @JsonSubTypes.Type(name = "failed-classes", value = Obstacle.FailedClasses.class),
+        @JsonSubTypes.Type(name = "lower-coverage", value = Obstacle.LowerCoverage.class),
+        @JsonSubTypes.Type(name = "other-unit", value = Obstacle.OtherUnit.class),
+        @JsonSubTypes.Type(name = "other-threads", value = Obstacle.OtherThreads.class),
+        @JsonSubTypes.Type(name = "later-work", value = Obstacle.LaterWork.class),
+        @JsonSubTypes.Type(name = "other-messages", value = Obstacle.OtherMessages.class),
+        @JsonSubTypes.Type(name = "unmeasured-metric", value = Obstacle.UnmeasuredMetric.class)
+    })
+    private interface ObstacleShape {}
+
+    private record EntriesShape(@JsonProperty("entries") List<?> differences) {}
+
+    private record OthersShape(
+            @JsonProperty("threads") SortedMap<String, Counts> pools,
+            @AtLeast(1) long messages,
+            List<String> delivering) {}
+
+    private record LowerShape(@JsonProperty("of") Obstacle.LowerCoverage.Kind kind, long before, long now) {}
+}

@@ -1,0 +1,52 @@
+package dev.postage.report.document;
+
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.databind.DeserializationContext;
+import com.fasterxml.jackson.databind.JsonDeserializer;
+import com.fasterxml.jackson.databind.JsonMappingException;
+import dev.postage.report.cost.Cause;
+import dev.postage.report.cost.Measure;
+import dev.postage.report.cost.MetricType;
+import java.io.IOException;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Reads values that are written as their labels.
+ *
+ * @param <T> what a label stands for
+ */
+final class LabelDeserializer<T> extends JsonDeserializer<T> {
+    private final String expected;
+    private final Function<String, Optional<T>> labelled;
+
+    private LabelDeserializer(String expected, Function<String, Optional<T>> labelled) {
+        this.expected = expected;
+        this.labelled = labelled;
+    }
+
+    static LabelDeserializer<Measure> measures() {
+        String labels = Stream.of(MetricType.values()).map(MetricType::syntax).collect(Collectors.joining(", "));
+        return new LabelDeserializer<>("one of " + labels, Measure::labelled);
+    }
+
+    /** A later release may know more causes. */
+    static LabelDeserializer<Cause> causes() {
+        return new LabelDeserializer<>(
+                "text",
+                label -> Stream.of(Cause.values())
+                        .filter(cause -> cause.label().equals(label))
+                        .findFirst()
+                        .or(() -> Optional.of(Cause.UNKNOWN)));
+    }
+
+    @Override
+    public T deserialize(JsonParser parser, DeserializationContext context) throws IOException {
+        Optional<T> value =
+                parser.hasToken(JsonToken.VALUE_STRING) ? labelled.apply(parser.getText()) : Optional.empty();
+        return value.orElseThrow(() -> JsonMappingException.from(parser, expected));
+    }
+}

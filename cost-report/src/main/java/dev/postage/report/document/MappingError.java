@@ -1,0 +1,108 @@
+package dev.postage.report.document;
+
+import com.fasterxml.jackson.annotation.JsonSubTypes;
+import com.fasterxml.jackson.databind.JavaType;
+import com.fasterxml.jackson.databind.JsonMappingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.exc.InvalidTypeIdException;
+import com.fasterxml.jackson.databind.exc.MismatchedInputException;
+import com.fasterxml.jackson.databind.exc.ValueInstantiationException;
+import java.util.Collection;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Says where a value is not what it has to be, what was found there, and what was expected. */
+final class MappingError {
+    private static final String NEXT_STEP = ": write the file anew with --json";
+    private static final String KIND = "kind";
+    private static final int LONGEST_EXCERPT = 40;
+
+    private final JsonMappingException cause;
+    private JsonNode found;
+    private String place = "";
+
+    MappingError(JsonNode root, JsonMappingException cause) {
+        this.cause = cause;
+        this.found = root;
+    }
+
+    DocumentException exception() {
+        for (JsonMappingException.Reference step : cause.getPath()) {
+            if (step.getFieldName() == null) {
+                enter(found.path(step.getIndex()), String.valueOf(step.getIndex()));
+            } else if (!enterProperty(step.getFieldName())) {
+                return missing(step.getFieldName());
+            }
+        }
+        if (cause instanceof ValueInstantiationException broken) {
+            return problem(broken.getCause().getMessage());
+        }
+        if (cause instanceof InvalidTypeIdException unknown) {
+            return enterProperty(KIND) ? wrong(kinds(unknown.getBaseType())) : missing(KIND);
+        }
+        return wrong(expected());
+    }
+
+    /** Whether there is one. */
+    private boolean enterProperty(String name) {
+        boolean known = found.hasNonNull(name);
+        if (known) {
+            enter(found.path(name), name);
+        }
+        return known;
+    }
+
+    private void enter(JsonNode child, String name) {
+        found = child;
+        place += "/" + name;
+    }
+
+    private DocumentException missing(String name) {
+        return problem("no '" + name + "' found, expected one");
+    }
+
+    private DocumentException wrong(String expected) {
+        return problem(excerpt() + " found, expected " + expected);
+    }
+
+    private DocumentException problem(String sentence) {
+        return new DocumentException(place.isEmpty() ? "/" : place, sentence + NEXT_STEP);
+    }
+
+    private String excerpt() {
+        if (found.isContainerNode()) {
+            return found.isArray() ? "a list" : "an object";
+        }
+        String text = found.toString();
+        return text.length() <= LONGEST_EXCERPT ? text : text.substring(0, LONGEST_EXCERPT) + "...";
+    }
+
+    /** Our own readers say it, Jackson's know the type. */
+    private String expected() {
+        Class<?> type = cause instanceof MismatchedInputException mismatch ? mismatch.getTargetType() : null;
+        if (type == null) {
+            return cause.getOriginalMessage();
+        }
+        if (type.isEnum()) {
+            return oneOf(Stream.of(type.getEnumConstants())
+                    .map(word -> DocumentMapper.JSON.convertValue(word, String.class)));
+        }
+        if (Collection.class.isAssignableFrom(type)) {
+            return "a list";
+        }
+        return type == String.class ? "text" : type == boolean.class ? "true or false" : "an object";
+    }
+
+    private static String kinds(JavaType type) {
+        JsonSubTypes kinds = DocumentMapper.JSON
+                .getDeserializationConfig()
+                .introspectClassAnnotations(type)
+                .getClassInfo()
+                .getAnnotation(JsonSubTypes.class);
+        return oneOf(Stream.of(kinds.value()).map(JsonSubTypes.Type::name));
+    }
+
+    private static String oneOf(Stream<String> words) {
+        return words.collect(Collectors.joining(", ", "one of ", ""));
+    }
+}

@@ -1,0 +1,100 @@
+package dev.postage.report.launch;
+
+import java.io.IOException;
+import java.nio.file.DirectoryIteratorException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.FileVisitResult;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.nio.file.SimpleFileVisitor;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.nio.file.attribute.UserPrincipal;
+import java.security.SecureRandom;
+import java.util.HexFormat;
+
+/**
+ * A folder for counts files that is removed with all it holds when the command ends. What a killed command has left is
+ * removed by the next one of the same user.
+ */
+public final class TempFolder {
+    private static final String PREFIX = "postage-";
+    private static final int RANDOM_BYTES = 8;
+    private static final String ALL = PREFIX + "?".repeat(2 * RANDOM_BYTES);
+
+    private TempFolder() {}
+
+    private record Made(Path folder, FolderLock lock) {}
+
+    /**
+     * Makes the folder, readable by its owner only. Its name is always of the same length, so that a measured program
+     * that looks at its own flags does the same work in each run.
+     *
+     * @throws LaunchException when it cannot be made
+     */
+    public static Path make(Cleanup cleanup) throws LaunchException {
+        Path parent = Path.of(System.getProperty("java.io.tmpdir"));
+        return cleanup.hold(() -> made(parent), TempFolder::remove).value().folder();
+    }
+
+    private static Made made(Path parent) throws LaunchException {
+        byte[] random = new byte[RANDOM_BYTES];
+        new SecureRandom().nextBytes(random);
+        try {
+            Path folder =
+                    PrivateFolder.make(parent.resolve(PREFIX + HexFormat.of().formatHex(random)));
+            Made made = new Made(folder, FolderLock.take(folder));
+            removeAbandoned(parent, Files.getOwner(folder));
+            return made;
+        } catch (IOException e) {
+            throw new LaunchException("the folder for counts files cannot be made: " + e.getMessage());
+        }
+    }
+
+    private static void removeAbandoned(Path parent, UserPrincipal owner) throws IOException {
+        try (DirectoryStream<Path> folders = Files.newDirectoryStream(parent, ALL)) {
+            for (Path folder : folders) {
+                if (Files.isDirectory(folder, LinkOption.NOFOLLOW_LINKS)
+                        && owner.equals(Files.getOwner(folder, LinkOption.NOFOLLOW_LINKS))
+                        && FolderLock.isAbandoned(folder)) {
+                    removeAll(folder);
+                }
+            }
+        } catch (IOException | DirectoryIteratorException e) {
+            // another command removes the same, or it is left to the next one
+        }
+    }
+
+    private static void remove(Made made) {
+        made.lock().close();
+        removeAll(made.folder());
+    }
+
+    private static void removeAll(Path folder) {
+        try {
+            Files.walkFileTree(folder, new Removal());
+        } catch (IOException gone) {
+            // what cannot be removed is in the folder for temporary files, which the system empties
+        }
+    }
+
+    /** Removes files before the folder that holds them; another command may be doing the same. */
+    private static final class Removal extends SimpleFileVisitor<Path> {
+        @Override
+        public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) throws IOException {
+            Files.deleteIfExists(file);
+            return FileVisitResult.CONTINUE;
+        }
+
+        @Override
+        public FileVisitResult visitFileFailed(Path file, IOException gone) {
+            return FileVisitResult.CONTINUE;
+        }
+
+        @Override
+        public FileVisitResult postVisitDirectory(Path folder, IOException failure) throws IOException {
+            Files.deleteIfExists(folder);
+            return FileVisitResult.CONTINUE;
+        }
+    }
+}

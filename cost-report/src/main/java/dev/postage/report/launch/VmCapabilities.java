@@ -1,0 +1,77 @@
+package dev.postage.report.launch;
+
+import dev.postage.agent.flags.FastMode;
+import dev.postage.agent.flags.Flag;
+import dev.postage.agent.flags.InterpreterOnlyException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * What the VM of an installation can be counted with, found out once for each. Threads: any.
+ *
+ * @param fast the fast mode; empty when it is not known to be exact there
+ * @param reason why it is not, as a clause; empty when it is
+ * @param name of a VM that cannot be counted with at all; empty for HotSpot
+ */
+record VmCapabilities(Optional<FastMode> fast, String reason, Optional<String> name) {
+    private static final Map<JavaHome, VmCapabilities> DONE = new ConcurrentHashMap<>();
+    private static final Duration LIMIT = Duration.ofSeconds(30);
+    private static final List<String> HOTSPOT = List.of("HotSpot", "OpenJDK");
+
+    static VmCapabilities of(JavaHome java) {
+        return DONE.computeIfAbsent(java, VmCapabilities::made);
+    }
+
+    private static VmCapabilities made(JavaHome java) {
+        try {
+            FastMode mode = FastMode.of(java.home(), java.feature());
+            // what was read is right where the VM starts with it, which is known of the names listed for a release
+            boolean listed = FastMode.knows(java.feature())
+                    && FastMode.intrinsics(java.feature()).equals(mode.intrinsics());
+            return listed ? exact(mode) : tried(java, mode);
+        } catch (InterpreterOnlyException e) {
+            return new VmCapabilities(Optional.empty(), e.getMessage(), otherName(version(java, List.of())));
+        }
+    }
+
+    /** What a VM that starts calls itself; one that does not, because the system refuses it memory, tells nothing. */
+    private static Optional<String> otherName(PlainRunner.Attempt version) {
+        if (!version.started() || version.lines().isEmpty()) {
+            return Optional.empty();
+        }
+        String last = version.lines().get(version.lines().size() - 1);
+        return Optional.of(last.replaceAll(" \\(build .*", ""))
+                .filter(name -> HOTSPOT.stream().noneMatch(name::contains));
+    }
+
+    private static VmCapabilities exact(FastMode mode) {
+        return new VmCapabilities(Optional.of(mode), "", Optional.empty());
+    }
+
+    private static VmCapabilities tried(JavaHome java, FastMode mode) {
+        PlainRunner.Attempt attempt =
+                version(java, mode.flags().stream().map(Flag::word).toList());
+        return attempt.started()
+                ? exact(mode)
+                : new VmCapabilities(
+                        Optional.empty(),
+                        "it does not start with that mode's flags, " + FailureReason.of(attempt.lines()),
+                        Optional.empty());
+    }
+
+    private static PlainRunner.Attempt version(JavaHome java, List<String> options) {
+        PlainJvm jvm = new PlainJvm(java, Map.of(), Path.of(System.getProperty("java.io.tmpdir")));
+        try (Cleanup cleanup = new Cleanup()) {
+            return new PlainRunner(jvm, Optional.empty(), LIMIT, cleanup).attempt(options);
+        } catch (LaunchException e) {
+            return new PlainRunner.Attempt(false, List.of(e.getMessage()));
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return new PlainRunner.Attempt(false, List.of("interrupted"));
+        }
+    }
+}

@@ -1,0 +1,29 @@
+package dev.postage.report.measure;
+
+import dev.postage.report.launch.LaunchException;
+import dev.postage.report.launch.ScenarioPlan;
+import dev.postage.report.launch.ScenarioRunner;
+import dev.postage.report.launch.ScenarioRunner.Start;
+import dev.postage.report.runs.Run;
+
+/**
+ * Runs one scenario and tells of it.
+ *
+ * @param runner what runs it
+ * @param plan how
+ * @param listener hears when runs begin and end
+ */
+record NotifyingRunner(ScenarioRunner runner, ScenarioPlan plan, Listener listener) {
+
+    /**
+     * Runs it once.
+     *
+     * @throws LaunchException when the run fails
+     */
+    Run run(long deliveries, Start start) throws LaunchException, InterruptedException {
+        listener.runBegins(plan.name(), deliveries);
+        Run run = runner.run(plan, deliveries, start);
+        listener.runEnds(plan.name(), deliveries);
+        return run;
+    }
+}

@@ -1,0 +1,108 @@
+package dev.postage.report.measure;
+
+import dev.postage.report.cost.Expectation;
+import dev.postage.report.launch.ScenarioPlan;
+import dev.postage.report.launch.ScenarioRunner;
+import dev.postage.report.verdict.ScenarioResult;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.UnaryOperator;
+
+/**
+ * Which scenarios run beside others, and which alone. Where nobody has said that they are independent, exact numbers have to show
+ * it: programs that are in each other's way fail, or count something else in each JVM. For one request.
+ */
+final class Scheduler {
+    private final Request request;
+    private final Listener listener;
+    private final UnaryOperator<ScenarioResult> finished;
+    private final AtomicInteger begun = new AtomicInteger();
+
+    /** @param finished gets each result that is final, on any thread, and hands it back */
+    Scheduler(Request request, Listener listener, UnaryOperator<ScenarioResult> finished) {
+        this.request = request;
+        this.listener = listener;
+        this.finished = finished;
+    }
+
+    /**
+     * Measures all scenarios.
+     *
+     * @param runners as many as may run at once
+     * @return a result for each, in the order of the request
+     */
+    List<ScenarioResult> results(List<ScenarioRunner> runners) throws InterruptedException {
+        boolean tentative = !request.independent()
+                && runners.size() > 1
+                && request.scenarios().stream().filter(Scheduler::mayShare).count() > 1;
+        if (!tentative) {
+            return each(request.independent() ? runners : runners.subList(0, 1), this::once);
+        }
+        List<Optional<ScenarioResult>> tried = each(runners, this::besideOthers);
+        return each(
+                runners.subList(0, 1),
+                (runner, index) ->
+                        tried.get(index).isPresent() ? tried.get(index).get() : alone(runner, index));
+    }
+
+    /** Numbers that vary anyway show no disturbance, and a program that names its own queues may take another's messages. */
+    private static boolean mayShare(PlannedScenario planned) {
+        ScenarioPlan plan = planned.plan();
+        return planned.scenario().expectation() != Expectation.VARIES && (plan.needsQueue() || !plan.needsBroker());
+    }
+
+    /** What is done for the scenario at an index. */
+    @FunctionalInterface
+    private interface Step<R> {
+        R take(ScenarioRunner runner, int index) throws InterruptedException;
+    }
+
+    private <R> List<R> each(List<ScenarioRunner> runners, Step<R> step) throws InterruptedException {
+        List<WorkerPool.Job<ScenarioRunner, R>> jobs = new ArrayList<>();
+        while (jobs.size() < request.scenarios().size()) {
+            int index = jobs.size();
+            jobs.add(runner -> step.take(runner, index));
+        }
+        return new WorkerPool<>(runners).all(jobs);
+    }
+
+    private Optional<ScenarioResult> besideOthers(ScenarioRunner runner, int index) throws InterruptedException {
+        PlannedScenario planned = request.scenarios().get(index);
+        if (!mayShare(planned)) {
+            return Optional.empty();
+        }
+        begin(planned);
+        return runner.withOneDate(
+                        planned.plan(), () -> new ScenarioMeasurement(runner, request, listener).ifExact(planned))
+                .map(finished);
+    }
+
+    private ScenarioResult alone(ScenarioRunner runner, int index) throws InterruptedException {
+        PlannedScenario planned = request.scenarios().get(index);
+        if (!mayShare(planned)) {
+            return once(runner, index);
+        }
+        listener.scenarioRepeats(planned.scenario().name());
+        return measured(runner, planned);
+    }
+
+    private ScenarioResult once(ScenarioRunner runner, int index) throws InterruptedException {
+        PlannedScenario planned = request.scenarios().get(index);
+        begin(planned);
+        return measured(runner, planned);
+    }
+
+    private ScenarioResult measured(ScenarioRunner runner, PlannedScenario planned) throws InterruptedException {
+        return finished.apply(runner.withOneDate(
+                planned.plan(), () -> new ScenarioMeasurement(runner, request, listener).of(planned)));
+    }
+
+    private void begin(PlannedScenario planned) {
+        listener.scenarioBegins(
+                planned.scenario().name(),
+                begun.incrementAndGet(),
+                request.scenarios().size());
+    }
+}

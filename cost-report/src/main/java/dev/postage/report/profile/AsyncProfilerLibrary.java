@@ -1,0 +1,56 @@
+package dev.postage.report.profile;
+
+import dev.postage.report.launch.LaunchException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The native part of async-profiler, which lies in its jar.
+ *
+ * @param system the operating system, as {@code os.name} says it
+ * @param processor its architecture, as {@code os.arch} says it
+ */
+record AsyncProfilerLibrary(String system, String processor) {
+    private static final String FILE = "libasyncProfiler.so";
+    private static final Map<String, String> PROCESSORS =
+            Map.of("amd64", "x64", "x86_64", "x64", "aarch64", "arm64", "arm64", "arm64");
+
+    static AsyncProfilerLibrary ofThisMachine() {
+        return new AsyncProfilerLibrary(System.getProperty("os.name"), System.getProperty("os.arch"));
+    }
+
+    /** For sentences. */
+    String platform() {
+        return system + " on " + processor;
+    }
+
+    /**
+     * Makes it a file that a JVM can load.
+     *
+     * @return empty when there is none for this platform
+     * @throws LaunchException when the file cannot be written
+     */
+    Optional<Path> unpacked(Path folder) throws LaunchException {
+        Path file = folder.resolve(FILE);
+        try (InputStream library =
+                AsyncProfilerLibrary.class.getClassLoader().getResourceAsStream(place() + "/" + FILE)) {
+            if (library == null) {
+                return Optional.empty();
+            }
+            Files.copy(library, file);
+            return Optional.of(file);
+        } catch (IOException e) {
+            throw new LaunchException("async-profiler's library cannot be written to " + file + ": " + e.getMessage());
+        }
+    }
+
+    private String place() {
+        String name = system.toLowerCase(Locale.ROOT);
+        return name.startsWith("mac") ? "macos" : name + "-" + PROCESSORS.getOrDefault(processor, processor);
+    }
+}

@@ -1,0 +1,48 @@
+package dev.postage.report.render.flame;
+
+import dev.postage.report.cost.Amount;
+import dev.postage.report.render.text.MethodNames;
+import dev.postage.report.render.text.Numbers;
+import dev.postage.report.runs.MethodKey;
+
+/** What a picture says of a frame. */
+final class FrameFormatter {
+    private final FlameGraph graph;
+
+    FrameFormatter(FlameGraph graph) {
+        this.graph = graph;
+    }
+
+    /** Names of threads stand in the place of a class, without a method. */
+    static String name(MethodKey method) {
+        return method.name().isEmpty() ? method.className() : MethodNames.of(method);
+    }
+
+    /** Class and method alone. */
+    static String shortName(MethodKey method) {
+        if (method.namesType()) {
+            return method.className().replaceFirst(" .*\\.", " ");
+        }
+        if (method.name().isEmpty()) {
+            return method.className();
+        }
+        return method.className().substring(method.className().lastIndexOf('.') + 1) + "." + method.name();
+    }
+
+    /** The numbers of a frame, or of all. */
+    String numbers(long total, long totalBefore, long all) {
+        Amount now = amount(total);
+        if (graph.comparison().isPresent()) {
+            Amount before = amount(totalBefore);
+            return "per message: " + Numbers.perMessage(before) + " before, " + Numbers.perMessage(now) + " after, "
+                    + Numbers.signed(now.minus(before));
+        }
+        String share = all == 0 ? "" : ", " + Numbers.share(now, amount(all));
+        return Numbers.perMessage(now) + " " + graph.caption().unit() + " per message, " + Numbers.whole(total)
+                + " in all" + share;
+    }
+
+    private Amount amount(long number) {
+        return new Amount(number, graph.messages());
+    }
+}

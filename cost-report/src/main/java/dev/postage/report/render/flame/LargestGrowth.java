@@ -1,0 +1,58 @@
+package dev.postage.report.render.flame;
+
+import dev.postage.report.cost.Amount;
+import dev.postage.report.cost.Metric;
+import dev.postage.report.cost.Owners;
+import dev.postage.report.render.text.MethodNames;
+import dev.postage.report.render.text.Numbers;
+import dev.postage.report.runs.CallTree;
+import dev.postage.report.runs.MethodKey;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/**
+ * Names the place in a program's own code at which most has grown: a method, or its call of a library with all that runs there.
+ *
+ * @param metric what has grown
+ * @param owners know which classes are the program's
+ */
+public record LargestGrowth(Metric metric, Owners owners) {
+
+    /**
+     * One line; empty where nothing has grown in or below the program's methods.
+     *
+     * @param messages that both trees are for, at least 1
+     */
+    public Optional<String> between(CallTree before, CallTree after, long messages) {
+        return byPlace(after.withoutTypes().minus(before.withoutTypes())).entrySet().stream()
+                .filter(place -> !place.getKey().isEmpty() && place.getValue() > 0)
+                .max(Map.Entry.comparingByValue())
+                .map(place -> "Grew most, by " + Numbers.signed(new Amount(place.getValue(), messages)) + " "
+                        + metric.label() + " per message: "
+                        + place.getKey().stream().map(MethodNames::of).collect(Collectors.joining(" calls ")));
+    }
+
+    /** By the last method of the program on each path, and the one behind it. */
+    private Map<List<MethodKey>, Long> byPlace(CallTree difference) {
+        Map<List<MethodKey>, Long> sums = new LinkedHashMap<>();
+        List<List<MethodKey>> places = new ArrayList<>();
+        for (CallTree.Call call : difference.calls()) {
+            List<MethodKey> place = place(call.caller() < 0 ? List.of() : places.get(call.caller()), call.method());
+            places.add(place);
+            sums.merge(place, metric.of(call.self()), Long::sum);
+        }
+        return sums;
+    }
+
+    private List<MethodKey> place(List<MethodKey> ofCaller, MethodKey method) {
+        // what stands for a thread has no descriptor
+        if (!method.descriptor().isEmpty() && owners.ownerOf(method.className()).equals(Owners.APPLICATION)) {
+            return List.of(method);
+        }
+        return ofCaller.size() == 1 ? List.of(ofCaller.get(0), method) : ofCaller;
+    }
+}

@@ -1,0 +1,113 @@
+package dev.postage.report.render.text;
+
+import dev.postage.report.cost.Metric;
+import dev.postage.report.document.Judgement;
+import dev.postage.report.document.Measured;
+import dev.postage.report.document.ReportDocument;
+import dev.postage.report.runs.Fingerprint;
+import dev.postage.report.runs.Observations;
+import dev.postage.report.verdict.LimitCheck;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/** Says which date each program had, and warns where its clock or its fixed seeds matter. */
+public final class ClockNotes {
+    private static final int MAX_NAMES = 5;
+
+    private ClockNotes() {}
+
+    /** One line for each date that programs read; empty if none did. */
+    public static List<String> dates(ReportDocument report) {
+        return grouped(
+                report,
+                measured ->
+                        report.condition(measured, Observations.DATE).filter(date -> !date.equals(Observations.UNREAD)),
+                (names, date) -> names + ": read "
+                        + (date.equals(Observations.FIXED)
+                                ? "a fixed date, " + Observations.FIXED_DATE
+                                        + ", because Postage saw no contact with the outside world."
+                                : "the real date" + PlainText.printable(date.replaceFirst(Observations.REAL, ""))
+                                        + "."));
+    }
+
+    /** What the reader may have to act on, with advice for the command line; empty if there is nothing. */
+    public static List<String> warnings(ReportDocument report) {
+        return warnings(
+                report,
+                measured -> "--save-baseline "
+                        + PlainText.printable(measured.judgement().baselineName()));
+    }
+
+    /**
+     * The same with other advice.
+     *
+     * @param renewal the option that renews a scenario's baseline
+     */
+    public static List<String> warnings(ReportDocument report, Function<Measured, String> renewal) {
+        List<String> lines = new ArrayList<>(grouped(
+                report,
+                measured -> report.condition(measured, Fingerprint.CLOCK)
+                        .filter(clock -> clock.startsWith(Fingerprint.REAL_CLOCK)),
+                (names, clock) -> "The clock of " + names + " was " + PlainText.printable(clock)
+                        + ": what depends on the time may vary."));
+        lines.addAll(grouped(
+                report,
+                measured -> report.condition(measured, Observations.RANDOM),
+                (names, classes) -> names + ": draws the same random numbers in every run, in "
+                        + listed(List.of(classes.split(" ", -1)))
+                        + ". If it stores them as IDs, they collide: add -Djava.util.secureRandomSeed=true to its JVM"
+                        + " options."));
+        lines.addAll(grouped(
+                report,
+                measured ->
+                        Optional.of(measured).filter(ClockNotes::movedByDate).map(renewal),
+                (names, option) ->
+                        names + ": the baseline was recorded when Postage gave every program a fixed date. With"
+                                + " the real date its numbers may have moved, so whole runs are not compared. If the code is"
+                                + " unchanged, renew the baseline with " + option + "."));
+        return lines;
+    }
+
+    private static boolean movedByDate(Measured measured) {
+        return measured.judgement()
+                .baseline()
+                .filter(Judgement.Earlier::dateCorrected)
+                .filter(earlier -> measured.verdict() != Judgement.Word.PASS
+                        || !measured.judgement()
+                                .limits(LimitCheck.Outcome.UNCHECKED)
+                                .isEmpty()
+                        || earlier.steady().stream()
+                                .anyMatch(before -> Stream.of(Metric.values())
+                                        .anyMatch(metric ->
+                                                measured.steady().of(metric).compareTo(before.of(metric)) != 0)))
+                .isPresent();
+    }
+
+    /** One line for all scenarios that have the same value. */
+    private static List<String> grouped(
+            ReportDocument report,
+            Function<Measured, Optional<String>> valueOf,
+            BiFunction<String, String, String> line) {
+        Map<String, List<String>> names = new LinkedHashMap<>();
+        for (Measured measured : report.measured()) {
+            valueOf.apply(measured)
+                    .ifPresent(value -> names.computeIfAbsent(value, first -> new ArrayList<>())
+                            .add(measured.name()));
+        }
+        return names.entrySet().stream()
+                .map(group -> line.apply(listed(group.getValue()), group.getKey()))
+                .toList();
+    }
+
+    private static String listed(List<String> names) {
+        int shown = Math.min(names.size(), MAX_NAMES);
+        return PlainText.printable(String.join(", ", names.subList(0, shown)))
+                + (shown < names.size() ? " and " + (names.size() - shown) + " more" : "");
+    }
+}

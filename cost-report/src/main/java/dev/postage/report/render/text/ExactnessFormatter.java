@@ -1,0 +1,207 @@
+package dev.postage.report.render.text;
+
+import dev.postage.report.cost.Amount;
+import dev.postage.report.cost.Linearity;
+import dev.postage.report.document.Certainty;
+import dev.postage.report.document.Certainty.Proof;
+import dev.postage.report.document.Certainty.Sameness;
+import dev.postage.report.document.Judgement.Word;
+import dev.postage.report.document.Measured;
+import dev.postage.report.document.ReportDocument;
+import dev.postage.report.runs.Counts;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/** The words for how much is known of numbers being the same every time, and what they mean. */
+public final class ExactnessFormatter {
+    private static final String EXACT = "exact";
+    private static final String ONCE = "once";
+    private static final String ONE_JVM = "one JVM";
+    private static final String VARIES = "varies";
+    private static final String VARIES_MEANS = VARIES + ": the same work did not count the same each time";
+    private static final String PROVED = "proved";
+    private static final String NOT_LINEAR = "not linear";
+
+    private ExactnessFormatter() {}
+
+    public static String word(Measured measured) {
+        Certainty certainty = measured.certainty();
+        Proof proof = certainty.proof();
+        if (certainty.exact()) {
+            return proof.linearity().isPresent() ? PROVED : EXACT;
+        }
+        if (proof.jvms() == 0 && proof.measurements() == 1) {
+            return ONCE;
+        }
+        if (isFromOneJvm(measured)) {
+            return ONE_JVM;
+        }
+        if (proof.windows().isPresent()) {
+            return NOT_LINEAR;
+        }
+        boolean repeatable = proof.repeated().equals(Optional.of(Sameness.IDENTICAL));
+        return repeatable && grows(measured).isPresent() ? NOT_LINEAR : VARIES;
+    }
+
+    /** Whether a single JVM was measured, and the parts of its run cost the same. */
+    public static boolean isFromOneJvm(Measured measured) {
+        return measured.certainty().proof().jvms() == 1
+                && measured.causes().differingMethods().isEmpty();
+    }
+
+    /** What each of two windows of the run costs, in a line; empty if they cost the same. */
+    public static Optional<String> windows(Measured measured) {
+        long messages = measured.messages();
+        return measured.certainty()
+                .proof()
+                .windows()
+                .map(windows -> NOT_LINEAR + ": the JVMs agree, but " + messages(messages / 2 + 1, messages) + " cost "
+                        + each(windows.middle(), messages) + " each, and " + messages(messages + 1, messages) + " cost "
+                        + each(windows.secondHalf(), messages)
+                        + ". Measuring more messages usually gets past a warm-up.");
+    }
+
+    private static String each(Counts total, long messages) {
+        return Numbers.perMessage(new Amount(total.instructions(), messages)) + " instructions and "
+                + Numbers.perMessage(new Amount(total.blocks(), messages)) + " objects";
+    }
+
+    /** What {@code one JVM} stands for, in a line. */
+    public static String oneJvm(Proof proof) {
+        return ONE_JVM + ": the same in " + compared(proof) + ", method by method; no second JVM has confirmed it.";
+    }
+
+    /** How later messages cost something else than earlier ones, if they do. */
+    public static Optional<Linearity> grows(Measured measured) {
+        return measured.certainty().proof().linearity().filter(linearity -> !linearity.linear());
+    }
+
+    /** What the words of a table stand for, a line each. */
+    public static List<String> meanings(ReportDocument report) {
+        List<String> lines = new ArrayList<>();
+        add(lines, report, EXACT, proof -> "the same in " + compared(proof));
+        add(lines, report, PROVED, ExactnessFormatter::proof);
+        report.measured().stream()
+                .filter(ExactnessFormatter::isFromOneJvm)
+                .map(measured -> oneJvm(measured.certainty().proof()))
+                .distinct()
+                .forEach(lines::add);
+        varies(report).ifPresent(lines::add);
+        if (any(report, NOT_LINEAR)) {
+            lines.add(NOT_LINEAR + ": the same each time, but later messages cost something else than earlier ones.");
+        }
+        if (any(report, ONCE)) {
+            lines.add("once: measured once, so that nothing shows whether the numbers are the same every time;"
+                    + " --repeat 2 does.");
+        }
+        return lines;
+    }
+
+    /** What {@code varies} stands for and how a command names the causes, in a line; empty where nothing varies. */
+    public static Optional<String> varies(ReportDocument report) {
+        if (!any(report, VARIES)) {
+            return Optional.empty();
+        }
+        boolean named = report.measured().stream()
+                .filter(measured -> word(measured).equals(VARIES))
+                .allMatch(measured -> measured.verdict() == Word.NOT_EXACT);
+        if (!named && report.upgrade().isPresent()) {
+            // there is no command that would measure the same again
+            return report.measured().stream()
+                    .flatMap(measured -> variesIn(measured).stream())
+                    .findFirst();
+        }
+        return Optional.of(VARIES_MEANS + "; "
+                + (named ? "this report" : "postage count --exact, or 'expect: exact' in postage.yaml,")
+                + " names the methods and causes.");
+    }
+
+    /** The same with the method that differs most and the cause, for a test, which has no way to ask for them. */
+    public static Optional<String> variesIn(Measured measured) {
+        String method = measured.causes()
+                .differingMethods()
+                .flatMap(methods -> methods.stream().findFirst())
+                .map(spread -> ", most in " + MethodNames.of(spread.method()))
+                .orElse("");
+        String cause = SpreadFormatter.firstCause(measured)
+                .map(first -> "; usual cause: " + first.label())
+                .orElse("");
+        return word(measured).equals(VARIES) ? Optional.of(VARIES_MEANS + method + cause + ".") : Optional.empty();
+    }
+
+    private static boolean any(ReportDocument report, String word) {
+        return report.measured().stream().anyMatch(measured -> word(measured).equals(word));
+    }
+
+    private static void add(List<String> lines, ReportDocument report, String word, Function<Proof, String> meaning) {
+        String meanings = report.measured().stream()
+                .filter(measured -> word(measured).equals(word))
+                .map(measured -> meaning.apply(measured.certainty().proof()))
+                .distinct()
+                .collect(Collectors.joining(" or "));
+        if (!meanings.isEmpty()) {
+            lines.add(word + ": " + meanings + ", method by method.");
+        }
+    }
+
+    private static String proof(Proof proof) {
+        String linear = proof.linearity()
+                .map(linearity -> "linear (" + earlier(linearity) + " cost what " + later(linearity) + " cost)")
+                .orElse("");
+        String runs = proof.runs().stream().map(Numbers::whole).collect(Collectors.joining(", "));
+        return linear + " and repeated identical (runs of " + runs.replaceFirst(", ([^ ]*)$", " and $1")
+                + " messages, each in " + PlainText.counted(proof.measurements(), "fresh JVM") + ")";
+    }
+
+    public static String earlier(Linearity linearity) {
+        return messages(linearity.first(), linearity.messages());
+    }
+
+    public static String later(Linearity linearity) {
+        return messages(linearity.first() + linearity.messages(), linearity.messages());
+    }
+
+    private static String messages(long first, long number) {
+        return number == 1
+                ? "message " + Numbers.whole(first)
+                : "messages " + Numbers.whole(first) + " to " + Numbers.whole(first + number - 1);
+    }
+
+    /** What was put side by side. */
+    public static String compared(Proof proof) {
+        if (proof.middle().isPresent()) {
+            long messages = proof.middle().getAsLong();
+            return messages(messages / 2 + 1, messages) + " of " + PlainText.counted(proof.jvms(), "fresh JVM");
+        }
+        if (proof.run().isPresent() && proof.jvms() == 1) {
+            return "each later quarter of " + PlainText.counted(proof.run().getAsLong(), "message")
+                    + " in one fresh JVM";
+        }
+        if (proof.run().isPresent()) {
+            return "the run of " + PlainText.counted(proof.run().getAsLong(), "message") + " in "
+                    + PlainText.counted(proof.jvms(), "fresh JVM");
+        }
+        if (proof.deliveries().isPresent()) {
+            return "the first " + PlainText.counted(proof.deliveries().getAsLong(), "message") + " of "
+                    + PlainText.counted(proof.jvms(), "fresh JVM") + all(proof);
+        }
+        return proof.controlled().isEmpty()
+                ? PlainText.counted(proof.measurements(), "measurement")
+                : "the runs of " + controlled(proof, " and ") + " messages, each in 2 fresh JVMs";
+    }
+
+    private static String all(Proof proof) {
+        return switch (proof.controlled().size()) {
+            case 0 -> "";
+            case 1 -> " and in all " + controlled(proof, "") + " of two of them";
+            default -> " and in all " + controlled(proof, " and all ") + " of two each";
+        };
+    }
+
+    private static String controlled(Proof proof, String and) {
+        return proof.controlled().stream().map(Numbers::whole).collect(Collectors.joining(and));
+    }
+}

@@ -1,0 +1,56 @@
+package dev.postage.report.render.text;
+
+import dev.postage.report.verdict.Bound;
+import dev.postage.report.verdict.Limit;
+import dev.postage.report.verdict.LimitCheck;
+import dev.postage.report.verdict.Origin;
+import java.math.BigDecimal;
+import java.util.List;
+
+/** Limits as they are written, and where they were set. */
+public final class LimitFormatter {
+    private LimitFormatter() {}
+
+    public static String limit(Limit limit) {
+        return limit.measure().label() + "<=" + bound(limit.bound());
+    }
+
+    public static String origin(Origin origin) {
+        if (origin instanceof Origin.CommandLine commandLine) {
+            // a limit of a test gives its annotation instead of the text of an option
+            String text = commandLine.text();
+            return PlainText.printable(text.equals("@MessageCost") ? text : "--limit '" + text + "'");
+        }
+        if (origin instanceof Origin.ConfigurationLine line) {
+            return PlainText.printable(line.file() + ":" + line.line());
+        }
+        return "the defaults for baselines";
+    }
+
+    /** How many limits these are, and how many of them nobody set: {@code 3 limits and 2 default limits}. */
+    public static String counted(List<LimitCheck> checks) {
+        long defaults = defaults(checks);
+        String set = PlainText.counted(checks.size() - defaults, "limit");
+        if (defaults == 0) {
+            return set;
+        }
+        return (defaults == checks.size() ? "" : set + " and ") + PlainText.counted(defaults, "default limit");
+    }
+
+    static long defaults(List<LimitCheck> checks) {
+        return checks.stream()
+                .filter(check -> check.limit().origin() instanceof Origin.BuiltIn)
+                .count();
+    }
+
+    private static String bound(Bound bound) {
+        if (bound instanceof Bound.AtMost atMost) {
+            return atMost.value().toPlainString();
+        }
+        Bound.Growth growth = (Bound.Growth) bound;
+        BigDecimal percent = growth.percent();
+        String sign = percent.signum() < 0 ? "-" : "+";
+        String floor = growth.floor().signum() == 0 ? "" : "+" + growth.floor().toPlainString();
+        return sign + percent.abs().toPlainString() + "%" + floor;
+    }
+}

@@ -1,0 +1,27 @@
+package dev.postage.report.upgrade;
+
+import dev.postage.report.launch.LaunchException;
+import dev.postage.report.launch.ScenarioPlan;
+import dev.postage.report.verdict.Judged;
+import dev.postage.report.verdict.ScenarioResult;
+import java.io.PrintStream;
+import java.nio.file.Path;
+import java.util.List;
+
+/** Measures one program as its user has asked for: in which JVM, at which numbers of messages, for how long. */
+public interface ProgramMeter {
+
+    /**
+     * Measures without a limit.
+     *
+     * @param printed gets what the program prints
+     * @throws LaunchException when nothing can be measured; a program that fails is a result
+     */
+    ScenarioResult measure(ScenarioPlan plan, PrintStream printed) throws LaunchException, InterruptedException;
+
+    /** Explains why the numbers of a result must not be compared, and which options help. */
+    List<String> obstacles(Judged result);
+
+    /** The JDK that runs the program. */
+    Path javaHome() throws LaunchException;
+}

@@ -1,0 +1,90 @@
+package dev.postage.report.upgrade;
+
+import dev.postage.report.launch.JavaArguments;
+import dev.postage.report.launch.LaunchException;
+import dev.postage.report.launch.Program;
+import dev.postage.report.launch.ScenarioPlan;
+import dev.postage.report.releases.Jar;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** A program on the jars of a release, before its own classes: what a fat jar holds of the library must not win. */
+final class ProgramOnRelease {
+    private final ScenarioPlan plan;
+    private final JavaArguments java;
+    private final List<Jar> jars;
+
+    ProgramOnRelease(ScenarioPlan plan, List<Jar> jars) {
+        this.plan = plan;
+        this.java = new JavaArguments(plan.program().words());
+        this.jars = jars;
+    }
+
+    /**
+     * All that it needs, jars first.
+     *
+     * @throws LaunchException when another release of one of the jars is there already
+     */
+    List<String> classPath() throws LaunchException {
+        Set<String> brought = jars.stream().map(Jar::artifact).collect(Collectors.toSet());
+        List<String> all =
+                new ArrayList<>(jars.stream().map(jar -> jar.file().toString()).toList());
+        for (String entry : expanded(java.classPath())) {
+            String name = Path.of(entry).getFileName().toString();
+            if (name.endsWith(".jar") && brought.contains(name.replaceFirst("-[0-9].*", ""))) {
+                throw new LaunchException(
+                        "'" + name + "' found on the program's class path, and the releases bring one of"
+                                + " their own: name only what no repository has, such as target/classes");
+            }
+            all.add(entry);
+        }
+        return all;
+    }
+
+    /**
+     * How it is run.
+     *
+     * @param classPath files and folders
+     * @throws LaunchException when it is no class
+     */
+    ScenarioPlan on(List<String> classPath) throws LaunchException {
+        String main = java.mainClass()
+                .orElseThrow(() -> new LaunchException("no main class found behind '--', expected the program's own"
+                        + " classes, as in: -cp target/classes com.example.Main {n}; of a jar that is started by itself"
+                        + " no other library can take the place"));
+        List<String> words = new ArrayList<>(java.otherOptions());
+        words.addAll(List.of("-cp", String.join(File.pathSeparator, classPath), main));
+        words.addAll(java.arguments());
+        Program program = plan.program();
+        return plan.running(new Program(words, program.directory(), program.inputs()));
+    }
+
+    /** The entries with the jars of a folder in the place of its wildcard. */
+    private List<String> expanded(List<String> classPath) throws LaunchException {
+        List<String> entries = new ArrayList<>();
+        for (String entry : classPath) {
+            if (!entry.endsWith("*")) {
+                entries.add(entry);
+                continue;
+            }
+            Path folder = plan.program().directory().resolve(entry.substring(0, entry.length() - 1));
+            try (Stream<Path> files = Files.list(folder)) {
+                files.map(Path::toString)
+                        .filter(file -> file.toLowerCase(Locale.ROOT).endsWith(".jar"))
+                        .sorted()
+                        .forEach(entries::add);
+            } catch (IOException e) {
+                throw new LaunchException("the folder of '" + entry + "' cannot be read: " + e.getMessage());
+            }
+        }
+        return entries;
+    }
+}

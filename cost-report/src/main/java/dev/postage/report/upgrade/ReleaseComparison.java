@@ -1,0 +1,63 @@
+package dev.postage.report.upgrade;
+
+import dev.postage.report.baseline.BaselineFile;
+import dev.postage.report.document.ReportDocument;
+import dev.postage.report.document.Upgrade;
+import dev.postage.report.launch.LaunchException;
+import dev.postage.report.releases.Version;
+import dev.postage.report.verdict.Judge;
+import dev.postage.report.verdict.Judged;
+import dev.postage.report.verdict.Report;
+import dev.postage.report.verdict.ScopedLimit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * What an upgrade costs.
+ *
+ * @param before the earlier release
+ * @param after the later one
+ * @param document the later cost, held against the earlier one
+ */
+public record ReleaseComparison(MeasuredRelease before, MeasuredRelease after, ReportDocument document) {
+
+    /**
+     * Measures both.
+     *
+     * @param limits on the later one; without any those of a comparison with a baseline
+     * @throws LaunchException when a release cannot be had or measured
+     */
+    public static ReleaseComparison of(
+            ReleaseMeasurements releases, String before, String after, List<ScopedLimit> limits)
+            throws LaunchException, InterruptedException {
+        // a release that is not there is told before the other one has been measured
+        releases.jars(before);
+        releases.jars(after);
+        MeasuredRelease old = releases.release(before);
+        MeasuredRelease present = releases.release(after);
+        Judge judge = new Judge(Optional.of(BaselineFile.of(before, List.of(old.cost()))), limits);
+        Judged judged = judge.judge(present.cost(), List.of());
+        JarChanges changes = new JarChanges(old.jars(), present.jars());
+        List<String> notes = new ArrayList<>(changes.notes());
+        variants(new Version(releases.version(before)), new Version(releases.version(after)))
+                .ifPresent(notes::add);
+        notes.addAll(GeneratedCode.notes(releases.user()));
+        notes.addAll(new UpgradeWarnings(old, present).sentences());
+        // the library comes first on the class path, under its new name if it was relocated
+        List<String> named =
+                List.of(old.jars().get(0).artifact(), present.jars().get(0).artifact());
+        Upgrade upgrade = new Upgrade(changes.list(named::contains), notes);
+        return new ReleaseComparison(
+                old,
+                present,
+                ReportDocument.of(new Report(List.of(judged), false)).of(upgrade));
+    }
+
+    private static Optional<String> variants(Version before, Version after) {
+        return before.variant().equals(after.variant())
+                ? Optional.empty()
+                : Optional.of(before + " and " + after + " are different variants of the library, which may account for"
+                        + " part of the change.");
+    }
+}

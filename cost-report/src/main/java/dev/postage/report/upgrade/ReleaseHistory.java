@@ -1,0 +1,52 @@
+package dev.postage.report.upgrade;
+
+import dev.postage.report.baseline.Baseline;
+import dev.postage.report.baseline.Recorded;
+import dev.postage.report.document.ReportDocument;
+import dev.postage.report.launch.LaunchException;
+import dev.postage.report.verdict.Failed;
+import dev.postage.report.verdict.Judged;
+import dev.postage.report.verdict.Report;
+import dev.postage.report.verdict.ScenarioResult;
+import dev.postage.report.verdict.Verdict;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** What a message cost with several releases of a library, each beside the one before. */
+public final class ReleaseHistory {
+    private ReleaseHistory() {}
+
+    /**
+     * Measures them all. One that cannot be had or measured is a result too, and so is what is there when this is interrupted.
+     *
+     * @param versions in ascending order; scenarios are called by them
+     */
+    public static ReportDocument of(ReleaseMeasurements releases, List<String> versions) throws InterruptedException {
+        List<ScenarioResult> results = new ArrayList<>();
+        Optional<MeasuredRelease> before = Optional.empty();
+        for (String version : versions) {
+            try {
+                MeasuredRelease release = releases.release(version);
+                results.add(beside(before, release));
+                before = Optional.of(release);
+            } catch (LaunchException e) {
+                results.add(new Failed(version, e.getMessage()));
+            } catch (InterruptedException e) {
+                if (before.isEmpty()) {
+                    throw e;
+                }
+                results.add(new Failed(version, "stopped before it was measured"));
+                break;
+            }
+        }
+        return ReportDocument.of(new Report(results, false));
+    }
+
+    /** No limit is meant here: that a release costs more is no fault of who looks at it. */
+    private static Judged beside(Optional<MeasuredRelease> before, MeasuredRelease release) {
+        Optional<Baseline> earlier =
+                before.map(known -> new Baseline.Present(known.version(), Recorded.of(known.cost())));
+        return new Judged(release.cost(), earlier, Optional.empty(), List.of(), List.of(), new Verdict.Pass());
+    }
+}

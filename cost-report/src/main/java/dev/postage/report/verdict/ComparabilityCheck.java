@@ -1,0 +1,145 @@
+package dev.postage.report.verdict;
+
+import dev.postage.report.baseline.Recorded;
+import dev.postage.report.baseline.Recorded.CoverageSize;
+import dev.postage.report.cost.Cost;
+import dev.postage.report.cost.Expectation;
+import dev.postage.report.cost.Figures;
+import dev.postage.report.cost.MetricId;
+import dev.postage.report.runs.Counts;
+import dev.postage.report.runs.Coverage;
+import dev.postage.report.runs.Fingerprint;
+import dev.postage.report.runs.Run;
+import dev.postage.report.runs.ThreadFilter;
+import dev.postage.report.runs.Unit;
+import dev.postage.report.verdict.Verdict.Obstacle.LowerCoverage;
+import dev.postage.report.verdict.Verdict.Obstacle.LowerCoverage.Kind;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/** Finds what forbids comparing a cost. */
+final class ComparabilityCheck {
+    private static final String NO_VERSION = "unpackaged";
+
+    /** The fewest classes of its own such an agent ever had in a JVM; there were up to five more. */
+    private static final long LEAST_OWN_CLASSES = 157;
+
+    private ComparabilityCheck() {}
+
+    static List<Verdict.Obstacle> between(Optional<Recorded> recorded, Cost cost, List<Limit> limits) {
+        List<Verdict.Obstacle> obstacles = new ArrayList<>();
+        List<Coverage.Uncounted> failed = failed(cost);
+        if (!failed.isEmpty()) {
+            obstacles.add(new Verdict.Obstacle.FailedClasses(failed));
+        }
+        Unit unit = cost.runs().fingerprint().unit();
+        boolean absolute = limits.stream().anyMatch(limit -> !limit.needsBaseline());
+        if (absolute && unit != Unit.INSTRUCTIONS) {
+            obstacles.add(new Verdict.Obstacle.OtherUnit(unit));
+        }
+        otherThreads(cost).ifPresent(obstacles::add);
+        laterWork(cost).ifPresent(obstacles::add);
+        recorded.ifPresent(before -> addDifferences(before, cost, obstacles));
+        limits.stream()
+                .flatMap(limit -> unmeasured(limit, recorded, cost).stream())
+                .distinct()
+                .forEach(obstacles::add);
+        return List.copyOf(obstacles);
+    }
+
+    /**
+     * Other threads' work for messages, where nobody has said whose work counts. Less than a hundredth of what is counted is no
+     * reason to ask, unless it makes an object for every other message: timers and housekeeping cost something at all times.
+     */
+    private static Optional<Verdict.Obstacle> otherThreads(Cost cost) {
+        Fingerprint conditions = cost.runs().fingerprint();
+        if (!Fingerprint.DELIVERING.equals(conditions.entries().get(Fingerprint.THREADS))) {
+            return Optional.empty();
+        }
+        TreeMap<String, Counts> pools = new TreeMap<>(cost.others());
+        pools.values().removeIf(counts -> !isMuch(counts, cost.figures()));
+        if (pools.isEmpty()) {
+            return Optional.empty();
+        }
+        List<String> delivering = cost.runs().upper().threads().entrySet().stream()
+                .filter(thread -> thread.getValue().included())
+                .map(thread -> ThreadFilter.pool(thread.getKey()))
+                .distinct()
+                .toList();
+        return Optional.of(
+                new Verdict.Obstacle.OtherThreads(pools, cost.figures().messages(), delivering));
+    }
+
+    /** Less than a quarter of the cost is an end like any other: buffers are flushed, connections closed. */
+    private static Optional<Verdict.Obstacle> laterWork(Cost cost) {
+        Counts later = cost.later();
+        boolean asked = cost.scenario().expectation() == Expectation.OPEN
+                || Fingerprint.DELIVERING.equals(
+                        cost.runs().fingerprint().entries().get(Fingerprint.THREADS));
+        return asked && later.instructions() > cost.figures().steady().instructions() / 4
+                ? Optional.of(
+                        new Verdict.Obstacle.LaterWork(later, cost.figures().messages()))
+                : Optional.empty();
+    }
+
+    private static Optional<Verdict.Obstacle> unmeasured(Limit limit, Optional<Recorded> recorded, Cost cost) {
+        MetricId metric = limit.measure().id();
+        if (!cost.metrics().contains(metric)) {
+            return Optional.of(new Verdict.Obstacle.UnmeasuredMetric(metric.label(), false));
+        }
+        return recorded.filter(before ->
+                        limit.needsBaseline() && !before.figures().metrics().contains(metric))
+                .map(before -> new Verdict.Obstacle.UnmeasuredMetric(metric.label(), true));
+    }
+
+    private static boolean isMuch(Counts others, Figures figures) {
+        return others.instructions() > 0
+                && (others.instructions() >= figures.steady().instructions() / 100
+                        || others.blocks() >= Math.max(2, figures.messages() / 2));
+    }
+
+    private static void addDifferences(Recorded before, Cost cost, List<Verdict.Obstacle> obstacles) {
+        List<Fingerprint.Difference> differences =
+                before.fingerprint().obstaclesTo(cost.runs().fingerprint());
+        if (!differences.isEmpty() && OtherBuild.between(before, cost).isEmpty()) {
+            obstacles.add(new Verdict.Obstacle.OtherFingerprint(differences));
+        }
+        CoverageSize then = before.coverage();
+        CoverageSize now = CoverageSize.of(cost.runs());
+        // a module path and other agents create hidden classes while the JVM starts, before Postage's agent can see
+        // them
+        if (!cost.runs().fingerprint().entries().containsKey(Fingerprint.INHERITED_OPTIONS)) {
+            addLower(Kind.HIDDEN, then.hidden(), now.hidden(), obstacles);
+        }
+        addLower(Kind.EXCLUDED, excluded(before), now.excluded(), obstacles);
+        long messages = cost.figures().messages();
+        if (messages != before.figures().messages()) {
+            obstacles.add(new Verdict.Obstacle.OtherMessages(before.figures().messages(), messages));
+        }
+    }
+
+    /** Classes of the program that were left out. Agents that said no version counted their own among them. */
+    private static long excluded(Recorded before) {
+        long excluded = before.coverage().excluded();
+        return NO_VERSION.equals(before.fingerprint().entries().get(Fingerprint.AGENT_VERSION))
+                ? Math.max(0, excluded - LEAST_OWN_CLASSES)
+                : excluded;
+    }
+
+    // Each kind by itself: one class less of the one kind must not hide one more of the other.
+    private static void addLower(Kind kind, long before, long now, List<Verdict.Obstacle> obstacles) {
+        if (now > before) {
+            obstacles.add(new LowerCoverage(kind, before, now));
+        }
+    }
+
+    private static List<Coverage.Uncounted> failed(Cost cost) {
+        return cost.runs().made().stream()
+                .map(Run::coverage)
+                .flatMap(coverage -> coverage.failed().stream())
+                .distinct()
+                .toList();
+    }
+}

@@ -1,0 +1,124 @@
+package dev.postage.report.verdict;
+
+import dev.postage.report.baseline.Recorded;
+import dev.postage.report.cost.Amount;
+import dev.postage.report.cost.Cost;
+import dev.postage.report.cost.Expectation;
+import dev.postage.report.cost.Measure;
+import dev.postage.report.cost.Metric;
+import dev.postage.report.cost.MetricId;
+import dev.postage.report.cost.Phase;
+import dev.postage.report.runs.Observations;
+import dev.postage.report.verdict.LimitCheck.Outcome;
+import java.math.BigDecimal;
+import java.util.Optional;
+
+/**
+ * Holds single limits against a cost. Where JVMs did not measure the same, a limit is held when the highest value is within it,
+ * broken when the lowest is beyond it, and between the two nothing is known.
+ *
+ * <p>A growth is judged against a value that varies as well: what varies by a hundredth of itself at most, or by an object in
+ * every tenth message, has grown when even its lowest value is beyond the highest of before by more than either varies.
+ */
+final class LimitChecker {
+    private static final BigDecimal LITTLE = new BigDecimal("0.01");
+
+    private static final Measure BLOCKS = new Measure(Phase.STEADY, Metric.BLOCKS);
+
+    private LimitChecker() {}
+
+    /** @param build the baseline's, where it is another one */
+    static LimitCheck check(Limit limit, Cost cost, Optional<Recorded> comparable, Optional<OtherBuild> build) {
+        Measure measure = limit.measure();
+        Amount actual = cost.figures().amount(measure);
+        Optional<Amount> before = comparable.map(recorded -> recorded.figures().amount(measure));
+        if (limit.bound() instanceof Bound.AtMost atMost) {
+            Allowance allowed = Allowance.of(atMost);
+            return new LimitCheck(limit, actual, before, Optional.of(allowed), outcome(allowed, cost, measure));
+        }
+        Bound.Growth growth = (Bound.Growth) limit.bound();
+        if (comparable.isEmpty()) {
+            return new LimitCheck(limit, actual, before, Optional.empty(), Outcome.UNCHECKED);
+        }
+        if (measure.phase() != Phase.STEADY
+                && Observations.dateWasCorrected(
+                        comparable.get().fingerprint(), cost.runs().fingerprint())) {
+            // a change in Postage may have moved these
+            return unchecked(limit, cost, comparable.get());
+        }
+        Allowance allowed = Allowance.of(growth, comparable.get().highest(measure));
+        Outcome outcome;
+        if (cost.scenario().expectation() == Expectation.VARIES && limit.origin() instanceof Origin.BuiltIn) {
+            // the user has accepted that the numbers vary, so only growth beyond their spread fails and nothing is
+            // undecided
+            Recorded now = Recorded.of(cost);
+            allowed = allowed.wider(Math.max(
+                    now.spread().width(measure.id()), comparable.get().spread().width(measure.id())));
+            outcome = allowed.permits(now.lowest(measure)) ? Outcome.HELD : Outcome.BROKEN;
+        } else {
+            outcome = outcome(allowed, cost, comparable.get(), limit);
+        }
+        boolean known = build.isEmpty()
+                || outcome == Outcome.UNCHECKED
+                || (measure.phase() == Phase.STEADY && stays(outcome, allowed, cost, measure, build.get()));
+        return known
+                ? new LimitCheck(limit, actual, before, Optional.of(allowed), outcome)
+                : new LimitCheck(limit, actual, before, Optional.empty(), Outcome.UNCHECKED);
+    }
+
+    /** A limit on growth that is listed with both values, but not judged. */
+    static LimitCheck unchecked(Limit limit, Cost cost, Recorded before) {
+        return new LimitCheck(
+                limit,
+                cost.figures().amount(limit.measure()),
+                Optional.of(before.figures().amount(limit.measure())),
+                Optional.empty(),
+                Outcome.UNCHECKED);
+    }
+
+    /** Whether the outcome would be the same with what the JDK's classes cost in the baseline, as far as that can be told. */
+    private static boolean stays(Outcome outcome, Allowance allowed, Cost cost, Measure measure, OtherBuild build) {
+        MetricId metric = measure.id();
+        if (build.same(metric)) {
+            return true;
+        }
+        return outcome == Outcome.HELD
+                ? allowed.permits(more(cost.highest(measure), metric.of(build.less())))
+                : !allowed.permits(more(cost.lowest(measure), -metric.of(build.more())));
+    }
+
+    private static Amount more(Amount amount, long more) {
+        return new Amount(amount.difference() + more, amount.messages());
+    }
+
+    private static Outcome outcome(Allowance allowed, Cost cost, Measure measure) {
+        if (allowed.permits(cost.highest(measure))) {
+            // no message costs less than nothing: such a number is no sign that a limit holds
+            boolean unknown = cost.scenario().expectation() == Expectation.OPEN
+                    && cost.figures().amount(measure).difference() < 0;
+            return unknown ? Outcome.UNCHECKED : Outcome.HELD;
+        }
+        return allowed.permits(cost.lowest(measure)) ? Outcome.UNCHECKED : Outcome.BROKEN;
+    }
+
+    private static Outcome outcome(Allowance allowed, Cost cost, Recorded before, Limit limit) {
+        Measure measure = limit.measure();
+        Outcome strict = outcome(allowed, cost, measure);
+        long width = Math.max(
+                cost.highest(measure).difference() - cost.lowest(measure).difference(),
+                before.highest(measure).difference() - before.lowest(measure).difference());
+        BigDecimal little =
+                BigDecimal.valueOf(before.highest(measure).difference()).abs().multiply(LITTLE);
+        if (measure.equals(BLOCKS)) {
+            little = little.max(BigDecimal.valueOf(cost.figures().messages()).movePointLeft(1));
+        }
+        boolean demandsLess = ((Bound.Growth) limit.bound()).percent().signum() < 0;
+        if (strict == Outcome.HELD
+                || width == 0
+                || demandsLess
+                || BigDecimal.valueOf(width).compareTo(little) > 0) {
+            return strict;
+        }
+        return allowed.wider(width).permits(cost.lowest(measure)) ? Outcome.HELD : Outcome.BROKEN;
+    }
+}

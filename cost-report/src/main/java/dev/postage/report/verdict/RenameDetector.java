@@ -1,0 +1,77 @@
+package dev.postage.report.verdict;
+
+import dev.postage.report.runs.Counts;
+import dev.postage.report.runs.MethodKey;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.BiFunction;
+
+/** Finds methods that are the same under another name, so that their whole cost seems neither to have come nor gone. */
+final class RenameDetector {
+    /** What stands for all others of a package, where a baseline keeps no more. */
+    private static final String ALL_OTHERS = "*";
+
+    /** What tells a method in which the surest way comes first; two that share it and nothing else has are one. */
+    private static final List<BiFunction<MethodKey, Counts, String>> SIGNS = List.of(
+            (method, cost) -> method.className() + " " + numberless(method.name()) + " " + method.descriptor(),
+            (method, cost) -> method.className() + " " + method.name(),
+            (method, cost) -> simple(method.className()) + " " + method.name() + " " + method.descriptor(),
+            (method, cost) -> method.className() + " " + method.descriptor() + " " + cost,
+            (method, cost) -> method.name() + " " + method.descriptor() + " " + cost);
+
+    private final SortedMap<MethodKey, Counts> gone;
+    private final SortedMap<MethodKey, Counts> come;
+    private final Map<MethodKey, MethodKey> earlier = new HashMap<>();
+
+    private RenameDetector(Map<MethodKey, Counts> before, Map<MethodKey, Counts> now) {
+        gone = without(before, now);
+        come = without(now, before);
+    }
+
+    /** The earlier name of each method that has another one, by its name now. */
+    static Map<MethodKey, MethodKey> between(Map<MethodKey, Counts> before, Map<MethodKey, Counts> now) {
+        RenameDetector renames = new RenameDetector(before, now);
+        SIGNS.forEach(renames::pair);
+        return renames.earlier;
+    }
+
+    private static SortedMap<MethodKey, Counts> without(Map<MethodKey, Counts> some, Map<MethodKey, Counts> others) {
+        SortedMap<MethodKey, Counts> left = new TreeMap<>(some);
+        left.keySet().removeAll(others.keySet());
+        left.keySet().removeIf(method -> method.name().equals(ALL_OTHERS) || method.namesType());
+        return left;
+    }
+
+    private void pair(BiFunction<MethodKey, Counts, String> sign) {
+        Map<String, List<MethodKey>> candidates = bySign(gone, sign);
+        bySign(come, sign).forEach((shared, methods) -> {
+            List<MethodKey> before = candidates.getOrDefault(shared, List.of());
+            if (methods.size() == 1 && before.size() == 1) {
+                earlier.put(methods.get(0), before.get(0));
+                come.remove(methods.get(0));
+                gone.remove(before.get(0));
+            }
+        });
+    }
+
+    private static Map<String, List<MethodKey>> bySign(
+            SortedMap<MethodKey, Counts> methods, BiFunction<MethodKey, Counts, String> sign) {
+        Map<String, List<MethodKey>> all = new TreeMap<>();
+        methods.forEach((method, cost) -> all.computeIfAbsent(sign.apply(method, cost), any -> new ArrayList<>())
+                .add(method));
+        return all;
+    }
+
+    /** Compilers number lambdas and accessors by their place in the class. */
+    private static String numberless(String name) {
+        return name.replaceAll("\\$[0-9]+$", "");
+    }
+
+    private static String simple(String className) {
+        return className.substring(className.lastIndexOf('.') + 1);
+    }
+}

@@ -1,0 +1,36 @@
+package dev.postage.report.verdict;
+
+import dev.postage.report.runs.Allocation;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+
+/** Pairs the allocated types of a cost with those of its baseline. */
+final class TypeDiff {
+    /** What clones and the like were called by agents that did not know their types. */
+    private static final String UNNAMED = "(clone or instance by Unsafe)";
+
+    private TypeDiff() {}
+
+    static List<TypeGrowth> all(Map<String, Allocation> before, Map<String, Allocation> now) {
+        // what it called by no name then would seem to have grown under its name
+        boolean named = blocks(before, UNNAMED) <= blocks(now, UNNAMED);
+        if (before.isEmpty() || !named) {
+            return List.of();
+        }
+        Set<String> types = new TreeSet<>(before.keySet());
+        types.addAll(now.keySet());
+        List<TypeGrowth> all = new ArrayList<>();
+        for (String type : types) {
+            all.add(new TypeGrowth(
+                    type, before.getOrDefault(type, Allocation.ZERO), now.getOrDefault(type, Allocation.ZERO)));
+        }
+        return all;
+    }
+
+    private static long blocks(Map<String, Allocation> types, String type) {
+        return types.getOrDefault(type, Allocation.ZERO).blocks();
+    }
+}

@@ -1,0 +1,133 @@
+package dev.postage.junit;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.platform.engine.TestExecutionResult;
+import org.junit.platform.launcher.TestExecutionListener;
+import org.junit.platform.launcher.TestIdentifier;
+
+/** Watches the messages in the measured JVM, and explains the first thing that went wrong. Threads: one. */
+final class FailureListener implements TestExecutionListener {
+    // The test JVM looks for these two in the answer, to decide whether another attempt can help.
+    /** Part of the explanation if no message passed. */
+    static final String NONE_PASSED = "in the JVM that measures it, before any message had passed";
+
+    /** The explanation if no invocation matched the {@link InvocationSelector}. */
+    static final String NO_SUCH_ARGUMENTS = "the JVM that measures the test was given other arguments for it";
+
+    /** The command repeats the line that starts with this as the reason for the failure. */
+    private static final String PREFIX = "postage test: ";
+
+    private static final Pattern PLUMBING =
+            Pattern.compile("(org\\.(junit|opentest4j)|jdk\\.internal\\.reflect|java\\.lang\\.reflect)\\..*");
+
+    private static final int MAX_CAUSES = 5;
+    private static final int MAX_FRAMES = 3;
+    private static final int MAX_SUMMARY_LENGTH = 200;
+
+    private final long messages;
+    private final List<String> failure = new ArrayList<>();
+    private long passed;
+    private boolean skippedOthers;
+
+    FailureListener(long messages) {
+        this.messages = messages;
+    }
+
+    @Override
+    public void executionSkipped(TestIdentifier test, String reason) {
+        if (MessageLoop.NOT_SELECTED.equals(reason)) {
+            skippedOthers = true;
+        } else if (test.isContainer() || passed > 0) {
+            stop("the test was skipped " + when() + ": " + oneLine(String.valueOf(reason)), Optional.empty());
+        }
+    }
+
+    @Override
+    public void executionFinished(TestIdentifier test, TestExecutionResult result) {
+        if (result.getStatus() == TestExecutionResult.Status.SUCCESSFUL) {
+            passed += test.isTest() ? 1 : 0;
+            return;
+        }
+        String summary = result.getThrowable().map(FailureListener::summary).orElse("no reason was given");
+        String verb = result.getStatus() == TestExecutionResult.Status.ABORTED ? "was aborted " : "failed ";
+        if (!test.isTest()) {
+            // setting up or tearing down for other arguments does not matter once all messages have passed
+            if (passed < messages) {
+                stop("the test's setup " + verb + when() + ": " + summary, result.getThrowable());
+            }
+        } else if (passed == 0) {
+            stop("the test " + verb + when() + ": " + summary, result.getThrowable());
+        } else {
+            stop(
+                    "the test " + verb + when() + ": " + summary
+                            + ". It runs once for each message, so reset in @BeforeEach what it changes",
+                    result.getThrowable());
+        }
+    }
+
+    void launcherFailed(Throwable cause) {
+        stop("JUnit could not run the test in the JVM that measures it: " + summary(cause), Optional.of(cause));
+    }
+
+    /** Lines for the user, the last of which sums them up; empty if every message passed. */
+    List<String> failure() {
+        if (failure.isEmpty() && passed != messages) {
+            stop(
+                    passed == 0 && skippedOthers
+                            ? NO_SUCH_ARGUMENTS
+                            : "JUnit ran the test " + passed + " times instead of " + messages
+                                    + " in the JVM that measures it. Look for an extension that skips or repeats tests",
+                    Optional.empty());
+        }
+        return failure;
+    }
+
+    private String when() {
+        return passed == 0 ? NONE_PASSED : "at message " + (passed + 1) + " of " + messages;
+    }
+
+    /** Later failures may only be consequences of the first. */
+    private void stop(String explanation, Optional<Throwable> thrown) {
+        if (!failure.isEmpty()) {
+            return;
+        }
+        System.setProperty(MeasuredTest.STOP, "true");
+        List<Throwable> causes = thrown.map(FailureListener::causes).orElse(List.of());
+        for (Throwable cause : causes) {
+            failure.add((failure.isEmpty() ? "" : "Caused by: ") + oneLine(cause.toString()));
+            Stream.of(cause.getStackTrace())
+                    .filter(frame -> !PLUMBING.matcher(frame.getClassName()).matches())
+                    .limit(MAX_FRAMES)
+                    .forEach(frame -> failure.add("    at " + frame));
+        }
+        failure.add(PREFIX + explanation);
+    }
+
+    /** The root cause, because frameworks wrap it in exceptions that say little. */
+    private static String summary(Throwable thrown) {
+        List<Throwable> causes = causes(thrown);
+        String line = oneLine(causes.get(causes.size() - 1).toString());
+        return line.length() <= MAX_SUMMARY_LENGTH ? line : line.substring(0, MAX_SUMMARY_LENGTH) + "...";
+    }
+
+    /** The outermost causes and the root cause. */
+    private static List<Throwable> causes(Throwable thrown) {
+        List<Throwable> all = new ArrayList<>();
+        for (Throwable cause = thrown; cause != null && !all.contains(cause); cause = cause.getCause()) {
+            all.add(cause);
+        }
+        if (all.size() > MAX_CAUSES) {
+            all.subList(MAX_CAUSES - 1, all.size() - 1).clear();
+        }
+        return all;
+    }
+
+    /** Assertion libraries spread their message over several lines. */
+    private static String oneLine(String text) {
+        return text.strip().replaceAll("\\s*\\R\\s*", " ");
+    }
+}
