@@ -88,9 +88,9 @@ final class CountingTransformer implements ClassFileTransformer {
         for (String cache : BOXES) {
             Class.forName(cache, false, null);
         }
-        try (InputStream in = CountingTransformer.class.getResourceAsStream("Transformer.class")) {
+        try (InputStream in = CountingTransformer.class.getResourceAsStream("CountingTransformer.class")) {
             if (in == null) {
-                throw new IOException("Transformer.class is missing from the agent's jar");
+                throw new IOException("CountingTransformer.class is missing from the agent's jar");
             }
             weaver.weave(in.readAllBytes());
         }

@@ -36,12 +36,12 @@ class LayersTest {
                 .definedBy(ROOT + ".boot")
                 .layer("contact")
                 .definedBy(ROOT + ".contact")
-                .layer("pin")
-                .definedBy(ROOT + ".pin")
-                .layer("weave")
-                .definedBy(ROOT + ".weave")
-                .layer("keep")
-                .definedBy(ROOT + ".keep")
+                .layer("determinism")
+                .definedBy(ROOT + ".determinism")
+                .layer("instrument")
+                .definedBy(ROOT + ".instrument")
+                .layer("cache")
+                .definedBy(ROOT + ".cache")
                 .layer("sites")
                 .definedBy(ROOT + ".sites")
                 .layer("collect")
@@ -58,15 +58,15 @@ class LayersTest {
                 .whereLayer("flags")
                 .mayNotBeAccessedByAnyLayer()
                 .whereLayer("contact")
-                .mayOnlyBeAccessedByLayers("start", "weave")
-                .whereLayer("pin")
+                .mayOnlyBeAccessedByLayers("start", "instrument")
+                .whereLayer("determinism")
                 .mayOnlyBeAccessedByLayers("start")
-                .whereLayer("keep")
+                .whereLayer("cache")
                 .mayOnlyBeAccessedByLayers("start")
-                .whereLayer("weave")
-                .mayOnlyBeAccessedByLayers("start", "keep")
+                .whereLayer("instrument")
+                .mayOnlyBeAccessedByLayers("start", "cache")
                 .whereLayer("sites")
-                .mayOnlyBeAccessedByLayers("start", "weave", "keep", "collect")
+                .mayOnlyBeAccessedByLayers("start", "instrument", "cache", "collect")
                 .whereLayer("collect")
                 .mayOnlyBeAccessedByLayers("start")
                 .whereLayer("counts")
@@ -88,10 +88,10 @@ class LayersTest {
     static Stream<Arguments> usesNothingElseOfTheWorld() {
         return Stream.of(
                 only("boot", "java.lang", "java.lang.ref", "jdk.internal.misc", "jdk.internal.vm.annotation"),
-                only("pin", "java..", "jdk.internal.misc", "net.bytebuddy.jar.asm.."),
+                only("determinism", "java..", "jdk.internal.misc", "net.bytebuddy.jar.asm.."),
                 only("contact", "java.."),
-                only("weave", "java..", ROOT + ".contact", ROOT + ".sites", "net.bytebuddy.jar.asm.."),
-                only("keep", "java..", "jdk.internal.misc", ROOT + ".sites", ROOT + ".weave"),
+                only("instrument", "java..", ROOT + ".contact", ROOT + ".sites", "net.bytebuddy.jar.asm.."),
+                only("cache", "java..", "jdk.internal.misc", ROOT + ".sites", ROOT + ".instrument"),
                 only("sites", "java.."),
                 only("collect", "java..", "com.sun.management", ROOT + ".boot", ROOT + ".sites", ROOT + ".counts"),
                 only("counts", "java.."),
