@@ -71,6 +71,18 @@ final class BlockInput {
         return (int) value;
     }
 
+    /** Reads an index below {@code names} that is stored as its distance from the one before it. */
+    int nextIndex(int before, int names, String what, String stepToIt) throws CountsFormatException {
+        int start = position;
+        long step = number(stepToIt);
+        if (step < 1 || step >= (long) names - before) {
+            throw new CountsFormatException(
+                    start,
+                    "step " + step + " from " + what + " " + before + " found, an index below " + names + " expected");
+        }
+        return (int) (before + step);
+    }
+
     String text(String what) throws CountsFormatException {
         if (isShortAscii()) {
             int length = octets[position];

@@ -33,6 +33,15 @@ final class BlockOutput {
         varint(value);
     }
 
+    /** Writes an index as its distance from the one before it, and returns the index. */
+    int step(int before, int index) {
+        if (index <= before) {
+            throw new IllegalArgumentException("index " + index + " found after " + before + ", a larger one expected");
+        }
+        number((long) index - before);
+        return index;
+    }
+
     void signed(long value) {
         varint((value << 1) ^ (value >> 63));
     }

@@ -57,15 +57,23 @@ public final class CountsWriter {
         coverage(counts.coverage());
         methods(counts.methods());
         types(counts.types());
+        metrics(counts.metrics());
+        int metrics = counts.metrics().size();
         List<Snapshot> snapshots = counts.snapshots();
         for (int i = 0; i < snapshots.size(); i++) {
             snapshot(snapshots.get(i));
+            // looking at every method takes long at exit, where the JDK's lists are instrumented
+            if (metrics > 0) {
+                extraCounts(ExtraCounts.of(snapshots.get(i)), metrics);
+            }
         }
         for (int i = 0; i < counts.paths().size(); i++) {
             paths(counts.paths().get(i));
+            extraCounts(counts.paths().get(i).extra(), metrics);
         }
         deliverers(counts.deliverers());
         points(counts.points());
+        extraCounts(ExtraCounts.of(counts.points()), metrics);
         end();
     }
 
@@ -122,6 +130,25 @@ public final class CountsWriter {
         block(CountsFormat.TYPES);
     }
 
+    private void metrics(List<CountedMetric> metrics) throws IOException {
+        if (metrics.isEmpty()) {
+            return;
+        }
+        payload.number(metrics.size());
+        for (CountedMetric metric : metrics) {
+            payload.text(metric.label());
+            payload.text(metric.problem());
+        }
+        block(CountsFormat.METRICS);
+    }
+
+    private void extraCounts(Map<Integer, List<MetricCount>> rows, int metrics) throws IOException {
+        if (!rows.isEmpty()) {
+            ExtraCounts.write(rows, metrics, payload);
+            block(CountsFormat.EXTRA_COUNTS);
+        }
+    }
+
     private void snapshot(Snapshot snapshot) throws IOException {
         payload.octet(snapshot.mark().kind().code());
         payload.number(snapshot.mark().delivery());
@@ -157,7 +184,7 @@ public final class CountsWriter {
         payload.number(methods.size());
         int before = -1;
         for (MethodCounts counts : methods.toArray(new MethodCounts[0])) {
-            before = step(before, counts.method());
+            before = payload.step(before, counts.method());
             payload.number(counts.instructions());
             payload.number(counts.blocks());
             payload.number(counts.bytes());
@@ -169,7 +196,7 @@ public final class CountsWriter {
         int before = -1;
         for (int i = 0; i < types.size(); i++) {
             TypeCounts counts = types.get(i);
-            before = step(before, counts.type());
+            before = payload.step(before, counts.type());
             payload.number(counts.blocks());
             payload.number(counts.bytes());
         }
@@ -240,14 +267,6 @@ public final class CountsWriter {
             }
         }
         block(CountsFormat.PATHS);
-    }
-
-    private int step(int before, int index) {
-        if (index <= before) {
-            throw new IllegalArgumentException("index " + index + " found after " + before + ", a larger one expected");
-        }
-        payload.number((long) index - before);
-        return index;
     }
 
     private void block(int type) throws IOException {

@@ -1,6 +1,9 @@
 package dev.postage.agent.counts;
 
 import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 
 /**
  * What the threads of one name executed and allocated on each call path, up to three marks: {@link Mark.Kind#FIRST_BEGIN},
@@ -14,12 +17,14 @@ public final class PathCounts {
     /** How many numbers each path has: three counts at each of three marks. */
     public static final int NUMBERS = 9;
 
-    private static final int COUNTS = 3;
+    /** At how many marks each path has counts. */
+    public static final int MARKS = 3;
 
     private final String thread;
     private final int[] callers;
     private final int[] methods;
     private final long[] numbers;
+    private final Map<Integer, List<MetricCount>> extra;
 
     /**
      * @param thread name of the threads
@@ -29,6 +34,16 @@ public final class PathCounts {
      *     arrays are not copied
      */
     public PathCounts(String thread, int[] callers, int[] methods, long[] numbers) {
+        this(thread, callers, methods, numbers, Map.of());
+    }
+
+    /**
+     * Paths with extra metrics.
+     *
+     * @param extra by {@code MARKS * path + mark}, where the three marks are numbered 0 to 2; without empty lists
+     */
+    public PathCounts(
+            String thread, int[] callers, int[] methods, long[] numbers, Map<Integer, List<MetricCount>> extra) {
         if (methods.length != callers.length || numbers.length != NUMBERS * callers.length) {
             throw new IllegalArgumentException(callers.length + " callers, " + methods.length + " methods and "
                     + numbers.length + " numbers found, " + NUMBERS + " numbers expected for each of as many");
@@ -37,6 +52,7 @@ public final class PathCounts {
         this.callers = callers;
         this.methods = methods;
         this.numbers = numbers;
+        this.extra = new TreeMap<>(extra);
     }
 
     /** Name of the threads. */
@@ -56,15 +72,29 @@ public final class PathCounts {
 
     /** What the last method of the path itself executed and allocated on it, from the start to the mark. */
     public MethodCounts at(int path, Mark.Kind mark) {
-        int place = NUMBERS * path
-                + switch (mark) {
-                    case FIRST_BEGIN -> 0;
-                    case LAST_END -> 1;
-                    case EXIT -> 2;
-                    case DELIVERY_END ->
-                        throw new IllegalArgumentException("mark " + mark + " found, where call paths are not kept");
-                };
-        return new MethodCounts(methods[path], numbers[place], numbers[place + COUNTS], numbers[place + 2 * COUNTS]);
+        int column = switch (mark) {
+            case FIRST_BEGIN -> 0;
+            case LAST_END -> 1;
+            case EXIT -> 2;
+            case DELIVERY_END ->
+                throw new IllegalArgumentException("mark " + mark + " found, where call paths are not kept");
+        };
+        int first = NUMBERS * path + column;
+        return new MethodCounts(
+                methods[path],
+                numbers[first],
+                numbers[first + MARKS],
+                numbers[first + 2 * MARKS],
+                extra.getOrDefault(MARKS * path + column, List.of()));
+    }
+
+    /** The extra metrics as the constructor takes them, sorted by key. */
+    Map<Integer, List<MetricCount>> extra() {
+        return extra;
+    }
+
+    PathCounts withExtra(Map<Integer, List<MetricCount>> counts) {
+        return new PathCounts(thread, callers, methods, numbers, counts);
     }
 
     int method(int path) {
@@ -82,7 +112,8 @@ public final class PathCounts {
                 && counts.thread.equals(thread)
                 && Arrays.equals(counts.callers, callers)
                 && Arrays.equals(counts.methods, methods)
-                && Arrays.equals(counts.numbers, numbers);
+                && Arrays.equals(counts.numbers, numbers)
+                && counts.extra.equals(extra);
     }
 
     @Override
@@ -93,6 +124,6 @@ public final class PathCounts {
     @Override
     public String toString() {
         return "PathCounts[thread=" + thread + ", callers=" + Arrays.toString(callers) + ", methods="
-                + Arrays.toString(methods) + ", numbers=" + Arrays.toString(numbers) + "]";
+                + Arrays.toString(methods) + ", numbers=" + Arrays.toString(numbers) + ", extra=" + extra + "]";
     }
 }

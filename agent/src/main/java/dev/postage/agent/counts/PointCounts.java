@@ -1,5 +1,7 @@
 package dev.postage.agent.counts;
 
+import java.util.List;
+
 /**
  * What one delivery point cost with all that it called on its thread. Its first run holds what is done only once, such as
  * loading classes, so that it is kept apart.
@@ -47,6 +49,16 @@ public record PointCounts(
      * @param instructions bytecode instructions
      * @param blocks objects and arrays
      * @param bytes their size
+     * @param extra the extra metrics that are not zero, sorted by metric
      */
-    public record Cost(long instructions, long blocks, long bytes) {}
+    public record Cost(long instructions, long blocks, long bytes, List<MetricCount> extra) {
+        public Cost {
+            extra = List.copyOf(extra);
+        }
+
+        /** A cost without extra metrics. */
+        public Cost(long instructions, long blocks, long bytes) {
+            this(instructions, blocks, bytes, List.of());
+        }
+    }
 }

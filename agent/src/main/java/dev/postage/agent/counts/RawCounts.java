@@ -16,6 +16,7 @@ import java.util.TreeMap;
  * @param paths the same counts by call path, for each name of a thread; empty when they were not kept so
  * @param deliverers names of the threads that entered the delivery point; empty in files of older agents
  * @param points what each delivery point cost; empty where that was not told apart, and in files of older agents
+ * @param metrics the extra metrics that were requested, in that order; {@link MetricCount#metric()} is an index into this list
  */
 public record RawCounts(
         SortedMap<String, String> fingerprint,
@@ -26,7 +27,8 @@ public record RawCounts(
         List<Snapshot> snapshots,
         List<PathCounts> paths,
         List<String> deliverers,
-        List<PointCounts> points) {
+        List<PointCounts> points,
+        List<CountedMetric> metrics) {
 
     public RawCounts {
         fingerprint = java.util.Collections.unmodifiableSortedMap(new TreeMap<>(fingerprint));
@@ -36,6 +38,21 @@ public record RawCounts(
         paths = List.copyOf(paths);
         deliverers = List.copyOf(deliverers);
         points = List.copyOf(points);
+        metrics = List.copyOf(metrics);
+    }
+
+    /** Counts without extra metrics. */
+    public RawCounts(
+            SortedMap<String, String> fingerprint,
+            long deliveries,
+            Coverage coverage,
+            List<MethodName> methods,
+            List<String> types,
+            List<Snapshot> snapshots,
+            List<PathCounts> paths,
+            List<String> deliverers,
+            List<PointCounts> points) {
+        this(fingerprint, deliveries, coverage, methods, types, snapshots, paths, deliverers, points, List.of());
     }
 
     /** Counts in which delivery points are not told apart. */

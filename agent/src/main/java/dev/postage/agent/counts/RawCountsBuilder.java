@@ -17,6 +17,10 @@ final class RawCountsBuilder {
     private final List<PathCounts> paths = new ArrayList<>();
     private Optional<List<String>> deliverers = Optional.empty();
     private Optional<List<PointCounts>> points = Optional.empty();
+    private Optional<List<CountedMetric>> metrics = Optional.empty();
+
+    /** The type of the block to which extra counts would belong; {@code END} if there is none or it has them already. */
+    private int extendable = CountsFormat.END;
 
     void block(int type, BlockInput payload) throws CountsFormatException {
         int start = payload.position();
@@ -36,7 +40,12 @@ final class RawCountsBuilder {
             case CountsFormat.POINTS -> points = once(points, points(payload), start);
             case CountsFormat.HANDOVERS -> handovers(payload, start);
             case CountsFormat.SOURCE_NAMES -> sourceNames(payload, present(points, "points", start));
+            case CountsFormat.METRICS -> metrics = once(metrics, metrics(payload), start);
+            case CountsFormat.EXTRA_COUNTS -> extraCounts(payload, start);
             default -> payload.slice(payload.remaining());
+        }
+        if (type == CountsFormat.SNAPSHOT || type == CountsFormat.PATHS || type == CountsFormat.POINTS) {
+            extendable = type;
         }
         payload.expectEnd("a block of type " + type);
     }
@@ -55,7 +64,8 @@ final class RawCountsBuilder {
                 snapshots,
                 paths,
                 deliverers.orElse(List.of()),
-                points.orElse(List.of()));
+                points.orElse(List.of()),
+                metrics.orElse(List.of()));
     }
 
     private Snapshot snapshot(BlockInput payload, int start) throws CountsFormatException {
@@ -71,6 +81,36 @@ final class RawCountsBuilder {
         Snapshot last = snapshots.remove(snapshots.size() - 1);
         Handovers handovers = new Handovers(payload.number("tasks"), payload.number("dispatches"));
         snapshots.add(new Snapshot(last.mark(), last.threads(), handovers));
+    }
+
+    private void extraCounts(BlockInput payload, int start) throws CountsFormatException {
+        int columns = present(metrics, "metrics", start).size();
+        switch (extendable) {
+            case CountsFormat.SNAPSHOT -> {
+                Snapshot last = snapshots.remove(snapshots.size() - 1);
+                snapshots.add(
+                        ExtraCounts.addedTo(last, ExtraCounts.read(payload, ExtraCounts.rowCount(last), columns)));
+            }
+            case CountsFormat.PATHS -> {
+                PathCounts last = paths.remove(paths.size() - 1);
+                paths.add(last.withExtra(ExtraCounts.read(payload, PathCounts.MARKS * last.size(), columns)));
+            }
+            case CountsFormat.POINTS -> {
+                List<PointCounts> all = points.orElseThrow();
+                int rows = ExtraCounts.COSTS_PER_POINT * all.size();
+                points = Optional.of(ExtraCounts.addedTo(all, ExtraCounts.read(payload, rows, columns)));
+            }
+            default -> throw new CountsFormatException(start, "extra counts found that belong to no block");
+        }
+        extendable = CountsFormat.END;
+    }
+
+    private static List<CountedMetric> metrics(BlockInput payload) throws CountsFormatException {
+        List<CountedMetric> metrics = new ArrayList<>();
+        for (int left = payload.count("metrics", 2); left > 0; left--) {
+            metrics.add(new CountedMetric(payload.text("the label of a metric"), payload.text("a problem")));
+        }
+        return metrics;
     }
 
     private static <T> Optional<T> once(Optional<T> before, T value, int start) throws CountsFormatException {

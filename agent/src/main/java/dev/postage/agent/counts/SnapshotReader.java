@@ -61,7 +61,7 @@ final class SnapshotReader {
         List<MethodCounts> methods = new ArrayList<>(count);
         int index = -1;
         for (int i = 0; i < count; i++) {
-            index = next(index, methodNames, "method", "the step to the next method");
+            index = payload.nextIndex(index, methodNames, "method", "the step to the next method");
             methods.add(new MethodCounts(
                     index, payload.number("instructions"), payload.number("blocks"), payload.number("bytes")));
         }
@@ -73,20 +73,9 @@ final class SnapshotReader {
         List<TypeCounts> types = new ArrayList<>(count);
         int index = -1;
         for (int i = 0; i < count; i++) {
-            index = next(index, typeNames, "type", "the step to the next type");
+            index = payload.nextIndex(index, typeNames, "type", "the step to the next type");
             types.add(new TypeCounts(index, payload.number("blocks"), payload.number("bytes")));
         }
         return types;
-    }
-
-    private int next(int before, int names, String what, String stepToIt) throws CountsFormatException {
-        int start = payload.position();
-        long step = payload.number(stepToIt);
-        if (step < 1 || step >= (long) names - before) {
-            throw new CountsFormatException(
-                    start,
-                    "step " + step + " from " + what + " " + before + " found, an index below " + names + " expected");
-        }
-        return (int) (before + step);
     }
 }

@@ -79,7 +79,7 @@ class CountsFileTest {
 
     @Provide
     Arbitrary<Integer> blockType() {
-        return Arbitraries.integers().between(1, 10);
+        return Arbitraries.integers().between(1, 13);
     }
 
     private static int[] varint(int value) {
