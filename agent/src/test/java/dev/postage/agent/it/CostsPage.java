@@ -13,7 +13,7 @@ final class CostsPage {
             Written by a test from the sources under `agent/src/test`, where each construct has its cost beside it; another
             test measures all of them on the three JDKs, see [evidence](../design/evidence.md#equal-to-an-independent-count).
 
-            A cost is `instructions / blocks / bytes`: bytecode instructions executed, objects and arrays asked for, and their
+            A cost is `instructions / objects / bytes`: bytecode instructions executed, objects and arrays asked for, and their
             size; `+ n` are bytes that the VM allocates of its own accord, for stack traces and the exceptions it throws
             itself. It is that of the statements shown, everything they call included, in the long run: classes are loaded,
             calls linked, reflection and method handles settled. The call of the method around the statements and its

@@ -59,7 +59,7 @@ record FlameOutput(Path file, Optional<FlameFormat> format) {
             OutputFile.write(file, out -> CallTreeFile.write(tree, out));
             return;
         }
-        String unit = metric == Metric.INSTRUCTIONS ? tree.unit() : metric.label();
+        String unit = metric == Metric.INSTRUCTIONS ? tree.unit() : metric.displayName();
         Caption caption = new Caption(tree.scenario(), unit, tree.jdk(), notes);
         FlameGraph plain = FlameGraph.of(caption, metric, tree.messages(), tree.tree());
         FlameGraph coloured = owners.map(plain::colouredBy).orElse(plain);

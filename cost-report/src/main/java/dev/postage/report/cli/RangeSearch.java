@@ -55,7 +55,8 @@ record RangeSearch(String first, String last, Invocation typed, Console console)
     public void measured(MeasuredRelease release, Metric metric) {
         console.err()
                 .println(release.version() + ": "
-                        + Numbers.perMessage(release.cost().steady(metric)) + " " + metric.label() + " per message");
+                        + Numbers.perMessage(release.cost().steady(metric)) + " " + metric.displayName()
+                        + " per message");
     }
 
     @Override

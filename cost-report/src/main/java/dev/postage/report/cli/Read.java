@@ -53,7 +53,7 @@ import picocli.CommandLine.Spec;
         footerHeading = "%nExamples:%n",
         footer = {
             "  postage read target/postage",
-            "  postage read --limit '*OrderTest.*:blocks<=2000' target/postage/*.counts",
+            "  postage read --limit '*OrderTest.*:objects<=2000' target/postage/*.counts",
             "  postage read --save-baseline main && git add baselines"
         })
 final class Read implements Callable<Integer> {
@@ -78,7 +78,7 @@ final class Read implements Callable<Integer> {
             paramLabel = "GLOB:METRIC<=VALUE",
             description = {
                 "A limit on each run of those whose name (package.Class.method) fits the pattern; may be given several times.",
-                "METRIC: instructions, blocks, bytes, of later runs where there are some, or behind cold. of first ones."
+                "METRIC: instructions, objects, bytes, of later runs where there are some, or behind cold. of first ones."
                         + " VALUE: a number, or +P%% against the baseline, or +P%%+F with an absolute floor."
             })
     private List<String> limits = new ArrayList<>();
@@ -87,7 +87,7 @@ final class Read implements Callable<Integer> {
             names = "--baseline",
             paramLabel = "NAME",
             description =
-                    "Compare with this baseline; by default at most 5 %% more instructions, and no more blocks in later"
+                    "Compare with this baseline; by default at most 5 %% more instructions, and no more objects in later"
                             + " runs.")
     private Optional<String> baseline = Optional.empty();
 
@@ -123,7 +123,7 @@ final class Read implements Callable<Integer> {
             paramLabel = "METRIC",
             converter = TreeOptions.MetricConverter.class,
             description =
-                    "What the widths of the flame graph are: instructions, blocks or bytes. Default: instructions.")
+                    "What the widths of the flame graph are: instructions, objects or bytes. Default: instructions.")
     private Metric metric = Metric.INSTRUCTIONS;
 
     Read(Console console) {
@@ -200,7 +200,7 @@ final class Read implements Callable<Integer> {
                 ScopedLimit limit = ScopedLimit.parse(text);
                 if (limit.limit().measure().phase() == Phase.RUN) {
                     throw wrong("--limit " + text + " is on a whole run of a program, expected a limit on "
-                            + limit.limit().measure().metric().label() + " of a test or delivery point");
+                            + limit.limit().measure().id().displayName() + " of a test or delivery point");
                 }
                 if (limit.fitsNone(names)) {
                     throw wrong("--limit " + text + " fits no test and no delivery point, expected a pattern such as '*"

@@ -58,7 +58,7 @@ record ReadFlame(Path file, FlameFormat format) {
      */
     void write(CountedPoints counted, Metric metric) throws IOException {
         String unit =
-                metric == Metric.INSTRUCTIONS ? counted.conditions().unit().label() : metric.label();
+                metric == Metric.INSTRUCTIONS ? counted.conditions().unit().label() : metric.displayName();
         String jdk = "JDK " + counted.conditions().entries().getOrDefault("java.runtime.version", "unknown");
         Caption caption = new Caption(
                 "tests and delivery points",

@@ -148,9 +148,8 @@ record StarterConfiguration(ScenarioPlan plan, long messages, Optional<Clock> cl
 
     private String limit(SuggestedLimits.Start limit) {
         String measured = Numbers.perMessage(cost.steady(limit.metric()));
-        String text = limit.metric().label() + "<=" + limit.atMost().toPlainString();
-        String unit =
-                limit.metric() == Metric.BLOCKS ? "objects" : limit.metric().label();
+        String text = limit.metric().displayName() + "<=" + limit.atMost().toPlainString();
+        String unit = limit.metric().displayName();
         return text + "  # " + measured + " " + unit
                 + (limit.tight()
                         ? ", the same each time: one more breaks it"

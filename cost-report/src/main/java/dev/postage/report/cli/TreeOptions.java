@@ -14,7 +14,7 @@ final class TreeOptions {
             names = "--metric",
             paramLabel = "METRIC",
             converter = MetricConverter.class,
-            description = "What the widths are: instructions, blocks or bytes. Default: instructions.")
+            description = "What the widths are: instructions, objects or bytes. Default: instructions.")
     private Metric metric = Metric.INSTRUCTIONS;
 
     @Option(
@@ -49,10 +49,13 @@ final class TreeOptions {
         @Override
         public Metric convert(String text) {
             return Arrays.stream(Metric.values())
-                    .filter(metric -> metric.label().equals(text))
+                    .filter(metric ->
+                            metric.label().equals(text) || metric.displayName().equals(text))
                     .findFirst()
                     .orElseThrow(() -> new TypeConversionException("expected one of "
-                            + Arrays.stream(Metric.values()).map(Metric::label).collect(Collectors.joining(", "))
+                            + Arrays.stream(Metric.values())
+                                    .map(Metric::displayName)
+                                    .collect(Collectors.joining(", "))
                             + " but was '" + text + "'"));
         }
     }

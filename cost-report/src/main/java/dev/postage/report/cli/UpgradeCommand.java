@@ -79,7 +79,7 @@ final class UpgradeCommand implements Callable<Integer> {
             paramLabel = "METRIC",
             converter = TreeOptions.MetricConverter.class,
             description =
-                    "Find the release between two that changed this most: instructions, blocks or bytes. Default: what"
+                    "Find the release between two that changed this most: instructions, objects or bytes. Default: what"
                             + " has changed most.")
     private Optional<Metric> bisected = Optional.empty();
 
@@ -102,7 +102,7 @@ final class UpgradeCommand implements Callable<Integer> {
             names = "--limit",
             paramLabel = "GLOB:METRIC<=VALUE",
             description = "A limit, as 'postage count' has it; growth is that from the old release. Default: 5 %% more"
-                    + " instructions and no more blocks.")
+                    + " instructions and no more objects.")
     private List<String> limits = new ArrayList<>();
 
     @Option(names = "--flame", paramLabel = "FILE", description = "Write a flame graph of what has changed.")

@@ -83,7 +83,7 @@ public final class Bisection {
         boolean moved =
                 Recorded.of(lowest.cost()).movedTo(Recorded.of(highest.cost()), new Measure(Phase.STEADY, metric)) != 0;
         if (!moved) {
-            throw new LaunchException("a message costs as many " + metric.label() + " with " + lowest.version()
+            throw new LaunchException("a message costs as many " + metric.displayName() + " with " + lowest.version()
                     + " as with " + highest.version() + ": there is no step to find");
         }
     }

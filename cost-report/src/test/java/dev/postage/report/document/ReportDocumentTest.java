@@ -11,6 +11,7 @@ import dev.postage.report.cost.Metric;
 import dev.postage.report.render.html.HtmlReport;
 import dev.postage.report.render.markdown.MarkdownReport;
 import dev.postage.report.render.terminal.TerminalReport;
+import dev.postage.report.sample.Golden;
 import dev.postage.report.sample.SampleReports;
 import dev.postage.report.verdict.Report;
 import java.nio.file.Files;
@@ -45,16 +46,13 @@ final class ReportDocumentTest {
         }
     }
 
-    /** A file that the first release with this schema wrote, and the markdown of that measurement. */
+    /** A file that the first release with this schema wrote. */
     @Test
-    void aStoredFileIsReadWholeAndShownAsItWasWhenItWasMeasured() throws Exception {
+    void aStoredFileIsReadWholeAndShown() throws Exception {
         String stored = Files.readString(STORED.resolve("stored.json"));
         ReportDocument document = ReportDocument.read(stored);
         assertThat(document.json()).isEqualTo(stored);
-        // the schema has no place for the totals of JVMs that differ
-        String shown = Files.readString(STORED.resolve("stored.md"))
-                .replace("9,870 to 10,190 instructions, 99 blocks, 4,784 to 4,920 bytes", "not counted alike");
-        assertThat(MarkdownReport.render(document)).isEqualTo(shown);
+        Golden.matches("markdown-stored.md", MarkdownReport.render(document));
     }
 
     @ParameterizedTest

@@ -89,7 +89,7 @@ final class GateIT {
                         "1005", 1, "--delivery", POINT, "--baseline", "main", "--limit", "*:instructions<=+0.2%")
                 .ends(3);
         assertThat(broken.out())
-                .contains("broke 1 limit", "instructions<=+0.2%", "+45.0 instructions, +0.000 blocks")
+                .contains("broke 1 limit", "instructions<=+0.2%", "+45.0 instructions, +0.000 objects")
                 .containsPattern("\\+45.0 +0 +0 +" + Effort.class.getName() + ".handle\\(int, int\\)");
         JsonNode check = scenario().at("/limits/0");
         double growth = check.at("/actual/difference").asDouble()
@@ -104,7 +104,7 @@ final class GateIT {
         assertThat(measured.resolve("result.md"))
                 .content()
                 .startsWith("### \u274c Postage, 1 scenario: 1 over a limit\n")
-                .containsPattern("\\| blocks \\| 1\\.0 \\| 2\\.0 \\| \\+1\\.0 \\(\\+100\\.0 %\\)")
+                .containsPattern("\\| objects \\| 1\\.0 \\| 2\\.0 \\| \\+1\\.0 \\(\\+100\\.0 %\\)")
                 .contains("| `" + Effort.class.getName() + ".handle(int, int)` |");
         assertThat(measured.resolve("summary.md")).hasContent("\n" + Files.readString(measured.resolve("result.md")));
     }
@@ -187,14 +187,14 @@ final class GateIT {
                         .out())
                 .containsPattern("varies by .*% +pass \\(1 limit\\)")
                 .containsPattern(
-                        "varies: .* to .* instructions, 1\\.0 blocks, 32\\.0 bytes a message, in messages 6 to 15 of");
+                        "varies: .* to .* instructions, 1\\.0 objects, 32\\.0 bytes a message, in messages 6 to 15 of");
         assertThat(scenario().at("/range/jvms").asInt()).isGreaterThanOrEqualTo(3);
         assertThat(count("chance", 1, with(at, "*:instructions<=10")).ends(3).out())
                 .contains("broke 1 limit");
         assertThat(folder.resolve("baselines/main.txt")).content().contains("\n  lowest ", "\n  highest ");
         String[] judged = {"--delivery", POINT, "--baseline", "main", "--limit", "*:instructions<=+1000000%"};
         count("chance", 1, judged).ends(0);
-        assertThat(count("chance", 2, judged).ends(3).out()).contains("broke 1 default limit", "blocks<=+0%");
+        assertThat(count("chance", 2, judged).ends(3).out()).contains("broke 1 default limit", "objects<=+0%");
     }
 
     @Test

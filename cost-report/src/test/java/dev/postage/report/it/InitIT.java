@@ -38,14 +38,14 @@ final class InitIT {
                             arguments: ["10", "1", "{n}"]  # {n} is the number of messages
                             delivery: %1$s#handle  # one call handles one message
                             limits:  # for one message, measured with Java
-                              - blocks<=1  # 1.0 objects, the same each time: one more breaks it
+                              - objects<=1  # 1.0 objects, the same each time: one more breaks it
                               - bytes<=33.6  # 32.0 bytes, with room for 5 %% more
                               - instructions<=127  # 120.6 instructions, with room for 5 %% more
                         """.formatted(NAME));
 
         assertThat(CommandLineRun.start(folder, "bench-code").ends(0).out()).contains("pass (3 limits)");
         Files.writeString(file, text.replace("\"10\", \"1\"", "\"10\", \"2\""));
-        assertThat(CommandLineRun.start(folder, "bench-code").ends(3).out()).contains("blocks<=1 ");
+        assertThat(CommandLineRun.start(folder, "bench-code").ends(3).out()).contains("objects<=1 ");
 
         assertThat(CommandLineRun.start(folder, words).ends(2).err()).contains("--force");
         assertThat(file).content().contains("\"10\", \"2\"");

@@ -116,7 +116,7 @@ final class ProjectUpgradeIT {
                 project, "upgrade", "--base", "HEAD", "--markdown", "../bill.md", "-o", "../bill.html");
         assertThat(run.ends(3).out())
                 .startsWith("  snakeyaml 2.2 -> 2.3\n")
-                .contains("blocks<=+0%")
+                .contains("objects<=+0%")
                 .contains("app, postage.yaml:8")
                 .contains("Against baseline HEAD");
         assertThat(folder.resolve("bill.md")).content().contains("**`snakeyaml 2.2 -> 2.3`**");

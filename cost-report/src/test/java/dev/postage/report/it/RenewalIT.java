@@ -34,9 +34,9 @@ final class RenewalIT {
         assertThat(before).anyMatch(line -> line.matches("  steady \\S+ 1 32"));
 
         assertThat(count(2, "--renew-baseline", "main").ends(0).out())
-                .containsPattern("\n  blocks +1\\.0 +2\\.0 +\\+1\\.0 +\\+100\\.0 %\n")
+                .containsPattern("\n  objects +1\\.0 +2\\.0 +\\+1\\.0 +\\+100\\.0 %\n")
                 .contains(
-                        "Of that in classes of the JDK, per message: +0.000 instructions, +0.000 blocks, +0.000 bytes.")
+                        "Of that in classes of the JDK, per message: +0.000 instructions, +0.000 objects, +0.000 bytes.")
                 .containsPattern(" \\+1\\.0 +\\+32\\.0 +" + Effort.class.getName() + "\\.handle");
         List<String> now = Files.readAllLines(file);
         assertThat(now).anyMatch(line -> line.matches("  steady \\S+ 2 64"));

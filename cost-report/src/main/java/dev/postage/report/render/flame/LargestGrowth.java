@@ -32,7 +32,7 @@ public record LargestGrowth(Metric metric, Owners owners) {
                 .filter(place -> !place.getKey().isEmpty() && place.getValue() > 0)
                 .max(Map.Entry.comparingByValue())
                 .map(place -> "Grew most, by " + Numbers.signed(new Amount(place.getValue(), messages)) + " "
-                        + metric.label() + " per message: "
+                        + metric.displayName() + " per message: "
                         + place.getKey().stream().map(MethodNames::of).collect(Collectors.joining(" calls ")));
     }
 

@@ -72,7 +72,7 @@ final class DetailSection {
 
     private Html grownOwn() {
         Table table = new Table(id + "-grown-own", "Your own methods that grew, per message, without what they call");
-        table.head("Method", ">Instructions", ">Blocks", ">Bytes");
+        table.head("Method", ">Instructions", ">Objects", ">Bytes");
         measured.judgement()
                 .grownOwnMethods()
                 .forEach(growth -> table.row(Names.method(growth), cells(growth.now(), Optional.of(growth.before()))));
@@ -81,7 +81,7 @@ final class DetailSection {
 
     private Html changed() {
         Table table = new Table(id + "-changed", "Methods that changed most, per message, without what they call");
-        table.head("Method", ">Instructions", ">Blocks", ">Bytes");
+        table.head("Method", ">Instructions", ">Objects", ">Bytes");
         measured.causes().changedMethods().stream()
                 .flatMap(List::stream)
                 .limit(MOST_ROWS)
@@ -91,7 +91,7 @@ final class DetailSection {
 
     private Html grownTypes() {
         Table table = new Table(id + "-grown-types", "Allocated types that grew most, per message");
-        table.head("Type", ">Blocks", ">Bytes");
+        table.head("Type", ">Objects", ">Bytes");
         measured.judgement()
                 .grownTypes()
                 .forEach(growth ->
@@ -101,7 +101,7 @@ final class DetailSection {
 
     private Html methods() {
         Table table = new Table(id + "-methods", "Costliest methods, per message, without what they call");
-        table.head("Method", ">Instructions", ">Blocks", ">Bytes");
+        table.head("Method", ">Instructions", ">Objects", ">Bytes");
         measured.causes().topMethods().stream()
                 .limit(MOST_ROWS)
                 .forEach(method -> table.row(Names.method(method.method()), cells(method.now(), method.baseline())));
@@ -118,7 +118,7 @@ final class DetailSection {
 
     private Html types() {
         Table table = new Table(id + "-types", "Allocated types, per message");
-        table.head("Type", ">Blocks", ">Bytes");
+        table.head("Type", ">Objects", ">Bytes");
         for (Causes.TypeCost type :
                 measured.causes().types().stream().limit(MOST_ROWS).toList()) {
             table.row(Names.type(type.type()), cells(type.now(), type.baseline()));

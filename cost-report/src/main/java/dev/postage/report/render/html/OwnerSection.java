@@ -43,7 +43,7 @@ final class OwnerSection {
         for (Metric metric : Metric.values()) {
             Html steady = panel("Steady, per message", bars(members, metric, false), comparable);
             Html cold = panel("Cold, start and first message", bars(members, metric, true), comparable);
-            panels.add(Html.text(metric.label())
+            panels.add(Html.text(metric.displayName())
                     .in("h4 class=\"metric\"")
                     .line()
                     .then(steady.then(cold).in("div class=\"panels\""))

@@ -12,7 +12,7 @@ final class SurchargeSection {
 
     static Html html(ReportDocument report) {
         Table table = new Table("surcharges", "What each layer adds to a message");
-        table.head("Layer", ">Instructions", ">Blocks", ">Bytes");
+        table.head("Layer", ">Instructions", ">Objects", ">Bytes");
         for (ReportDocument.Surplus surplus : report.surcharges()) {
             table.row(
                     Html.text(surplus.upper() + " over " + surplus.lower()),

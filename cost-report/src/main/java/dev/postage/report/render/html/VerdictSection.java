@@ -67,10 +67,10 @@ final class VerdictSection {
                 "Scenario",
                 "Verdict",
                 ">Instructions",
-                ">Blocks",
+                ">Objects",
                 ">Bytes",
                 ">Instructions",
-                ">Blocks",
+                ">Objects",
                 ">Bytes",
                 "Numbers");
         for (int i = 0; i < report.scenarios().size(); i++) {

@@ -46,7 +46,7 @@ final class CostRows {
             if (!now.equals(before)) {
                 rows.add(
                         first ? Literal.code(measured.name()) : "",
-                        metric.label(),
+                        metric.displayName(),
                         Numbers.perMessage(before),
                         Numbers.cost(now),
                         change(now.minus(before), before),
@@ -62,7 +62,7 @@ final class CostRows {
     }
 
     private static String steady(ReportDocument report) {
-        Rows rows = new Rows("per message", ">instructions", ">blocks", ">bytes", "verdict");
+        Rows rows = new Rows("per message", ">instructions", ">objects", ">bytes", "verdict");
         for (Measured measured : report.measured()) {
             List<String> cells = new ArrayList<>(List.of(Literal.code(measured.name())));
             addSteady(cells, measured);
@@ -77,10 +77,10 @@ final class CostRows {
         Rows rows = new Rows(
                 "scenario",
                 ">instructions",
-                ">blocks",
+                ">objects",
                 ">bytes",
                 ">cold instructions",
-                ">cold blocks",
+                ">cold objects",
                 ">cold bytes",
                 "numbers",
                 "verdict");
@@ -103,7 +103,7 @@ final class CostRows {
     }
 
     private static String surcharges(ReportDocument report) {
-        Rows rows = new Rows("more per message", ">instructions", ">blocks", ">bytes");
+        Rows rows = new Rows("more per message", ">instructions", ">objects", ">bytes");
         for (ReportDocument.Surplus surplus : report.surcharges()) {
             List<String> cells = new ArrayList<>();
             cells.add(Literal.code(surplus.upper()) + " over " + Literal.code(surplus.lower()));

@@ -26,7 +26,7 @@ final class GrownRows {
     }
 
     private static String methods(String title, Function<Measured, List<MethodGrowth>> grown, ReportDocument report) {
-        Rows rows = new Rows("scenario", "method", ">instructions", ">blocks", ">bytes");
+        Rows rows = new Rows("scenario", "method", ">instructions", ">objects", ">bytes");
         for (Measured measured : report.measured()) {
             String scenario = Literal.code(measured.name());
             for (MethodGrowth growth : grown.apply(measured)) {
@@ -38,7 +38,7 @@ final class GrownRows {
     }
 
     static String types(ReportDocument report) {
-        Rows rows = new Rows("scenario", "type", ">blocks", ">bytes");
+        Rows rows = new Rows("scenario", "type", ">objects", ">bytes");
         for (Measured measured : report.measured()) {
             String scenario = Literal.code(measured.name());
             for (TypeGrowth growth : measured.judgement().grownTypes()) {

@@ -44,7 +44,7 @@ public final class PointMarkdown {
         for (PointCheck check : report.checks(Outcome.BROKEN)) {
             rows.add(
                     Literal.code(PointWords.name(check.point(), report.counted())),
-                    check.limit().measure().label(),
+                    check.limit().measure().displayName(),
                     PointWords.amount(check.actual()),
                     check.allowed().map(PointWords::allowed).orElse(""),
                     Literal.sentence(PlainText.printable(
@@ -54,7 +54,7 @@ public final class PointMarkdown {
     }
 
     private static String costs(PointReport report) {
-        Rows rows = new Rows("test or delivery point", "runs", ">instructions", ">blocks", ">bytes");
+        Rows rows = new Rows("test or delivery point", "runs", ">instructions", ">objects", ">bytes");
         for (PointCost point : PointWords.dearestFirst(report.counted())) {
             String name = Literal.code(PointWords.name(point, report.counted()));
             add(rows, name, "first", point.first());

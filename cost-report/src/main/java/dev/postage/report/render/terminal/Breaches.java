@@ -55,7 +55,7 @@ final class Breaches {
     private static Cell[] row(LimitCheck check) {
         FormattedLimitCheck numbers = FormattedLimitCheck.of(check);
         return new Cell[] {
-            Cell.left(check.limit().measure().label()),
+            Cell.left(check.limit().measure().displayName()),
             Cell.right(numbers.before()),
             Cell.right(numbers.now()).styled(Style.BAD),
             Cell.right(numbers.change()),

@@ -80,7 +80,7 @@ final class ChangeRows {
     }
 
     private static String total(Metric metric, Amount now, Amount before) {
-        return Numbers.signed(now.minus(before)) + " " + metric.label();
+        return Numbers.signed(now.minus(before)) + " " + metric.displayName();
     }
 
     private static String unchanged(List<Measured> same, boolean all) {

@@ -46,7 +46,7 @@ final class CostTable {
                 Cell.right("cold, start and first message").styled(Style.FAINT).over(3));
         List<Cell> cells = new ArrayList<>(List.of(Cell.left("scenario")));
         for (int phase = 0; phase < 2; phase++) {
-            Stream.of(Metric.values()).map(Metric::label).map(Cell::right).forEach(cells::add);
+            Stream.of(Metric.values()).map(Metric::displayName).map(Cell::right).forEach(cells::add);
         }
         cells.add(Cell.left("numbers"));
         cells.add(Cell.left("verdict"));

@@ -40,7 +40,7 @@ final class GrowthRows {
     }
 
     private static String counted(long number, Metric metric) {
-        String label = metric.label();
+        String label = metric.displayName();
         return PlainText.counted(number, label.substring(0, label.length() - 1));
     }
 

@@ -20,7 +20,7 @@ final class MethodGrid {
         Grid grid = new Grid("  ");
         grid.row(
                 Cell.right("instructions").styled(Style.FAINT),
-                Cell.right("blocks").styled(Style.FAINT),
+                Cell.right("objects").styled(Style.FAINT),
                 Cell.right("bytes").styled(Style.FAINT),
                 Cell.left("usual cause").styled(Style.FAINT),
                 Cell.left(heading).styled(Style.FAINT));

@@ -60,7 +60,7 @@ final class MethodRows {
     static void types(List<TypeGrowth> types, long messages, Page page) {
         Grid grid = new Grid("    ");
         grid.row(
-                Cell.right("blocks").styled(Style.FAINT),
+                Cell.right("objects").styled(Style.FAINT),
                 Cell.right("bytes").styled(Style.FAINT),
                 Cell.left("type").styled(Style.FAINT));
         for (TypeGrowth growth : types) {
@@ -93,7 +93,7 @@ final class MethodRows {
         Grid grid = new Grid("    ");
         grid.row(
                 Cell.right("instructions").styled(Style.FAINT),
-                Cell.right("blocks").styled(Style.FAINT),
+                Cell.right("objects").styled(Style.FAINT),
                 Cell.right("bytes").styled(Style.FAINT),
                 Cell.left("method").styled(Style.FAINT));
         return grid;

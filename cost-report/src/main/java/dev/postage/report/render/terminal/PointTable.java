@@ -61,7 +61,7 @@ public final class PointTable {
     private static List<Cell> head(PointReport report) {
         List<Cell> head = new ArrayList<>();
         for (Metric metric : Metric.values()) {
-            head.add(Cell.right(metric.label()));
+            head.add(Cell.right(metric.displayName()));
         }
         comparable(report).ifPresent(compared -> head.add(Cell.right("since " + compared.name())));
         head.add(Cell.right("runs"));
@@ -121,7 +121,7 @@ public final class PointTable {
         for (PointCheck check : broken) {
             grid.row(
                     Cell.right(PointWords.amount(check.actual())).styled(Style.BAD),
-                    Cell.left(PlainText.printable(check.limit().measure().label())),
+                    Cell.left(PlainText.printable(check.limit().measure().displayName())),
                     Cell.left("at most "
                             + check.allowed().map(PointWords::allowed).orElse("")),
                     Cell.left(PointWords.name(check.point(), report.counted())),

@@ -62,7 +62,7 @@ public final class RenewalTable {
         page.line("  Of that in classes of the JDK, per message: "
                 + Stream.of(Metric.values())
                         .map(metric ->
-                                Numbers.signed(new Amount(metric.of(jdk), now.messages())) + " " + metric.label())
+                                Numbers.signed(new Amount(metric.of(jdk), now.messages())) + " " + metric.displayName())
                         .collect(Collectors.joining(", "))
                 + ".");
         ChangeRows.behind(changes, now.messages(), page);
@@ -73,7 +73,7 @@ public final class RenewalTable {
         Amount later = now.amount(measure);
         boolean steady = measure.phase() == Phase.STEADY;
         return new Cell[] {
-            Cell.left(measure.label()),
+            Cell.left(measure.displayName()),
             Cell.right(steady ? Numbers.perMessage(earlier) : Numbers.whole(earlier.difference())),
             Cell.right(steady ? Numbers.perMessage(later) : Numbers.whole(later.difference())),
             Cell.right(comparable(earlier, later) ? signed(later.minus(earlier), steady) : ""),

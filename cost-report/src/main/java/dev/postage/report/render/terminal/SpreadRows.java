@@ -53,8 +53,8 @@ final class SpreadRows {
     // Whole numbers: a difference of one unit in a thousand messages must be seen.
     private static String ranges(Fresh.Range totals) {
         return Stream.of(Metric.values())
-                .map(metric ->
-                        Numbers.range(metric.of(totals.lowest()), metric.of(totals.highest())) + " " + metric.label())
+                .map(metric -> Numbers.range(metric.of(totals.lowest()), metric.of(totals.highest())) + " "
+                        + metric.displayName())
                 .collect(Collectors.joining(", "));
     }
 

@@ -168,6 +168,6 @@ public final class TestOutput {
 
     /** As the annotation calls it. */
     private static String named(Metric metric) {
-        return metric == Metric.BLOCKS ? "objects" : metric.label();
+        return metric.displayName();
     }
 }

@@ -56,7 +56,7 @@ final class UpgradeRows {
         Amount more = now.minus(before);
         boolean same = more.difference() == 0;
         return new Cell[] {
-            Cell.left("  " + (metric == Metric.BLOCKS ? "objects" : metric.label())),
+            Cell.left("  " + (metric.displayName())),
             Cell.right(Numbers.cost(before)),
             Cell.right(Numbers.cost(now)),
             Cell.right(same ? "none" : Numbers.signed(more)),

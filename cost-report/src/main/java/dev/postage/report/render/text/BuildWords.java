@@ -48,6 +48,6 @@ public final class BuildWords {
         long less = metric.of(build.less());
         String up = more == 0 ? "" : Numbers.signed(new Amount(more, messages));
         String down = less == 0 ? "" : Numbers.signed(new Amount(-less, messages));
-        return up + (up.isEmpty() || down.isEmpty() ? "" : " and ") + down + " " + metric.label();
+        return up + (up.isEmpty() || down.isEmpty() ? "" : " and ") + down + " " + metric.displayName();
     }
 }

@@ -29,7 +29,7 @@ public final class ColdWords {
 
     private static String ranges(Measured measured) {
         return Stream.of(Metric.values())
-                .map(metric -> range(metric, measured) + " " + metric.label())
+                .map(metric -> range(metric, measured) + " " + metric.displayName())
                 .collect(Collectors.joining(", "));
     }
 

@@ -67,7 +67,7 @@ public final class IncomparabilityFormatter {
         others.pools()
                 .forEach((pool, work) -> lines.add("    " + PlainText.printable(name(pool)) + ": "
                         + Numbers.perMessage(new Amount(work.instructions(), others.messages())) + " instructions, "
-                        + Numbers.perMessage(new Amount(work.blocks(), others.messages())) + " blocks a message"));
+                        + Numbers.perMessage(new Amount(work.blocks(), others.messages())) + " objects a message"));
         lines.add("  Say whose work counts, here or with 'threads' in postage.yaml:");
         String chosen = others.delivering().stream()
                 .map(IncomparabilityFormatter::option)

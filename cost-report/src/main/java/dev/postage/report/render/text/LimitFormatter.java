@@ -12,7 +12,7 @@ public final class LimitFormatter {
     private LimitFormatter() {}
 
     public static String limit(Limit limit) {
-        return limit.measure().label() + "<=" + bound(limit.bound());
+        return limit.measure().displayName() + "<=" + bound(limit.bound());
     }
 
     public static String origin(Origin origin) {

@@ -9,7 +9,7 @@ public final class MeaningWords {
     /** Whole sentences, a paragraph each, without names from outside. */
     public static List<String> paragraphs() {
         return List.of(
-                "Instructions are bytecode instructions executed, blocks are objects and arrays allocated, bytes are their"
+                "Instructions are bytecode instructions executed, objects are the objects and arrays allocated, bytes are their"
                         + " size as the VM lays them out. All Java code that works on a message is counted, the JDK's"
                         + " included.",
                 "Steady is what one more message costs for ever: the difference of two runs in fresh JVMs, one with twice as"

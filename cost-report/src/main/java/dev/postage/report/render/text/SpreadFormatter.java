@@ -68,7 +68,7 @@ public final class SpreadFormatter {
     private static Optional<String> unknown(Measured measured) {
         String metrics = Stream.of(Metric.values())
                 .filter(metric -> measured.steady().of(metric).difference() < 0)
-                .map(Metric::label)
+                .map(Metric::displayName)
                 .collect(Collectors.joining(" and "));
         return metrics.isEmpty()
                 ? Optional.empty()
@@ -79,7 +79,8 @@ public final class SpreadFormatter {
 
     private static String ranges(Range range) {
         return Stream.of(Metric.values())
-                .map(metric -> range(range.lowest().of(metric), range.highest().of(metric)) + " " + metric.label())
+                .map(metric ->
+                        range(range.lowest().of(metric), range.highest().of(metric)) + " " + metric.displayName())
                 .collect(Collectors.joining(", "));
     }
 

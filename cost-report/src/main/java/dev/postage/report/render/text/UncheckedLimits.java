@@ -74,8 +74,8 @@ public final class UncheckedLimits {
         String grown = Stream.of(Metric.values())
                 .filter(metric ->
                         now.of(metric).difference() > before.of(metric).difference())
-                .map(metric -> (metric == Metric.BLOCKS ? "objects" : metric.label()) + " from "
-                        + Numbers.perMessage(before.of(metric)) + " to " + Numbers.perMessage(now.of(metric)))
+                .map(metric -> (metric.displayName()) + " from " + Numbers.perMessage(before.of(metric)) + " to "
+                        + Numbers.perMessage(now.of(metric)))
                 .collect(Collectors.joining(", "));
         return grown.isEmpty() ? "Nothing grew." : "Per message, these grew: " + grown + ".";
     }
