@@ -125,7 +125,7 @@ final class BenchCodeCommand implements Callable<Integer> {
     }
 
     private PlannedScenario planned(ConfiguredScenario configured, BaselineConditions conditions) {
-        PlannedScenario planned = configured.planned();
+        PlannedScenario planned = configured.planned().withMetrics(reporting.metrics());
         return new PlannedScenario(
                 scenario(planned.scenario()),
                 conditions.in(planned.plan(), jvmOptions.clock().or(configured::clock)),

@@ -84,7 +84,7 @@ final class CountCommand implements Callable<Integer> {
 
     /** Measures, and writes the result wherever it was asked for. */
     Report written() throws LaunchException, IOException, InterruptedException {
-        ScenarioPlan plan = program.plan(words, console);
+        ScenarioPlan plan = program.plan(words, console).withMetrics(reporting.metrics());
         if (varies && (exact || reporting.prove())) {
             throw new ParameterException(
                     spec.commandLine(),

@@ -2,6 +2,7 @@ package dev.postage.report.cli;
 
 import dev.postage.report.baseline.BaselineFile;
 import dev.postage.report.baseline.Baselines;
+import dev.postage.report.cost.MetricId;
 import dev.postage.report.files.OutputFile;
 import dev.postage.report.measure.RunSeries;
 import dev.postage.report.verdict.Judge;
@@ -31,11 +32,18 @@ final class ReportOptions {
             paramLabel = "GLOB:METRIC<=VALUE",
             description = {
                 "A limit on scenarios whose name fits the pattern; may be given several times.",
-                "METRIC: objects, bytes or instructions of one message; with cold. before it those of the run of one message,"
-                        + " with run. those of the largest run. VALUE: a number, or +P%% over the baseline, or +P%%+F to"
+                "METRIC: instructions, objects, bytes or calls(package.Class#method), per message. With cold. in front it is the total of the"
+                        + " one-message run, with run. that of the largest run. VALUE: a number, +P%% over the baseline, or +P%%+F to"
                         + " allow at least F more."
             })
     private List<String> limits = new ArrayList<>();
+
+    @Option(
+            names = "--metric",
+            paramLabel = "METRIC",
+            converter = MetricIdConverter.class,
+            description = "Also count calls(package.Class#method), without limiting it; may be given several times.")
+    private List<MetricId> metrics = new ArrayList<>();
 
     @Option(
             names = "--baseline",
@@ -105,6 +113,11 @@ final class ReportOptions {
         return savedBaseline.isPresent() || renewedBaseline.isPresent() || judge.needsSpread()
                 ? series.withConfirmation()
                 : series;
+    }
+
+    /** The labels of the metrics that were requested without a limit. */
+    List<String> metrics() {
+        return MetricId.requested(metrics);
     }
 
     boolean prove() {

@@ -2,6 +2,7 @@ package dev.postage.report.config;
 
 import dev.postage.report.cost.Expectation;
 import dev.postage.report.cost.Loop;
+import dev.postage.report.cost.MetricId;
 import dev.postage.report.cost.Scenario;
 import dev.postage.report.launch.Clock;
 import dev.postage.report.launch.ScenarioPlan;
@@ -40,6 +41,7 @@ final class ScenarioReader {
                 "loop",
                 "group",
                 "limits",
+                "metrics",
                 "default"));
         return Set.copyOf(keys);
     }
@@ -61,9 +63,11 @@ final class ScenarioReader {
                 section.optional("follow", ValueParsers::truth).orElse(false));
         List<Limit> limits = section.optional("limits", node -> YamlMapping.list(node, ValueParsers::limit))
                 .orElse(List.of());
+        List<MetricId> metrics = section.optional("metrics", node -> YamlMapping.list(node, ValueParsers::metric))
+                .orElse(List.of());
         return new ConfiguredScenario(
                 new Scenario(name, expectation, placement(section)),
-                plan,
+                plan.withMetrics(MetricId.requested(metrics)).withMetrics(Limit.requestedMetrics(limits)),
                 limits,
                 section.optional("default", ValueParsers::truth).orElse(true),
                 clock);

@@ -1,5 +1,6 @@
 package dev.postage.report.config;
 
+import dev.postage.report.cost.MetricId;
 import dev.postage.report.launch.TimeLimit;
 import dev.postage.report.verdict.Limit;
 import dev.postage.report.verdict.LimitException;
@@ -52,7 +53,14 @@ final class ValueParsers {
                         node, "one of " + Arrays.stream(words).map(label).collect(Collectors.joining(", "))));
     }
 
-    /** Reads a limit such as {@code blocks<=160}. */
+    /** Reads the name of a metric, such as {@code calls(com.acme.Prices#lookUp)}. */
+    static MetricId metric(YamlNode node) throws ConfigurationException {
+        String text = YamlMapping.text(node);
+        return MetricId.parse(text)
+                .orElseThrow(() -> new ConfigurationException(node.position(), MetricId.unknown(text)));
+    }
+
+    /** Reads a limit such as {@code objects<=160}. */
     static Limit limit(YamlNode node) throws ConfigurationException {
         String text = YamlMapping.text(node);
         Position position = node.position();

@@ -41,6 +41,14 @@ public sealed interface MetricId permits Metric, ExtraMetric {
         return Stream.concat(standard().stream(), extra).distinct().toList();
     }
 
+    /** The labels of those metrics that the agent only counts on request. */
+    static List<String> requested(Collection<MetricId> metrics) {
+        return metrics.stream()
+                .filter(metric -> metric.type().onRequest())
+                .map(MetricId::label)
+                .toList();
+    }
+
     /** The error message for a text that {@link #parse} rejects. */
     static String unknown(String text) {
         return "unknown metric '" + text + "': use one of "

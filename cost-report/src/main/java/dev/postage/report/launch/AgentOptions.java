@@ -46,6 +46,7 @@ public record AgentOptions(Path jar, boolean byPath, boolean wholeRun) {
             options.add("follow=on");
         }
         plan.excluded().forEach(pattern -> options.add("exclude=" + pattern));
+        plan.metrics().forEach(label -> options.add("metrics=" + label));
         // the JVM is ours: seeds drawn from the clock and from addresses are fixed
         options.add("pin=on");
         // its clock counts on the JVM's own classes

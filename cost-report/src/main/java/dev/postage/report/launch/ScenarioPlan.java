@@ -2,6 +2,7 @@ package dev.postage.report.launch;
 
 import dev.postage.report.runs.ThreadFilter;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * How a scenario is run.
@@ -16,6 +17,8 @@ import java.util.List;
  * @param follows whether tasks count too that the methods of {@code inside} hand to other threads
  * @param inherited how many of the program's first words are options inherited from the JVM that runs the tests; they come before
  *     Postage's agent, and a baseline need not match them
+ * @param metrics the labels of the metrics that the agent only counts on request, such as
+ *     {@code calls(com.acme.Prices#lookUp)}
  */
 public record ScenarioPlan(
         String name,
@@ -26,7 +29,8 @@ public record ScenarioPlan(
         ThreadFilter threads,
         Clock clock,
         boolean follows,
-        int inherited) {
+        int inherited,
+        List<String> metrics) {
     /** Stands for the number of deliveries. */
     public static final String DELIVERIES = "{n}";
 
@@ -43,6 +47,21 @@ public record ScenarioPlan(
         deliveryPoints = List.copyOf(deliveryPoints);
         inside = List.copyOf(inside);
         excluded = List.copyOf(excluded);
+        metrics = metrics.stream().distinct().sorted().toList();
+    }
+
+    /** A scenario that requests no metrics. */
+    public ScenarioPlan(
+            String name,
+            Program program,
+            List<String> deliveryPoints,
+            List<String> inside,
+            List<String> excluded,
+            ThreadFilter threads,
+            Clock clock,
+            boolean follows,
+            int inherited) {
+        this(name, program, deliveryPoints, inside, excluded, threads, clock, follows, inherited, List.of());
     }
 
     /** A scenario that inherits no options. */
@@ -77,22 +96,33 @@ public record ScenarioPlan(
 
     /** The same with other threads. */
     public ScenarioPlan counting(ThreadFilter others) {
-        return new ScenarioPlan(name, program, deliveryPoints, inside, excluded, others, clock, follows, inherited);
+        return new ScenarioPlan(
+                name, program, deliveryPoints, inside, excluded, others, clock, follows, inherited, metrics);
     }
 
     /** The same of another program. */
     public ScenarioPlan running(Program other) {
-        return new ScenarioPlan(name, other, deliveryPoints, inside, excluded, threads, clock, follows, inherited);
+        return new ScenarioPlan(
+                name, other, deliveryPoints, inside, excluded, threads, clock, follows, inherited, metrics);
     }
 
     /** The same by another name. */
     public ScenarioPlan called(String other) {
-        return new ScenarioPlan(other, program, deliveryPoints, inside, excluded, threads, clock, follows, inherited);
+        return new ScenarioPlan(
+                other, program, deliveryPoints, inside, excluded, threads, clock, follows, inherited, metrics);
     }
 
     /** The same by another clock. */
     public ScenarioPlan timed(Clock other) {
-        return new ScenarioPlan(name, program, deliveryPoints, inside, excluded, threads, other, follows, inherited);
+        return new ScenarioPlan(
+                name, program, deliveryPoints, inside, excluded, threads, other, follows, inherited, metrics);
+    }
+
+    /** The same scenario, with these metrics requested too. */
+    public ScenarioPlan withMetrics(List<String> labels) {
+        List<String> all = Stream.concat(metrics.stream(), labels.stream()).toList();
+        return new ScenarioPlan(
+                name, program, deliveryPoints, inside, excluded, threads, clock, follows, inherited, all);
     }
 
     /** The options inherited from the JVM that runs the tests. */

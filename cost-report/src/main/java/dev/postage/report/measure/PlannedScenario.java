@@ -9,12 +9,18 @@ import java.util.List;
  * A scenario to be measured.
  *
  * @param scenario what the report needs to know of it
- * @param plan how it is run
+ * @param plan how it is run; the metrics that the limits need are added to it
  * @param limits of its own, beside those of the judge
  */
 public record PlannedScenario(Scenario scenario, ScenarioPlan plan, List<Limit> limits) {
 
     public PlannedScenario {
         limits = List.copyOf(limits);
+        plan = plan.withMetrics(Limit.requestedMetrics(limits));
+    }
+
+    /** The same scenario, with these metrics requested too. */
+    public PlannedScenario withMetrics(List<String> labels) {
+        return new PlannedScenario(scenario, plan.withMetrics(labels), limits);
     }
 }

@@ -8,7 +8,7 @@ import java.util.List;
 /**
  * What is to be measured, and by what it is judged.
  *
- * @param scenarios at least one, names unique
+ * @param scenarios at least one, with unique names; the metrics that the judge's limits need are added to their plans
  * @param series the runs of each
  * @param jobs how many scenarios are measured at once, at least 1
  * @param owners who pays for which class
@@ -27,7 +27,10 @@ public record Request(
         boolean independent) {
 
     public Request {
-        scenarios = List.copyOf(scenarios);
+        scenarios = scenarios.stream()
+                .map(each ->
+                        each.withMetrics(judge.requestedMetrics(each.scenario().name())))
+                .toList();
         if (scenarios.isEmpty() || jobs < 1) {
             throw new IllegalArgumentException(scenarios.size() + " scenarios, " + jobs
                     + " of them at once, found, expected at least one of each");

@@ -45,6 +45,14 @@ public final class Judge {
                 .anyMatch(Recorded::declaredToVary);
     }
 
+    /** The labels of the metrics that the agent must be asked to count for the command line's limits on a scenario. */
+    public List<String> requestedMetrics(String scenario) {
+        return Limit.requestedMetrics(commandLine.stream()
+                .filter(scoped -> scoped.scenarios().matches(scenario))
+                .map(ScopedLimit::limit)
+                .toList());
+    }
+
     /**
      * Judges one scenario.
      *

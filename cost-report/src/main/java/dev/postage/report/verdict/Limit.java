@@ -45,6 +45,12 @@ public record Limit(Measure measure, Bound bound, Origin origin) {
                 .toList();
     }
 
+    /** The labels of the metrics that the agent must be asked to count so that these limits can be checked. */
+    public static List<String> requestedMetrics(List<Limit> limits) {
+        return MetricId.requested(
+                limits.stream().map(limit -> limit.measure().id()).toList());
+    }
+
     /** Whether a baseline is needed to check it. */
     public boolean needsBaseline() {
         return bound instanceof Bound.Growth;
