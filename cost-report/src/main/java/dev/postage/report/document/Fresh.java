@@ -1,5 +1,8 @@
 package dev.postage.report.document;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonInclude.Include;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.postage.report.baseline.Baseline;
 import dev.postage.report.cost.Exactness;
 import dev.postage.report.runs.Counts;
@@ -11,25 +14,29 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What is known of a scenario right after it was measured and has no place in the schema; the next schema should have one.
+ * Details that explain a scenario's result: how it differs from the baseline, and how its JVMs differ from each other. In JSON
+ * this is the property {@code details}.
  *
- * @param grown at most five methods that grew most against the baseline
- * @param otherPlaces what the program is told of its place and was told otherwise for the baseline, by name
- * @param baselineFile whether the baseline asked for exists, whatever it knows
- * @param differing the lowest and the highest totals of JVMs that did not count alike
- * @param changes what has changed against the baseline, if there is a comparable one
+ * @param grown at most five methods that grew most since the baseline
+ * @param otherPlaces the parts of the environment, such as {@code host} or {@code user}, that differ from the baseline's
+ * @param baselineFile false if a baseline was requested and its file does not exist
+ * @param differing the lowest and highest totals, if the JVMs counted differently
+ * @param changes the methods and types that changed most; empty without a comparable baseline
  */
 public record Fresh(
-        List<MethodGrowth> grown,
-        List<String> otherPlaces,
-        boolean baselineFile,
+        @JsonProperty("grownMethods") List<MethodGrowth> grown,
+        @JsonProperty("changedEnvironment") List<String> otherPlaces,
+        @JsonProperty("baselineFileExists") boolean baselineFile,
+
+        @JsonProperty("differingTotals") @JsonInclude(Include.NON_ABSENT)
         Optional<Range> differing,
-        Optional<Changes> changes) {
+
+        @JsonInclude(Include.NON_ABSENT) Optional<Changes> changes) {
     /**
-     * Two totals.
+     * The range of totals that several JVMs counted.
      *
-     * @param lowest of each metric
-     * @param highest of each metric
+     * @param lowest the minimum of each metric
+     * @param highest the maximum of each metric
      */
     public record Range(Counts lowest, Counts highest) {}
 
@@ -47,7 +54,7 @@ public record Fresh(
                 judged.changes());
     }
 
-    /** A baseline that knows nothing of its place says nothing of another one. */
+    /** Only entries that both fingerprints have can differ: older baselines do not record the environment. */
     private static List<String> otherPlaces(Baseline baseline, Judged judged) {
         if (!(baseline instanceof Baseline.Present present)) {
             return List.of();

@@ -1,8 +1,8 @@
 package dev.postage.report.document;
 
-import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonInclude.Include;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.postage.report.cost.Loop;
 import dev.postage.report.cost.Metric;
@@ -27,7 +27,7 @@ import java.util.stream.Stream;
  * @param causes the methods and types behind them
  * @param coverage of the largest run
  * @param fingerprint entries that not all scenarios share, by name
- * @param fresh what only the one who measured knows; empty in a report read from JSON
+ * @param fresh details that explain the result; empty in JSON that an earlier release wrote
  */
 public record Measured(
         String name,
@@ -39,7 +39,9 @@ public record Measured(
         @JsonUnwrapped Causes causes,
         Coverage coverage,
         Map<String, String> fingerprint,
-        @JsonIgnore Optional<Fresh> fresh)
+
+        @JsonProperty("details") @JsonInclude(Include.NON_ABSENT)
+        Optional<Fresh> fresh)
         implements ReportDocument.Entry {
     private static final int MOST_GROWN = 5;
 

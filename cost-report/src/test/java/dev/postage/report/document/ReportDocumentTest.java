@@ -7,7 +7,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.postage.report.cost.Metric;
 import dev.postage.report.render.html.HtmlReport;
 import dev.postage.report.render.markdown.MarkdownReport;
 import dev.postage.report.render.terminal.TerminalReport;
@@ -28,21 +27,22 @@ final class ReportDocumentTest {
     private static final Path STORED = Path.of("src/test/resources/report");
 
     @Test
-    void readsWhatEveryKindOfReportWrites() throws Exception {
+    void everyReportLooksTheSameAfterItWasSavedAsJson() throws Exception {
         for (Report report : List.of(
-                SampleReports.loops(), SampleReports.breaches(), SampleReports.doubts(), SampleReports.proofs())) {
-            ReportDocument document =
-                    ReportDocument.read(ReportDocument.of(report).json());
-            assertThat(document.exitCode()).isEqualTo(report.exitCode().code());
-            assertThat(document.scenarios()).hasSameSizeAs(report.results());
-            for (int i = 0; i < report.judged().size(); i++) {
-                Measured measured = document.measured().get(i);
-                assertThat(measured.name()).isEqualTo(report.judged().get(i).scenario());
-                assertThat(measured.steady().of(Metric.BLOCKS))
-                        .isEqualTo(report.judged().get(i).cost().steady(Metric.BLOCKS));
-                assertThat(measured.judgement().limits())
-                        .hasSameSizeAs(report.judged().get(i).checks());
-            }
+                SampleReports.loops(),
+                SampleReports.breaches(),
+                SampleReports.doubts(),
+                SampleReports.proofs(),
+                SampleReports.open())) {
+            ReportDocument direct = ReportDocument.of(report);
+
+            ReportDocument saved = ReportDocument.read(direct.json());
+
+            assertThat(saved).isEqualTo(direct);
+            assertThat(saved.exitCode()).isEqualTo(report.exitCode().code());
+            assertThat(TerminalReport.render(saved, true)).isEqualTo(TerminalReport.render(direct, true));
+            assertThat(MarkdownReport.render(saved)).isEqualTo(MarkdownReport.render(direct));
+            assertThat(HtmlReport.render(saved, List.of())).isEqualTo(HtmlReport.render(direct, List.of()));
         }
     }
 
