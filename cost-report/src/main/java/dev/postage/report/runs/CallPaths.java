@@ -1,7 +1,6 @@
 package dev.postage.report.runs;
 
 import dev.postage.agent.counts.Mark;
-import dev.postage.agent.counts.MethodCounts;
 import dev.postage.agent.counts.PathCounts;
 import dev.postage.agent.counts.RawCounts;
 import java.util.List;
@@ -15,6 +14,7 @@ public final class CallPaths {
     private final List<MethodKey> methods;
     private final List<PathCounts> threads;
     private final boolean window;
+    private final CountsDecoder decoder;
 
     /** @param window whether deliveries were seen, so that their paths can be told from others */
     CallPaths(RawCounts counts, ThreadFilter filter, boolean window) {
@@ -27,6 +27,7 @@ public final class CallPaths {
                 .filter(paths -> filter.includes(paths.thread()))
                 .toList();
         this.window = window;
+        this.decoder = new CountsDecoder(counts);
     }
 
     /** Whether there are any: they are kept only when asked for. */
@@ -80,9 +81,8 @@ public final class CallPaths {
         return method == PathCounts.LIMIT_REACHED ? LIMIT_REACHED : methods.get(method);
     }
 
-    private static Counts at(PathCounts paths, int path, Mark.Kind mark) {
-        MethodCounts counts = paths.at(path, mark);
-        return new Counts(counts.instructions(), counts.blocks(), counts.bytes());
+    private Counts at(PathCounts paths, int path, Mark.Kind mark) {
+        return decoder.of(paths.at(path, mark));
     }
 
     /** Sum over all paths at a mark, refused like any other sum that is out of range. */

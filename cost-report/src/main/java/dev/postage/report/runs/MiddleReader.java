@@ -61,7 +61,7 @@ final class MiddleReader {
         TreeMap<String, Counts> others = new TreeMap<>();
         for (ThreadCounts thread : snapshot.threads()) {
             if (!filter.includes(thread.name()) && !ThreadFilter.isService(thread.name())) {
-                Counts counts = new Counts(thread.instructions(), thread.blocks(), thread.bytes());
+                Counts counts = sums.counts(thread);
                 others.merge(ThreadFilter.pool(thread.name()), counts, Counts::plus);
             }
         }

@@ -42,6 +42,8 @@ public final class RunException extends Exception {
         NO_WINDOW,
         /** The records contradict each other, as those of a damaged or hand-made counts file do. */
         INCONSISTENT,
+        /** A requested metric names nothing that can be counted. */
+        UNCOUNTED_METRIC,
         /** Runs that do not belong together: other JVM, other program, or not in ascending order. */
         UNMATCHED_RUNS
     }

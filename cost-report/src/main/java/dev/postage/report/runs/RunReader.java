@@ -94,7 +94,7 @@ final class RunReader {
                 coverage(),
                 new Fingerprint(counts.fingerprint()),
                 handovers(exit, window.isPresent()),
-                List.of());
+                new CountsDecoder(counts).labels());
     }
 
     private SortedMap<Long, Handovers> handovers(Snapshot exit, boolean marked) {

@@ -21,6 +21,7 @@ final class SnapshotSums {
     private final IndexedNames<MethodKey, Counts> methods;
     private final IndexedNames<String, Allocation> types;
     private final ThreadFilter filter;
+    private final CountsDecoder decoder;
 
     /** Each is asked for several times; comparing two snapshots would take as long as adding one up. */
     private final IdentityHashMap<Snapshot, Sums> added = new IdentityHashMap<>();
@@ -37,6 +38,7 @@ final class SnapshotSums {
                 Allocation.ZERO,
                 Allocation::plus);
         this.filter = filter;
+        this.decoder = new CountsDecoder(counts);
     }
 
     /** The chosen threads between two snapshots. */
@@ -122,10 +124,10 @@ final class SnapshotSums {
         return names;
     }
 
-    private static Counts addMethods(ThreadCounts thread, List<Counts> perMethod) throws RunException {
+    private Counts addMethods(ThreadCounts thread, List<Counts> perMethod) throws RunException {
         Counts sum = Counts.ZERO;
         for (MethodCounts method : thread.methods()) {
-            Counts counts = inRange(new Counts(method.instructions(), method.blocks(), method.bytes()));
+            Counts counts = inRange(decoder.of(method));
             sum = inRange(sum.plus(counts));
             perMethod.set(
                     method.method(), at(perMethod, method.method(), "method").plus(counts));
@@ -161,8 +163,8 @@ final class SnapshotSums {
         return new ThreadTotals(inRange(one.counts().plus(other.counts())), vmBytes, one.included());
     }
 
-    private static Counts counts(ThreadCounts thread) {
-        return new Counts(thread.instructions(), thread.blocks(), thread.bytes());
+    Counts counts(ThreadCounts thread) {
+        return decoder.of(thread);
     }
 
     private static <T> T at(List<T> values, int index, String what) throws RunException {

@@ -1,0 +1,67 @@
+package dev.postage.report.runs;
+
+import dev.postage.agent.counts.CountedMetric;
+import dev.postage.agent.counts.MethodCounts;
+import dev.postage.agent.counts.MetricCount;
+import dev.postage.agent.counts.PointCounts;
+import dev.postage.agent.counts.RawCounts;
+import dev.postage.agent.counts.ThreadCounts;
+import java.util.Collections;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** Converts the records of one counts file, which refer to extra metrics by index, into {@link Counts}. Immutable. */
+public final class CountsDecoder {
+    private final List<CountedMetric> metrics;
+
+    /** A decoder for the records of this file. */
+    public CountsDecoder(RawCounts file) {
+        this.metrics = file.metrics();
+    }
+
+    /** What one method cost by itself. */
+    public Counts of(MethodCounts method) {
+        return new Counts(method.instructions(), method.blocks(), method.bytes(), labelled(method.extra()));
+    }
+
+    /** What a test or listener cost. */
+    public Counts of(PointCounts.Cost cost) {
+        return new Counts(cost.instructions(), cost.blocks(), cost.bytes(), labelled(cost.extra()));
+    }
+
+    /** The totals of one thread. The file has extra metrics only by method, so they are added up here. */
+    public Counts of(ThreadCounts thread) {
+        List<MetricCount> extra = metrics.isEmpty()
+                ? List.of()
+                : thread.methods().stream()
+                        .flatMap(method -> method.extra().stream())
+                        .toList();
+        return new Counts(thread.instructions(), thread.blocks(), thread.bytes(), labelled(extra));
+    }
+
+    /**
+     * The labels of the file's extra metrics.
+     *
+     * @throws RunException if the agent could not count one of them, because its zeros would then mean nothing
+     */
+    List<String> labels() throws RunException {
+        for (CountedMetric metric : metrics) {
+            if (!metric.problem().isEmpty()) {
+                throw new RunException(
+                        RunException.Reason.UNCOUNTED_METRIC,
+                        "cannot count " + metric.label() + ": " + metric.problem());
+            }
+        }
+        return metrics.stream().map(CountedMetric::label).toList();
+    }
+
+    private SortedMap<String, Long> labelled(List<MetricCount> extra) {
+        if (extra.isEmpty()) {
+            return Collections.emptySortedMap();
+        }
+        TreeMap<String, Long> labelled = new TreeMap<>();
+        extra.forEach(count -> labelled.merge(metrics.get(count.metric()).label(), count.value(), Math::addExact));
+        return labelled;
+    }
+}
