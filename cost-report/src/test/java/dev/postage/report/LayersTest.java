@@ -52,7 +52,9 @@ final class LayersTest {
     // A cost is made of names and numbers of runs, so whoever keeps or judges one needs those types too.
     @Test
     void baselineKeepsCosts() {
-        onlyUses("baseline", packages("cost", "runs", "files"));
+        onlyUses("baseline", packages("baseline.syntax", "baseline.legacy", "cost", "runs", "files"));
+        onlyUses("baseline.legacy", packages("baseline.syntax"));
+        onlyUses("baseline.syntax");
     }
 
     @Test

@@ -1,21 +1,21 @@
 package dev.postage.report.baseline;
 
-/** What a baseline file knows of one scenario. */
+/** The result of looking up a scenario in a baseline file. */
 public sealed interface Baseline {
 
     /** Name of the baseline file. */
     String name();
 
     /**
-     * The scenario was recorded.
+     * The file has an entry for the scenario.
      *
      * @param name of the baseline file
-     * @param recorded what was recorded
+     * @param recorded the entry
      */
     record Present(String name, Recorded recorded) implements Baseline {}
 
     /**
-     * The scenario was not recorded.
+     * There is no entry for the scenario.
      *
      * @param name of the baseline file
      * @param missing whether the file is missing or only the scenario in it
@@ -26,7 +26,7 @@ public sealed interface Baseline {
     enum Missing {
         /** There is no such file. */
         FILE,
-        /** The file does not know the scenario. */
+        /** The file exists, but lacks the scenario. */
         SCENARIO
     }
 }

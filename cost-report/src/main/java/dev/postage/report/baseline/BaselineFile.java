@@ -12,9 +12,9 @@ import java.util.stream.Collectors;
 /**
  * The content of one baseline file.
  *
- * @param name file name without folder and ending; letters, digits, dot, dash and underscore
- * @param exists whether the file was there; a missing one knows no scenario
- * @param scenarios what was recorded, by scenario name
+ * @param name the file name without folder and extension; letters, digits, dot, dash and underscore
+ * @param exists whether the file exists; a missing one has no entries
+ * @param scenarios the entries, by scenario name
  */
 public record BaselineFile(String name, boolean exists, SortedMap<String, Recorded> scenarios) {
 
@@ -34,17 +34,17 @@ public record BaselineFile(String name, boolean exists, SortedMap<String, Record
     }
 
     /**
-     * What is written in the place of an earlier content: this one, with the scenarios that only the earlier one has. A cost that has
-     * not changed stays as it was, so that a difference of the two files shows what has.
+     * The content to save over an earlier file: these entries, plus those that only the earlier file has. An entry whose cost
+     * has not changed keeps its numbers, so that a diff shows only real changes.
      */
     public BaselineFile keeping(BaselineFile earlier) {
         TreeMap<String, Recorded> all = new TreeMap<>(earlier.scenarios);
         scenarios.forEach(
-                (scenario, now) -> all.merge(scenario, now, (before, same) -> new EntryUpdate(before, now).recorded()));
+                (scenario, now) -> all.merge(scenario, now, (before, same) -> new EntryUpdate(before, now).merged()));
         return new BaselineFile(name, exists, all);
     }
 
-    /** What all its scenarios were measured under, by the key of a fingerprint; empty where they differ or none says it. */
+    /** The value of a fingerprint entry that all scenarios share; empty if they differ or lack it. */
     public Optional<String> condition(String key) {
         Set<Optional<String>> found = scenarios.values().stream()
                 .map(recorded ->
@@ -53,7 +53,7 @@ public record BaselineFile(String name, boolean exists, SortedMap<String, Record
         return found.size() == 1 ? found.iterator().next() : Optional.empty();
     }
 
-    /** What the file knows of one scenario. */
+    /** Looks up one scenario. */
     public Baseline scenario(String scenario) {
         if (!exists) {
             return new Baseline.Absent(name, Baseline.Missing.FILE);

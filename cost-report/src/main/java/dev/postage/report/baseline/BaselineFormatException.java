@@ -1,9 +1,10 @@
 package dev.postage.report.baseline;
 
+import dev.postage.report.baseline.syntax.SyntaxException;
 import java.io.IOException;
 import java.io.Serial;
 
-/** A baseline file that is damaged or no baseline at all; the message says where, what was found and what was expected. */
+/** A baseline or call tree file cannot be understood. The message names the file and the line, and says what to do. */
 public final class BaselineFormatException extends IOException {
     @Serial
     private static final long serialVersionUID = 1L;
@@ -15,7 +16,11 @@ public final class BaselineFormatException extends IOException {
         this.line = line;
     }
 
-    /** Line at which reading stopped, from 1. */
+    BaselineFormatException(String file, SyntaxException cause) {
+        this(file, cause.line(), cause.getMessage());
+    }
+
+    /** The line at which reading stopped, from 1. */
     public int line() {
         return line;
     }

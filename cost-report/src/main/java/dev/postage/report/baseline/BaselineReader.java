@@ -1,75 +1,77 @@
 package dev.postage.report.baseline;
 
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
-import java.nio.charset.StandardCharsets;
-import java.util.Optional;
+import dev.postage.report.baseline.legacy.LegacyBaselines;
+import dev.postage.report.baseline.syntax.Fields;
+import dev.postage.report.baseline.syntax.Line;
+import dev.postage.report.baseline.syntax.SyntaxException;
+import dev.postage.report.files.TextFile;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
-/** Reads the text of a baseline of any version; comments are free. */
+/** Reads the format that {@link BaselineWriter} describes. Files of earlier versions are converted first. */
 final class BaselineReader {
-    private final String name;
-    private final String file;
+    private final SortedMap<String, Section> scenarios = new TreeMap<>();
+    private final Section shared = new Section(new Line(1, BaselineWriter.SHARED));
+    private Section current = shared;
 
-    BaselineReader(String name, String file) {
-        this.name = name;
-        this.file = file;
+    private BaselineReader() {}
+
+    /**
+     * The entries of a file, by scenario.
+     *
+     * @throws BaselineFormatException if the file is damaged, not a baseline, or too new for this release
+     * @throws IOException if it cannot be read
+     */
+    static SortedMap<String, Recorded> read(Path file) throws IOException {
+        return read(file.toString(), TextFile.read(file));
     }
 
-    BaselineFile read(byte[] content) throws BaselineFormatException {
-        String[] lines = decoded(content).split("\n", -1);
-        Optional<FileLines> read = Optional.empty();
-        for (int index = 0; index < lines.length; index++) {
-            // spaces that belong to a value are written as words
-            String line = lines[index].stripTrailing();
-            if (!line.isEmpty() && !line.startsWith("#")) {
-                read = Optional.of(readLine(line, index + 1, read));
-            }
-        }
-        if (read.isEmpty()) {
-            throw failure(
-                    lines.length,
-                    "the file ends without a line, expected 'baseline-version 3' first: save the baseline again");
-        }
-        return new BaselineFile(name, true, read.get().scenarios());
-    }
-
-    private String decoded(byte[] content) throws BaselineFormatException {
-        ByteBuffer bytes = ByteBuffer.wrap(content);
+    /** The entries of a file that may be missing or damaged, in which case there are none. */
+    static SortedMap<String, Recorded> readOrEmpty(Path file) {
         try {
-            return StandardCharsets.UTF_8.newDecoder().decode(bytes).toString();
-        } catch (CharacterCodingException e) {
-            int line = 1;
-            for (int index = 0; index < bytes.position(); index++) {
-                line += content[index] == '\n' ? 1 : 0;
-            }
-            throw failure(line, "bytes that are no UTF-8 text found, expected text: save the baseline again");
+            return Files.isRegularFile(file) ? read(file) : new TreeMap<>();
+        } catch (IOException e) {
+            return new TreeMap<>();
         }
     }
 
-    private FileLines readLine(String line, int number, Optional<FileLines> earlier) throws BaselineFormatException {
+    /** @param file its name in error messages */
+    static SortedMap<String, Recorded> read(String file, String text) throws BaselineFormatException {
         try {
-            if (earlier.isEmpty()) {
-                return ofVersion(line);
-            }
-            earlier.get().add(line, number);
-            return earlier.get();
-        } catch (IllegalArgumentException e) {
-            throw failure(number, e.getMessage());
+            List<Line> lines =
+                    Line.split(text).stream().filter(line -> !line.isComment()).toList();
+            return new BaselineReader().entries(LegacyBaselines.upgrade(lines));
+        } catch (SyntaxException e) {
+            throw new BaselineFormatException(file, e);
         }
     }
 
-    private FileLines ofVersion(String line) {
-        return switch (line) {
-            case "baseline-version 1", "baseline-version 2" -> new FlatLines(file);
-            case OutlineWriter.VERSION -> new OutlineLines(file);
-            default ->
-                throw new IllegalArgumentException(
-                        "'" + Excerpt.of(line) + "' found, expected '" + OutlineWriter.VERSION
-                                + "' or an earlier one before everything else: save the baseline again with this version");
-        };
+    private SortedMap<String, Recorded> entries(List<Line> lines) {
+        Columns columns = Header.read(lines, BaselineWriter.VERSION);
+        lines.subList(Header.LINES, lines.size()).forEach(this::add);
+        SortedMap<String, Recorded> entries = new TreeMap<>();
+        scenarios.forEach((name, section) -> entries.put(name, new EntryReader(section, shared, columns).read()));
+        return entries;
     }
 
-    private BaselineFormatException failure(int line, String message) {
-        return new BaselineFormatException(file, line, message);
+    private void add(Line line) {
+        Fields fields = line.fields();
+        if (line.text().startsWith(" ")) {
+            current.add(line);
+        } else if (line.text().equals(BaselineWriter.SHARED)) {
+            current = shared;
+        } else if (fields.word().equals("scenario")) {
+            current = new Section(line);
+            Section earlier = scenarios.putIfAbsent(fields.rest(), current);
+            if (earlier != null) {
+                throw line.repeats(line.text(), earlier.heading());
+            }
+        } else {
+            throw line.damaged(Line.quote(line.text()) + " is neither indented nor 'scenario NAME' or 'all scenarios'");
+        }
     }
 }

@@ -1,105 +1,193 @@
 package dev.postage.report.baseline;
 
+import static dev.postage.report.baseline.syntax.Escapes.escape;
+import static dev.postage.report.baseline.syntax.Escapes.escapeLast;
+
+import dev.postage.report.baseline.Recorded.CoverageSize;
+import dev.postage.report.baseline.syntax.PerMessageFormat;
 import dev.postage.report.cost.Figures;
-import dev.postage.report.cost.Metric;
 import dev.postage.report.cost.Spread;
 import dev.postage.report.runs.Counts;
+import dev.postage.report.runs.Fingerprint;
 import dev.postage.report.runs.MethodKey;
-import java.util.ArrayList;
-import java.util.Collections;
+import java.util.Collection;
 import java.util.List;
+import java.util.SortedMap;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
- * Writes every number of a baseline: what stands beside the file that people review. Every line begins with its key and ends with its number or value, so that sorted lines
- * are sorted by key:
+ * Writes the current version of a baseline file:
  *
  * <pre>
- * baseline-version 1
- * cost SCENARIO messages|cold.METRIC|run.METRIC|steady.METRIC NUMBER
- * cost SCENARIO steady.METRIC.lowest|steady.METRIC.highest NUMBER
- * coverage SCENARIO classes|excluded|failed|hidden NUMBER
- * fingerprint SCENARIO NAME VALUE
- * method SCENARIO CLASS NAME DESCRIPTOR METRIC NUMBER
- * type SCENARIO TYPE blocks|bytes NUMBER
+ * baseline-version 4
+ * columns instructions blocks bytes
+ * scenario NAME
+ *   messages NUMBER
+ *   steady|lowest|highest|cold|run COUNTS
+ *   uncounted HIDDEN EXCLUDED FAILED
+ *   method CLASS NAME DESCRIPTOR COUNTS
+ *   package NAME COUNTS
+ *   type NAME OBJECTS BYTES
+ *   place NAME DIGEST ...
+ *   metrics NAME ...
+ *   limits LIMIT ...
+ *   condition NAME VALUE
+ * all scenarios
+ *   metrics|limits|condition ...
  * </pre>
  *
- * <p>Numbers of {@code steady}, {@code method} and {@code type} are differences over all {@code messages}. The lowest and the
- * highest are there where JVMs did not measure the same. Only then the version is 2, so that files without them stay what they
- * are.
+ * <p>{@link Columns} describes COUNTS. Numbers are per message, except that {@code cold} and {@code run} are whole runs
+ * and {@code uncounted} counts classes; these three lines are omitted if they hold only zeros. {@code lowest} and {@code
+ * highest} are present if several JVMs measured the cost. Each scenario has the metrics, limits and conditions below
+ * {@code all scenarios} in addition to its own.
+ *
+ * <p>Names are sorted, and lines are indented so that {@code git diff} shows the scenario above each change.
  */
 final class BaselineWriter {
-    static final int VERSION = 1;
-    static final int VERSION_WITH_SPREAD = 2;
-    static final String LOWEST = ".lowest";
-    static final String HIGHEST = ".highest";
-    static final String COMMENT =
-            "# What one message costs, to compare with later. Sorted, one number a line; numbers of steady, method and type are for all messages.";
+    static final String VERSION = "baseline-version 4";
+    static final String SHARED = "all scenarios";
 
-    private final List<String> lines = new ArrayList<>();
-    private boolean spreads;
+    private static final String COMMENT = """
+            # What one message costs, for later comparisons ('blocks' are objects). 'cold' (start and first message) and 'run'
+            # (the largest run) are whole runs. The program's methods are listed by name, all others by package.
+            """;
 
-    private BaselineWriter() {}
+    private final StringBuilder text = new StringBuilder(COMMENT).append(Header.text(VERSION));
+    private final List<String> sharedMetrics;
+    private final List<String> sharedLimits;
+    private final List<String> sharedConditions;
 
-    static String text(BaselineFile baseline) {
-        BaselineWriter writer = new BaselineWriter();
-        baseline.scenarios().forEach(writer::add);
-        Collections.sort(writer.lines);
-        int version = writer.spreads ? VERSION_WITH_SPREAD : VERSION;
-        return COMMENT + "\nbaseline-version " + version + "\n" + String.join("", writer.lines);
+    private BaselineWriter(Collection<Recorded> entries) {
+        sharedMetrics = shared(entries, entry -> columns(entry).names());
+        sharedLimits = shared(entries, BaselineWriter::limits);
+        sharedConditions = shared(entries, entry -> conditions(entry, true));
     }
 
-    private void add(String scenario, Recorded recorded) {
-        addCost(scenario, recorded.figures());
-        addSpread(scenario, recorded.spread());
-        line("coverage", scenario, "classes", recorded.coverage().classes());
-        line("coverage", scenario, "excluded", recorded.coverage().excluded());
-        line("coverage", scenario, "failed", recorded.coverage().failed());
-        line("coverage", scenario, "hidden", recorded.coverage().hidden());
-        recorded.fingerprint()
-                .entries()
-                .forEach((name, value) -> lines.add("fingerprint " + Token.written(scenario) + " " + Token.written(name)
-                        + " " + Token.writtenLast(value) + "\n"));
-        recorded.methods().forEach((method, counts) -> addMethod(scenario, method, counts));
-        recorded.types().forEach((type, allocated) -> {
-            line("type", scenario, Token.written(type) + " blocks", allocated.blocks());
-            line("type", scenario, Token.written(type) + " bytes", allocated.bytes());
+    /** The text of a file with exactly these entries. */
+    static String text(SortedMap<String, Recorded> entries) {
+        BaselineWriter writer = new BaselineWriter(entries.values());
+        entries.forEach(writer::scenario);
+        writer.allScenarios();
+        return writer.text.toString();
+    }
+
+    private void scenario(String name, Recorded entry) {
+        text.append("\nscenario ").append(escapeLast(name)).append('\n');
+        costs(entry);
+        methods(entry);
+        long messages = entry.figures().messages();
+        entry.types()
+                .forEach((type, allocated) -> line(
+                        "type",
+                        escape(type),
+                        PerMessageFormat.format(allocated.blocks(), messages),
+                        PerMessageFormat.format(allocated.bytes(), messages)));
+        optionalLine("place", places(entry));
+        optionalLine("metrics", without(columns(entry).names(), sharedMetrics));
+        List<String> limits = without(limits(entry), sharedLimits);
+        if (!limits.isEmpty() || sharedLimits.isEmpty()) {
+            line("limits", limits.toArray(String[]::new));
+        }
+        without(conditions(entry, false), sharedConditions).forEach(condition -> line("condition", condition));
+    }
+
+    private void costs(Recorded entry) {
+        Figures figures = entry.figures();
+        line("messages", Long.toString(figures.messages()));
+        line("steady", perMessage(entry, figures.steady()));
+        Spread spread = entry.spread();
+        if (spread.jvms() > 1 || !spread.lowest().equals(spread.highest())) {
+            line("lowest", perMessage(entry, spread.lowest()));
+            line("highest", perMessage(entry, spread.highest()));
+        }
+        CoverageSize coverage = entry.coverage();
+        if (!figures.cold().equals(Counts.ZERO)
+                || !figures.run().equals(Counts.ZERO)
+                || !coverage.equals(CoverageSize.NONE)) {
+            line("cold", columns(entry).format(figures.cold(), 1));
+            line("run", columns(entry).format(figures.run(), 1));
+            line("uncounted", coverage.hidden() + " " + coverage.excluded() + " " + coverage.failed());
+        }
+    }
+
+    private void methods(Recorded entry) {
+        entry.methods().forEach((method, counts) -> {
+            if (!PackageSummary.isPackage(method)) {
+                line("method", names(method), perMessage(entry, counts));
+            }
+        });
+        entry.methods().forEach((method, counts) -> {
+            if (PackageSummary.isPackage(method)) {
+                line("package", escape(method.className()), perMessage(entry, counts));
+            }
         });
     }
 
-    private void addCost(String scenario, Figures figures) {
-        line("cost", scenario, "messages", figures.messages());
-        for (Metric metric : Metric.values()) {
-            line("cost", scenario, "cold." + metric.label(), metric.of(figures.cold()));
-            line("cost", scenario, "run." + metric.label(), metric.of(figures.run()));
-            line("cost", scenario, "steady." + metric.label(), metric.of(figures.steady()));
-        }
-    }
-
-    private void addSpread(String scenario, Spread spread) {
-        if (spread.lowest().equals(spread.highest())) {
+    private void allScenarios() {
+        if (Stream.of(sharedMetrics, sharedLimits, sharedConditions).allMatch(List::isEmpty)) {
             return;
         }
-        spreads = true;
-        for (Metric metric : Metric.values()) {
-            line("cost", scenario, "steady." + metric.label() + LOWEST, metric.of(spread.lowest()));
-            line("cost", scenario, "steady." + metric.label() + HIGHEST, metric.of(spread.highest()));
+        text.append('\n').append(SHARED).append('\n');
+        optionalLine("metrics", sharedMetrics);
+        optionalLine("limits", sharedLimits);
+        sharedConditions.forEach(condition -> line("condition", condition));
+    }
+
+    /** The three fields of a method, here and in call tree files. */
+    static String names(MethodKey method) {
+        return escape(method.className()) + " " + escape(method.name()) + " " + escape(method.descriptor());
+    }
+
+    private static String perMessage(Recorded entry, Counts total) {
+        return columns(entry).format(total, entry.figures().messages());
+    }
+
+    private static Columns columns(Recorded entry) {
+        return Columns.STANDARD.measuring(entry.figures().metrics());
+    }
+
+    private static List<String> limits(Recorded entry) {
+        return entry.defaultLimits().stream().map(limit -> escape(limit.text())).toList();
+    }
+
+    private static List<String> places(Recorded entry) {
+        return entry.fingerprint().entries().entrySet().stream()
+                .filter(place -> place.getKey().startsWith(Fingerprint.PLACE))
+                .map(place ->
+                        escape(place.getKey().substring(Fingerprint.PLACE.length())) + " " + escape(place.getValue()))
+                .toList();
+    }
+
+    /** @param shareable leaves out those that renewing one scenario may change, which would move them in the file */
+    private static List<String> conditions(Recorded entry, boolean shareable) {
+        return entry.fingerprint().entries().entrySet().stream()
+                .filter(condition -> !condition.getKey().startsWith(Fingerprint.PLACE))
+                .filter(condition -> !shareable || !EntryUpdate.isIncidental(condition.getKey()))
+                .map(condition -> escape(condition.getKey()) + " " + escapeLast(condition.getValue()))
+                .toList();
+    }
+
+    private static List<String> shared(Collection<Recorded> entries, Function<Recorded, List<String>> items) {
+        return entries.stream()
+                .map(items)
+                .reduce((some, others) -> some.stream().filter(others::contains).toList())
+                .orElse(List.of());
+    }
+
+    private static List<String> without(List<String> items, List<String> shared) {
+        return items.stream().filter(item -> !shared.contains(item)).toList();
+    }
+
+    private void optionalLine(String kind, List<String> fields) {
+        if (!fields.isEmpty()) {
+            line(kind, String.join(" ", fields));
         }
     }
 
-    private void addMethod(String scenario, MethodKey method, Counts counts) {
-        String key = String.join(
-                " ",
-                Token.written(method.className()),
-                Token.written(method.name()),
-                Token.written(method.descriptor()));
-        for (Metric metric : Metric.values()) {
-            if (metric.of(counts) != 0) {
-                line("method", scenario, key + " " + metric.label(), metric.of(counts));
-            }
-        }
-    }
-
-    private void line(String kind, String scenario, String key, long number) {
-        lines.add(kind + " " + Token.written(scenario) + " " + key + " " + number + "\n");
+    private void line(String kind, String... fields) {
+        text.append("  ").append(kind);
+        Stream.of(fields).forEach(field -> text.append(' ').append(field));
+        text.append('\n');
     }
 }

@@ -1,19 +1,20 @@
 package dev.postage.report.baseline;
 
 import dev.postage.report.files.OutputFile;
-import dev.postage.report.files.TextFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The folder of baseline files, one text file per name, made to be reviewed. Each is replaced as a whole or not at all. What
- * {@link DetailFiles} keeps beside them is for comparisons on the same machine.
+ * A folder of baseline files, one for each name. A file is replaced atomically. It summarizes libraries by package, and
+ * {@link DetailFiles} keeps the rest for comparisons on the same machine.
  */
 public final class Baselines {
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,99}");
@@ -21,7 +22,7 @@ public final class Baselines {
     private final Path folder;
 
     /**
-     * @param folder where the files are; made when the first one is written
+     * @param folder where the files are; created when the first one is written
      */
     public Baselines(Path folder) {
         this.folder = folder;
@@ -32,7 +33,7 @@ public final class Baselines {
         return new Baselines(configuration.resolveSibling("baselines"));
     }
 
-    /** Whether a baseline may bear this name: a letter or digit, then letters, digits, dot, dash and underscore. */
+    /** Whether a baseline may have this name: a letter or digit, then letters, digits, dot, dash and underscore. */
     public static boolean isName(String name) {
         return NAME.matcher(name).matches();
     }
@@ -40,22 +41,21 @@ public final class Baselines {
     /**
      * Where the baseline of this name is kept.
      *
-     * @throws IllegalArgumentException if {@link #isName} says no
+     * @throws IllegalArgumentException if the name is {@linkplain #isName invalid}
      */
     public Path file(String name) {
         if (!isName(name)) {
-            throw new IllegalArgumentException(
-                    "baseline name '" + name
-                            + "' found, expected a letter or digit, then at most 99 letters, digits, dots, dashes and underscores");
+            throw new IllegalArgumentException("invalid baseline name '" + name
+                    + "': use a letter or digit, then at most 99 letters, digits, dots, dashes and underscores");
         }
         return folder.resolve(name + ".txt");
     }
 
     /**
-     * Where the call paths of a scenario are kept for the baseline of this name. A name that no file may have on every
-     * system is told apart from others like it by its hash.
+     * Where the call paths of a scenario are kept for the baseline of this name. Characters that some file systems
+     * refuse are replaced, and a hash keeps such names apart.
      *
-     * @throws IllegalArgumentException if {@link #isName} says no to the first
+     * @throws IllegalArgumentException if the baseline's name is {@linkplain #isName invalid}
      */
     public Path treeFile(String name, String scenario) {
         String plain = plain(scenario);
@@ -67,15 +67,15 @@ public final class Baselines {
      * The call paths of a scenario that were saved for the baseline of this name; empty when there are none.
      *
      * @throws IOException if they cannot be read
-     * @throws IllegalArgumentException if {@link #isName} says no to the first
+     * @throws IllegalArgumentException if the baseline's name is {@linkplain #isName invalid}
      */
     public Optional<RecordedTree> tree(String name, String scenario) throws IOException {
         return storedTree(name, scenario).map(StoredTree::recorded);
     }
 
-    /** The same, with whether their file is known to be whole. */
+    /** Like {@link #tree}, and also tells whether the file is known to be complete. */
     public Optional<StoredTree> storedTree(String name, String scenario) throws IOException {
-        // without the hash several scenarios once shared a file
+        // earlier releases left out the hash, so several scenarios could share a file
         for (Path file : List.of(treeFile(name, scenario), treeFileOf(name, plain(scenario)))) {
             if (Files.exists(file)) {
                 StoredTree tree = CallTreeFile.stored(file);
@@ -97,17 +97,16 @@ public final class Baselines {
     }
 
     /**
-     * Reads a baseline. A missing file is no error here: it gives content that does not exist and knows no scenario.
+     * Reads a baseline. A missing file is not an error; see {@link BaselineFile#exists}.
      *
-     * @throws BaselineFormatException if the file is damaged or no baseline
+     * @throws BaselineFormatException if the file is damaged, not a baseline, or too new for this release
      * @throws IOException if it cannot be read
-     * @throws IllegalArgumentException if {@link #isName} says no
+     * @throws IllegalArgumentException if the name is {@linkplain #isName invalid}
      */
     public BaselineFile read(String name) throws IOException {
         Path file = file(name);
         try {
-            BaselineFile kept = new BaselineReader(name, file.toString()).read(TextFile.octets(file));
-            return new DetailFiles(folder).completed(kept);
+            return new BaselineFile(name, true, new DetailFiles(folder).complete(name, BaselineReader.read(file)));
         } catch (NoSuchFileException e) {
             return BaselineFile.missing(name);
         }
@@ -136,35 +135,39 @@ public final class Baselines {
      * Deletes a baseline, if it exists.
      *
      * @throws IOException if it cannot be deleted
-     * @throws IllegalArgumentException if {@link #isName} says no
+     * @throws IllegalArgumentException if the name is {@linkplain #isName invalid}
      */
     public void delete(String name) throws IOException {
         Files.deleteIfExists(file(name));
-        new DetailFiles(folder).write(BaselineFile.missing(name));
+        new DetailFiles(folder).write(name, new TreeMap<>());
     }
 
     /**
-     * To be asked before a baseline of this name is measured.
+     * Checks that the baseline can be written, so that a command can fail before it measures.
      *
      * @throws IOException if it could not be written
-     * @throws IllegalArgumentException if {@link #isName} says no
+     * @throws IllegalArgumentException if the name is {@linkplain #isName invalid}
      */
     public void requireWritable(String name) throws IOException {
         OutputFile.requireWithFolder(file(name));
     }
 
     /**
-     * Writes a baseline in the place of the one of the same name; readers see the old or the new one, never a part.
+     * Replaces the baseline of the same name, in the current format. Readers see the old or the new file, never a part.
      *
      * @return the file written
      * @throws IOException if it cannot be written; the old file is then untouched
-     * @throws IllegalArgumentException if {@link #isName} says no
+     * @throws IllegalArgumentException if the name is {@linkplain #isName invalid}
      */
     public Path write(BaselineFile baseline) throws IOException {
         Path file = file(baseline.name());
         Files.createDirectories(folder);
-        OutputFile.write(file, OutlineWriter.text(baseline));
-        new DetailFiles(folder).write(baseline);
+        SortedMap<String, Recorded> stored = BaselineReader.readOrEmpty(file);
+        SortedMap<String, Recorded> entries = new TreeMap<>(baseline.scenarios());
+        // an untouched entry of an older file may list every method, and summarizing it could change its verdicts
+        entries.replaceAll((scenario, entry) -> entry.equals(stored.get(scenario)) ? entry : PackageSummary.of(entry));
+        OutputFile.write(file, BaselineWriter.text(entries));
+        new DetailFiles(folder).write(baseline.name(), baseline.scenarios());
         return file;
     }
 }

@@ -1,74 +1,82 @@
 package dev.postage.report.baseline;
 
+import static dev.postage.report.baseline.syntax.Escapes.escapeLast;
+
+import dev.postage.report.baseline.legacy.LegacyCallTrees;
+import dev.postage.report.baseline.syntax.SyntaxException;
 import dev.postage.report.files.TextFile;
+import dev.postage.report.runs.CallTree.Call;
 import java.io.IOException;
 import java.io.Writer;
 import java.nio.file.Path;
+import java.util.List;
 
 /**
- * Call paths as text, to compare others with later:
+ * The file that keeps a call tree for later comparisons:
  *
  * <pre>
- * call-tree-version 2
+ * call-tree-version 3
+ * columns instructions blocks bytes
  * scenario NAME
  * messages NUMBER
- * unit WORDS
- * jdk WORDS
- * DEPTH INSTRUCTIONS BLOCKS BYTES CLASS NAME DESCRIPTOR
+ * unit TEXT
+ * jdk TEXT
+ * metrics NAME ...
+ * DEPTH INSTRUCTIONS BLOCKS BYTES CLASS NAME DESCRIPTOR NAME=NUMBER ...
  * end NUMBER
  * </pre>
  *
- * <p>The last line but one is there for each path, behind that of its caller, whose depth is one less; threads begin at 0. The last one tells how
- * many there are. Words are
- * written as in other baselines.
+ * <p>Each call path has one line, after that of its caller, whose depth is one less; a thread begins at depth 0. Counts
+ * are totals of all messages, without callees. The line {@code metrics} and the named numbers are optional, see {@link
+ * Columns}. The last line holds the number of paths.
  */
 public final class CallTreeFile {
-    /** How names of such files end. */
+    /** The file name extension. */
     public static final String ENDING = ".tree";
 
-    static final String VERSION = "call-tree-version 2";
-
-    /** Needs no last line: see {@link StoredTree}. */
-    static final String WITHOUT_END = "call-tree-version 1";
+    static final String VERSION = "call-tree-version 3";
 
     private CallTreeFile() {}
 
     /** Writes the text; the writer stays open. */
     public static void write(RecordedTree recorded, Writer out) throws IOException {
-        out.write(VERSION + "\nscenario " + Token.writtenLast(recorded.scenario()) + "\nmessages " + recorded.messages()
-                + "\nunit " + Token.writtenLast(recorded.unit()) + "\njdk " + Token.writtenLast(recorded.jdk()) + "\n");
-        var calls = recorded.tree().calls();
+        Columns columns = Columns.STANDARD.measuring(recorded.metrics());
+        out.write(Header.text(VERSION));
+        out.write("scenario " + escapeLast(recorded.scenario()) + "\nmessages " + recorded.messages() + "\n");
+        out.write("unit " + escapeLast(recorded.unit()) + "\njdk " + escapeLast(recorded.jdk()) + "\n");
+        if (!columns.named().isEmpty()) {
+            out.write("metrics " + String.join(" ", columns.names()) + "\n");
+        }
+        List<Call> calls = recorded.tree().calls();
         int[] depths = new int[calls.size()];
         for (int i = 0; i < depths.length; i++) {
-            var call = calls.get(i);
+            Call call = calls.get(i);
             depths[i] = call.caller() < 0 ? 0 : depths[call.caller()] + 1;
-            out.write(depths[i] + " " + call.self().instructions() + " "
-                    + call.self().blocks() + " "
-                    + call.self().bytes() + " " + Token.written(call.method().className()) + " "
-                    + Token.written(call.method().name()) + " "
-                    + Token.written(call.method().descriptor()) + "\n");
+            out.write(depths[i] + " " + columns.formatPositional(call.self(), 1) + " "
+                    + BaselineWriter.names(call.method()) + columns.formatNamed(call.self(), 1) + "\n");
         }
         out.write("end " + depths.length + "\n");
     }
 
     /**
-     * Reads such a file.
+     * Reads a file of any version.
      *
-     * @throws BaselineFormatException if it is damaged or none
+     * @throws BaselineFormatException if it is damaged, not a call tree, or too new for this release
      * @throws IOException if it cannot be read
      */
     public static RecordedTree read(Path file) throws IOException {
         return stored(file).recorded();
     }
 
-    /**
-     * The same, with whether the file is known to be whole.
-     *
-     * @throws BaselineFormatException if it is damaged or none
-     * @throws IOException if it cannot be read
-     */
+    /** Like {@link #read}, and also tells whether the file is known to be complete. */
     public static StoredTree stored(Path file) throws IOException {
-        // decoded without a complaint: what is no text is no number or word either
-        return new CallTreeReader(file.toString(), TextFile.read(file).split("\n", -1)).read();
+        try {
+            LegacyCallTrees.Upgraded upgraded = LegacyCallTrees.upgrade(TextFile.read(file));
+            CallTreeReader reader = new CallTreeReader(upgraded.lines());
+            RecordedTree tree = reader.read();
+            return new StoredTree(file.toString(), reader.lastPathLine(), tree, upgraded.ended());
+        } catch (SyntaxException e) {
+            throw new BaselineFormatException(file.toString(), e);
+        }
     }
 }

@@ -1,146 +1,86 @@
 package dev.postage.report.baseline;
 
+import dev.postage.report.baseline.syntax.Fields;
+import dev.postage.report.baseline.syntax.Line;
 import dev.postage.report.runs.CallTreeBuilder;
 import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.MethodKey;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.regex.Pattern;
 
-/** Reads the text of {@link CallTreeFile}; whatever is wrong is told with its line. */
+/** Reads the format that {@link CallTreeFile} describes. Each instance reads one file. */
 final class CallTreeReader {
-    private static final int WORDS = 7;
-    private static final String END = "end ";
-
-    /** Or the word for none. */
-    private static final Pattern DESCRIPTOR = Pattern.compile("\\\\e|\\(.*\\)\\[*([VZBCSIJFD]|L[^;]+;)");
-
-    /** Sums of two such numbers need no check. */
-    private static final long HIGHEST = 999_999_999_999_999_999L;
-
-    private final String file;
-    private final String[] lines;
+    private final List<Line> lines;
     private final CallTreeBuilder builder = new CallTreeBuilder();
 
-    /** The path of the line before, and those it goes on from. */
-    private final List<Integer> open = new ArrayList<>();
+    /** The calls along the previous line's path, outermost first. */
+    private final List<Integer> stack = new ArrayList<>();
 
     private Counts total = Counts.ZERO;
-    private int at;
-    private int paths;
-    private int lastPath;
+    private int next = Header.LINES;
 
-    CallTreeReader(String file, String[] lines) {
-        this.file = file;
+    CallTreeReader(List<Line> lines) {
         this.lines = lines;
     }
 
-    StoredTree read() throws BaselineFormatException {
-        try {
-            return parsed();
-        } catch (IllegalArgumentException e) {
-            throw new BaselineFormatException(file, Math.min(at, lines.length), e.getMessage());
+    RecordedTree read() {
+        Columns columns = Header.read(lines, CallTreeFile.VERSION);
+        String scenario = expect("scenario").rest();
+        long messages = expect("messages").number(1);
+        String unit = expect("unit").rest();
+        String jdk = expect("jdk").rest();
+        if (nextIs("metrics")) {
+            columns = columns.measuring(Columns.metrics(expect("metrics")));
         }
+        int paths = 0;
+        for (; next < lines.size() && !nextIs("end"); paths++) {
+            addPath(lines.get(next++).fields(), columns);
+        }
+        Fields end = expect("end");
+        if (end.number(0) != paths) {
+            throw end.line().damaged(Line.quote(end.line().text()) + " follows " + paths + " paths, so some are lost");
+        }
+        return new RecordedTree(scenario, messages, unit, jdk, builder.build(), columns.measured());
     }
 
-    private StoredTree parsed() {
-        String version = next();
-        boolean ends = version.equals(CallTreeFile.VERSION);
-        if (!ends && !version.equals(CallTreeFile.WITHOUT_END)) {
-            throw new IllegalArgumentException("'" + Excerpt.of(version) + "' found, expected '" + CallTreeFile.VERSION
-                    + "': give a file that 'postage flame -o NAME" + CallTreeFile.ENDING + "' has written");
-        }
-        String scenario = value("scenario");
-        long messages = number(value("messages"), 1);
-        String unit = value("unit");
-        String jdk = value("jdk");
-        boolean ended = paths(ends);
-        return new StoredTree(file, lastPath, new RecordedTree(scenario, messages, unit, jdk, builder.build()), ended);
+    /** The number of the line before {@code end}, after {@link #read}. */
+    int lastPathLine() {
+        return lines.get(next - 2).number();
     }
 
-    /** Reads all paths; whether their number follows. */
-    private boolean paths(boolean needsEnd) {
-        lastPath = at;
-        String line = next();
-        while (!line.isEmpty() && !line.startsWith(END)) {
-            path(line.split(" ", -1));
-            paths++;
-            lastPath = at;
-            line = next();
-        }
-        if ((needsEnd || !line.isEmpty()) && !line.equals(END + paths)) {
-            throw new IllegalArgumentException((line.isEmpty() ? "the end of the file" : "'" + Excerpt.of(line) + "'")
-                    + " found behind " + paths + " paths, expected '" + END
-                    + "' and their number: a part of the file is"
-                    + " lost, write it anew");
-        }
-        return !line.isEmpty();
+    private boolean nextIs(String kind) {
+        return next < lines.size() && lines.get(next).text().startsWith(kind + " ");
     }
 
-    /** The next line that is not empty; nothing at the end. */
-    private String next() {
-        at++;
-        while (at <= lines.length && lines[at - 1].isBlank()) {
-            at++;
+    /** The fields after the first word of the next line. */
+    private Fields expect(String kind) {
+        if (next == lines.size()) {
+            throw lines.get(next - 1).damaged("the file is cut off before the line '" + kind + "'");
         }
-        // spaces that belong to a value are written as words
-        return at > lines.length ? "" : lines[at - 1].stripTrailing();
+        Fields fields = lines.get(next++).fields();
+        if (!fields.word().equals(kind)) {
+            throw fields.line()
+                    .damaged("expected '" + kind + "' but found "
+                            + Line.quote(fields.line().text()));
+        }
+        return fields;
     }
 
-    private String value(String name) {
-        String line = next();
-        if (!line.startsWith(name + " ")) {
-            throw new IllegalArgumentException(
-                    "'" + Excerpt.of(line) + "' found, expected '" + name + "' and its value");
+    private void addPath(Fields fields, Columns columns) {
+        long depth = fields.number(0);
+        if (depth > stack.size()) {
+            throw fields.line().damaged("the path has depth " + depth + ", but no caller at depth " + (depth - 1));
         }
-        return Token.read(line.substring(name.length() + 1));
-    }
-
-    private void path(String[] words) {
-        if (words.length != WORDS) {
-            throw new IllegalArgumentException(words.length + " words found, expected " + WORDS
-                    + ": depth, instructions, blocks, bytes, class, name, descriptor");
-        }
-        if (at == lines.length && !DESCRIPTOR.matcher(words[6]).matches()) {
-            throw new IllegalArgumentException("the end of the file found behind '" + Excerpt.of(words[6])
-                    + "', expected a whole descriptor: a part of the file is lost, write it anew");
-        }
-        long depth = number(words[0], 0);
-        if (depth > open.size()) {
-            throw new IllegalArgumentException(
-                    "depth " + depth + " found, expected at most " + open.size() + " behind the line before");
-        }
-        open.subList((int) depth, open.size()).clear();
-        int caller = open.isEmpty() ? -1 : open.get(open.size() - 1);
-        int call =
-                builder.call(caller, new MethodKey(Token.read(words[4]), Token.read(words[5]), Token.read(words[6])));
-        Counts self = new Counts(number(words[1], -HIGHEST), number(words[2], -HIGHEST), number(words[3], -HIGHEST));
+        stack.subList((int) depth, stack.size()).clear();
+        Counts positional = columns.readPositional(fields, 1);
+        MethodKey method = new MethodKey(fields.name(), fields.name(), fields.name());
+        Counts self = columns.readNamed(fields, 1, positional);
         total = total.plus(self);
-        requireInRange(total.instructions());
-        requireInRange(total.blocks());
-        requireInRange(total.bytes());
+        if (total.any(sum -> Math.abs(sum) > Fields.MAX_NUMBER)) {
+            throw fields.line().damaged("the counts add up to more than " + Fields.MAX_NUMBER);
+        }
+        int call = builder.call(stack.isEmpty() ? -1 : stack.get(stack.size() - 1), method);
         builder.add(call, self);
-        open.add(call);
-    }
-
-    private static long number(String word, long least) {
-        try {
-            long number = Long.parseLong(word);
-            if (number >= least) {
-                return requireInRange(number);
-            }
-        } catch (NumberFormatException e) {
-            // falls through to the sentence below
-        }
-        throw new IllegalArgumentException(
-                "'" + Excerpt.of(word) + "' found, expected a whole number from " + least + " up");
-    }
-
-    private static long requireInRange(long number) {
-        if (number > HIGHEST || number < -HIGHEST) {
-            throw new IllegalArgumentException(
-                    "counts that add up to " + number + " found, expected at most " + HIGHEST);
-        }
-        return number;
+        stack.add(call);
     }
 }

@@ -8,56 +8,40 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * All methods and types of baselines, in a folder that Git ignores. Who saves a baseline and compares with it on the same machine
- * is so told which method of a library has changed; elsewhere it is the package.
+ * Unabridged copies of baselines, in a folder that Git ignores. On the machine that saved a baseline, they let a report
+ * name the library method that changed instead of its package. No comparison needs them, so I/O errors are ignored.
  *
- * @param folder of the baselines
+ * @param folder the folder of the baselines
  */
 record DetailFiles(Path folder) {
     private static final String NAME = ".details";
-    private static final String IGNORE = ".gitignore";
 
-    /** Writes them as far as they are known. No comparison needs them, so that a failure is none of the baseline. */
-    void write(BaselineFile baseline) {
-        SortedMap<String, Recorded> whole = new TreeMap<>(baseline.scenarios());
-        whole.values().removeIf(recorded -> !recorded.isWhole());
+    /** Writes the entries that still list every method and type, or deletes the copy if there are none. */
+    void write(String name, SortedMap<String, Recorded> entries) {
+        SortedMap<String, Recorded> detailed = new TreeMap<>(entries);
+        detailed.values().removeIf(PackageSummary::isSummary);
         try {
-            if (whole.isEmpty()) {
-                Files.deleteIfExists(file(baseline.name()));
+            if (detailed.isEmpty()) {
+                Files.deleteIfExists(file(name));
                 return;
             }
             Files.createDirectories(folder.resolve(NAME));
-            OutputFile.write(folder.resolve(NAME).resolve(IGNORE), "*\n");
-            OutputFile.write(
-                    file(baseline.name()), BaselineWriter.text(new BaselineFile(baseline.name(), true, whole)));
+            OutputFile.write(folder.resolve(NAME).resolve(".gitignore"), "*\n");
+            OutputFile.write(file(name), BaselineWriter.text(detailed));
         } catch (IOException e) {
-            // then packages are compared
+            // reports then name packages
         }
     }
 
-    /** The same content with all methods and types of scenarios to which those here add up. */
-    BaselineFile completed(BaselineFile kept) {
-        SortedMap<String, Recorded> details = read(kept.name());
-        SortedMap<String, Recorded> completed = new TreeMap<>(kept.scenarios());
-        completed.replaceAll((scenario, recorded) -> {
-            Recorded whole = details.getOrDefault(scenario, recorded);
-            boolean same = recorded.methodsLikeThese(whole.methods()).equals(recorded.methods())
-                    && recorded.typesLikeThese(whole.types()).equals(recorded.types());
-            return same ? recorded.with(whole.methods(), whole.types()) : recorded;
+    /** Gives each entry the methods and types of its copy, provided that those add up to the entry's. */
+    SortedMap<String, Recorded> complete(String name, SortedMap<String, Recorded> entries) {
+        SortedMap<String, Recorded> details = BaselineReader.readOrEmpty(file(name));
+        SortedMap<String, Recorded> completed = new TreeMap<>(entries);
+        completed.replaceAll((scenario, entry) -> {
+            Recorded detailed = details.getOrDefault(scenario, entry);
+            return entry.summarizes(detailed) ? entry.with(detailed.methods(), detailed.types()) : entry;
         });
-        return new BaselineFile(kept.name(), kept.exists(), completed);
-    }
-
-    private SortedMap<String, Recorded> read(String name) {
-        try {
-            return Files.exists(file(name))
-                    ? new BaselineReader(name, file(name).toString())
-                            .read(Files.readAllBytes(file(name)))
-                            .scenarios()
-                    : new TreeMap<>();
-        } catch (IOException e) {
-            return new TreeMap<>();
-        }
+        return completed;
     }
 
     private Path file(String name) {

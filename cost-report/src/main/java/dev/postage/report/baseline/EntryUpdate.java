@@ -2,28 +2,26 @@ package dev.postage.report.baseline;
 
 import dev.postage.report.cost.Figures;
 import dev.postage.report.cost.Measure;
-import dev.postage.report.cost.Metric;
-import dev.postage.report.cost.Phase;
 import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.Fingerprint;
 import dev.postage.report.runs.Observations;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 
 /**
- * Puts a new measurement in the place of an earlier one so that only those lines of the file change whose cost has: each JVM starts a
- * little differently, and numbers that vary are others each time.
+ * Merges a new measurement into an existing entry so that a diff of the file shows only real changes. Without this,
+ * every save would change it: each JVM starts a little differently, and some costs vary.
  *
- * @param earlier what the file has
+ * @param earlier the entry in the file
  * @param now what was measured
  */
 record EntryUpdate(Recorded earlier, Recorded now) {
-    /** Whole runs that are this close are taken for the same: a thousandth. */
-    private static final long CLOSE = 1_000;
+    /** Whole runs that differ by no more than one part in this many count as unchanged. */
+    private static final long TOLERANCE = 1_000;
 
-    Recorded recorded() {
+    /** The entry to save. It always has the metrics and default limits of the new measurement. */
+    Recorded merged() {
         Figures before = earlier.figures();
         Figures after = now.figures();
         if (before.messages() != after.messages()
@@ -31,19 +29,28 @@ record EntryUpdate(Recorded earlier, Recorded now) {
                 || earlier.declaredToVary() != now.declaredToVary()) {
             return now;
         }
-        boolean same = isSame();
+        boolean same = before.metrics().equals(after.metrics()) && sameSteadyCost();
         Figures figures = new Figures(
                 after.messages(),
                 same ? before.steady() : after.steady(),
-                close(before.cold(), after.cold()),
-                same ? close(before.run(), after.run()) : after.run());
-        if (!same) {
-            return new Recorded(figures, now.coverage(), now.fingerprint(), now.methods(), now.types(), now.spread());
-        }
-        // an exact cost has the same methods, of which more may be known now
-        Recorded known = isExact(now) ? now : earlier;
-        Fingerprint conditions = earlier.fingerprint().with(alwaysRenewed());
-        return new Recorded(figures, now.coverage(), conditions, known.methods(), known.types(), earlier.spread());
+                unlessClose(before.cold(), after.cold()),
+                same ? unlessClose(before.run(), after.run()) : after.run(),
+                after.metrics());
+        // an exact cost has the same methods as before, but the new measurement knows all of them by name
+        Recorded detailed = same && !isExact(now) ? earlier : now;
+        return new Recorded(
+                figures,
+                now.coverage(),
+                same ? earlier.fingerprint().with(alwaysRenewed()) : now.fingerprint(),
+                detailed.methods(),
+                detailed.types(),
+                same ? earlier.spread() : now.spread(),
+                now.defaultLimits());
+    }
+
+    /** Whether an entry of a fingerprint describes the program or the agent's release, which no comparison depends on. */
+    static boolean isIncidental(String name) {
+        return name.startsWith(Fingerprint.PROGRAM) || name.equals(Fingerprint.AGENT_VERSION);
     }
 
     /** What is recorded about the program even if its cost is the same. */
@@ -53,39 +60,28 @@ record EntryUpdate(Recorded earlier, Recorded now) {
         return entries;
     }
 
-    /** The program and the release of the agent are no conditions, and are kept as they were with a cost that is. */
     private boolean sameConditions() {
         return earlier.fingerprint().differencesTo(now.fingerprint()).stream()
-                .allMatch(difference -> difference.name().startsWith(Fingerprint.PROGRAM)
-                        || difference.name().equals(Fingerprint.AGENT_VERSION));
+                .allMatch(difference -> isIncidental(difference.name()));
     }
 
-    private boolean isSame() {
+    private boolean sameSteadyCost() {
         if (isExact(earlier) && isExact(now)) {
-            return earlier.figures().steady().equals(now.figures().steady())
-                    && earlier.methods().equals(earlier.methodsLikeThese(now.methods()))
-                    && earlier.types().equals(earlier.typesLikeThese(now.types()));
+            return earlier.figures().steady().equals(now.figures().steady()) && earlier.summarizes(now);
         }
-        return Stream.of(Metric.values())
-                .map(metric -> new Measure(Phase.STEADY, metric))
+        return now.figures().metrics().stream()
+                .map(Measure::steady)
                 .allMatch(measure -> earlier.movedTo(now, measure) == 0
-                        // else every later comparison would find that it has grown
+                        // otherwise every later comparison would report growth
                         && now.lowest(measure).difference()
                                 <= earlier.highest(measure).difference());
     }
 
-    private static boolean isExact(Recorded recorded) {
-        return recorded.spread().lowest().equals(recorded.spread().highest());
+    private static boolean isExact(Recorded entry) {
+        return entry.spread().lowest().equals(entry.spread().highest());
     }
 
-    private static Counts close(Counts before, Counts after) {
-        return new Counts(
-                close(before.instructions(), after.instructions()),
-                close(before.blocks(), after.blocks()),
-                close(before.bytes(), after.bytes()));
-    }
-
-    private static long close(long before, long after) {
-        return Math.abs(after - before) <= before / CLOSE ? before : after;
+    private static Counts unlessClose(Counts before, Counts after) {
+        return before.combine(after, (was, is) -> Math.abs(is - was) <= was / TOLERANCE ? was : is);
     }
 }

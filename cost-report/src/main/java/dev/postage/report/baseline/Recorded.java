@@ -1,5 +1,6 @@
 package dev.postage.report.baseline;
 
+import dev.postage.report.baseline.legacy.LegacyBaselines;
 import dev.postage.report.cost.Amount;
 import dev.postage.report.cost.Cost;
 import dev.postage.report.cost.Expectation;
@@ -14,6 +15,7 @@ import dev.postage.report.runs.MethodKey;
 import dev.postage.report.runs.Run;
 import dev.postage.report.runs.RunSet;
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -21,16 +23,17 @@ import java.util.TreeMap;
 import java.util.function.ToLongFunction;
 
 /**
- * One scenario's cost as a baseline keeps it.
+ * One entry of a baseline: the saved cost of a scenario or test.
  *
- * @param figures steady, cold and whole-run numbers
- * @param coverage how much the numbers covered
- * @param fingerprint what they depended on
- * @param methods steady difference per method itself, over all messages; only those not all zero. A method named {@code *}
- *     without a descriptor stands for all of a package that are not named
- * @param types steady difference per allocated type, over all messages; only those not all zero, and none in files that
- *     were saved before types were kept. A name that ends with {@code .*} stands for all of a package that are not named
- * @param spread how far apart the JVMs were that measured the steady cost; not at all in files of version 1
+ * @param figures the steady, cold and whole-run totals, and which metrics were measured
+ * @param coverage how many classes were not counted
+ * @param fingerprint the conditions that the numbers depend on
+ * @param methods each method's own steady cost, as a total of all messages; zeros are omitted. A method named {@code *} without
+ *     a descriptor is the sum of a package
+ * @param types the steady allocations by type, as a total of all messages; zeros are omitted, and very old files have none. A
+ *     name that ends with {@code .*} is the sum of a package
+ * @param spread the lowest and highest steady cost of the JVMs that measured it
+ * @param defaultLimits the limits on growth that apply unless the user sets others; at most one for each metric
  */
 public record Recorded(
         Figures figures,
@@ -38,14 +41,28 @@ public record Recorded(
         Fingerprint fingerprint,
         SortedMap<MethodKey, Counts> methods,
         SortedMap<String, Allocation> types,
-        Spread spread) {
+        Spread spread,
+        List<DefaultLimit> defaultLimits) {
+    private static final List<DefaultLimit> UNSTATED_LIMITS = DefaultLimit.parseAll(LegacyBaselines.DEFAULT_LIMITS);
 
     public Recorded {
         methods = Collections.unmodifiableSortedMap(new TreeMap<>(methods));
         types = Collections.unmodifiableSortedMap(new TreeMap<>(types));
+        defaultLimits = defaultLimits.stream().sorted(DefaultLimit.ORDER).toList();
     }
 
-    /** A cost that was told by one number. */
+    /** An entry with the default limits of baselines that state none: 5 % more instructions, and no more objects. */
+    public Recorded(
+            Figures figures,
+            CoverageSize coverage,
+            Fingerprint fingerprint,
+            SortedMap<MethodKey, Counts> methods,
+            SortedMap<String, Allocation> types,
+            Spread spread) {
+        this(figures, coverage, fingerprint, methods, types, spread, UNSTATED_LIMITS);
+    }
+
+    /** The same for a cost without a spread. */
     public Recorded(
             Figures figures,
             CoverageSize coverage,
@@ -55,7 +72,7 @@ public record Recorded(
         this(figures, coverage, fingerprint, methods, types, Spread.none(figures.steady()));
     }
 
-    /** What is worth keeping of a cost. */
+    /** The entry for a new measurement, with today's default limits. */
     public static Recorded of(Cost cost) {
         Fingerprint fingerprint = cost.runs().fingerprint();
         Spread spread = cost.spread();
@@ -65,7 +82,13 @@ public record Recorded(
             spread = Spread.of(cost.repeats().stream().map(Figures::steady).toList());
         }
         return new Recorded(
-                cost.figures(), CoverageSize.of(cost.runs()), fingerprint, cost.methods(), cost.types(), spread);
+                cost.figures(),
+                CoverageSize.of(cost.runs()),
+                fingerprint,
+                cost.methods(),
+                cost.types(),
+                spread,
+                DefaultLimit.current(cost.metrics()));
     }
 
     /** Whether the scenario was declared to vary and measured several times, so that its spread is known. */
@@ -73,19 +96,19 @@ public record Recorded(
         return fingerprint.entries().containsKey(Fingerprint.EXPECT);
     }
 
-    /** The lowest that was measured. */
+    /** The lowest value that any JVM measured. */
     public Amount lowest(Measure measure) {
         return spread.lowest(measure, figures);
     }
 
-    /** The highest that was measured. */
+    /** The highest value that any JVM measured. */
     public Amount highest(Measure measure) {
         return spread.highest(measure, figures);
     }
 
     /**
-     * How a later cost has moved by a steady measure: -1 for less than this, 1 for more, 0 for what may be the same, because it
-     * differs by no more than it varies.
+     * The direction in which a steady measure moved from this entry to a later one: -1 for down, 1 for up, and 0 if the two
+     * differ by no more than the wider of their spreads.
      */
     public int movedTo(Recorded later, Measure measure) {
         long lowest = later.lowest(measure).difference();
@@ -99,26 +122,26 @@ public record Recorded(
         return lowest > most + varies ? 1 : 0;
     }
 
-    /** Later methods in the way in which these are kept, so that the two can be compared name by name. */
+    /** Later methods, added up by package wherever this entry is, so that the two can be compared key by key. */
     public SortedMap<MethodKey, Counts> methodsLikeThese(Map<MethodKey, Counts> later) {
         return PackageSummary.methodsLike(methods, later);
     }
 
-    /** Later types in the way in which these are kept. */
+    /** Later types, added up by package wherever this entry is. */
     public SortedMap<String, Allocation> typesLikeThese(Map<String, Allocation> later) {
         return PackageSummary.typesLike(types, later);
     }
 
     /** What a method cost; empty when only its package is known. */
     public Optional<Counts> method(MethodKey method) {
-        return PackageSummary.like(methods, method).equals(method)
+        return PackageSummary.keyIn(methods, method).equals(method)
                 ? Optional.of(methods.getOrDefault(method, Counts.ZERO))
                 : Optional.empty();
     }
 
     /** What was allocated of a type; empty when only its package is known, or no type at all. */
     public Optional<Allocation> type(String type) {
-        return !types.isEmpty() && PackageSummary.like(types, type).equals(type)
+        return !types.isEmpty() && PackageSummary.keyIn(types, type).equals(type)
                 ? Optional.of(types.getOrDefault(type, Allocation.ZERO))
                 : Optional.empty();
     }
@@ -128,36 +151,37 @@ public record Recorded(
         return !PackageSummary.isPackage(method) && new PackageSummary(fingerprint).isOwn(method.className());
     }
 
-    /** Whether each method and type is known by its own name. */
-    boolean isWhole() {
-        return !PackageSummary.isOutline(methods, types);
+    /** Whether the other entry's methods and types add up to those of this one. */
+    boolean summarizes(Recorded other) {
+        return methodsLikeThese(other.methods).equals(methods)
+                && typesLikeThese(other.types).equals(types);
     }
 
-    /** The same with methods and types as a file keeps them that people review. */
-    Recorded outlined() {
-        if (!isWhole()) {
-            return this;
-        }
-        PackageSummary outline = new PackageSummary(fingerprint);
-        return with(outline.methods(methods), outline.types(types));
+    /** This entry with other methods and types. */
+    public Recorded with(SortedMap<MethodKey, Counts> otherMethods, SortedMap<String, Allocation> otherTypes) {
+        return new Recorded(figures, coverage, fingerprint, otherMethods, otherTypes, spread, defaultLimits);
     }
 
-    Recorded with(SortedMap<MethodKey, Counts> otherMethods, SortedMap<String, Allocation> otherTypes) {
-        return new Recorded(figures, coverage, fingerprint, otherMethods, otherTypes, spread);
+    /** This entry with other conditions. */
+    public Recorded with(Fingerprint other) {
+        return new Recorded(figures, coverage, other, methods, types, spread, defaultLimits);
     }
 
     /**
-     * How much the runs' numbers covered. Each of what was not counted is the highest of all runs.
+     * Numbers of classes. Those that were not counted are the highest of all runs.
      *
-     * @param classes classes counted in the largest run; 0 in files of version 3
+     * @param classes classes counted in the largest run; files do not keep it, so it is 0 after reading
      * @param hidden hidden classes that ran uncounted
-     * @param excluded classes of the program left out on purpose; with those of the agent in baselines whose fingerprint
-     *     calls it {@code unpackaged}
+     * @param excluded classes of the program left out on purpose; includes the agent's own if the fingerprint gives
+     *     its version as {@code unpackaged}
      * @param failed classes that could not be counted
      */
     public record CoverageSize(long classes, long hidden, long excluded, long failed) {
 
-        /** The size of the coverage of all runs. */
+        /** All zeros. */
+        public static final CoverageSize NONE = new CoverageSize(0, 0, 0, 0);
+
+        /** The numbers of a set of runs. */
         public static CoverageSize of(RunSet runs) {
             return new CoverageSize(
                     runs.upper().coverage().classes(),

@@ -1,14 +1,27 @@
 package dev.postage.report.baseline;
 
+import dev.postage.report.cost.MetricId;
 import dev.postage.report.runs.CallTree;
+import java.util.List;
 
 /**
- * What a scenario cost by call path.
+ * What a scenario cost, by call path.
  *
  * @param scenario its name
  * @param messages how many messages the counts are for, at least 1
- * @param unit what one instruction count is, in words
- * @param jdk version of the JDK that ran it
+ * @param unit what the instruction counts count, in words
+ * @param jdk the version of the JDK that ran it
  * @param tree the counts
+ * @param metrics the metrics that were measured, the standard ones first; the counts say nothing about any other
  */
-public record RecordedTree(String scenario, long messages, String unit, String jdk, CallTree tree) {}
+public record RecordedTree(
+        String scenario, long messages, String unit, String jdk, CallTree tree, List<MetricId> metrics) {
+    public RecordedTree {
+        metrics = List.copyOf(metrics);
+    }
+
+    /** A tree of the standard metrics alone. */
+    public RecordedTree(String scenario, long messages, String unit, String jdk, CallTree tree) {
+        this(scenario, messages, unit, jdk, tree, MetricId.standard());
+    }
+}

@@ -5,21 +5,21 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Call paths of a file, and whether they are known to be all. A file of version 1 has no last line that says so, and cut between two
- * lines it is a smaller file of that version.
+ * A call tree as read from a file. The oldest files have no last line with the number of paths, so one that was cut off
+ * between two lines looks like a smaller tree.
  *
- * @param file as messages name it
+ * @param file its name in messages
  * @param lastLine the number of the line with the last path, from 1
- * @param recorded what it holds
- * @param ended whether a line with the number of paths follows them
+ * @param recorded its content
+ * @param ended whether the file ends with the number of its paths, which proves that it is complete
  */
 public record StoredTree(String file, int lastLine, RecordedTree recorded, boolean ended) {
 
     /**
-     * Refuses a file without an end that is the beginning of what it is compared with, and stops inside a caller. A change of the
-     * program hardly looks like that: a method that makes a call less executes less itself.
+     * Refuses a file without an end if it is a prefix of the other tree and stops inside a caller. A changed program hardly
+     * ever looks like that, because a method that makes one call fewer also executes fewer instructions itself.
      *
-     * @throws BaselineFormatException if it is such a beginning
+     * @throws BaselineFormatException if it is such a prefix
      */
     public void requireNoPartOf(RecordedTree other) throws BaselineFormatException {
         List<CallTree.Call> own = recorded.tree().calls();
@@ -31,17 +31,16 @@ public record StoredTree(String file, int lastLine, RecordedTree recorded, boole
             throw new BaselineFormatException(
                     file,
                     lastLine,
-                    "the end of the file found behind " + own.size() + " of the " + more.size()
-                            + " paths that it is compared with, and no other difference, expected the rest: it looks cut, write it anew; "
-                            + ifWhole());
+                    "the file looks cut off: it equals the first " + own.size() + " of the " + more.size()
+                            + " paths that it is compared with. Save it again or, " + ifWhole());
         }
     }
 
-    /** What the reader of a comparison has to know; empty where the file is known to be whole. */
+    /** A warning that paths may be lost; empty if the file is known to be complete. */
     public Optional<String> doubt() {
         return ended
                 ? Optional.empty()
-                : Optional.of(file + " is of version 1, which does not show whether its last paths are lost; "
+                : Optional.of(file + " is in an old format that does not show whether its last paths are lost; "
                         + ifWhole() + ".");
     }
 

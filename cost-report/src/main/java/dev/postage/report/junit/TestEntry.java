@@ -65,13 +65,8 @@ public record TestEntry(String baseline, String name, Recorded recorded) {
         if (countsTheSame(now, body)) {
             conditions.put(Fingerprint.INSIDE, now.entries().get(Fingerprint.INSIDE));
         }
-        return new Recorded(
-                recorded.figures(),
-                recorded.coverage(),
-                new Fingerprint(conditions),
-                countsBody(now, body) ? withBody(body) : recorded.methods(),
-                recorded.types(),
-                recorded.spread());
+        return recorded.with(new Fingerprint(conditions))
+                .with(countsBody(now, body) ? withBody(body) : recorded.methods(), recorded.types());
     }
 
     /** Whether both count the same methods, or both count the body of their test. */

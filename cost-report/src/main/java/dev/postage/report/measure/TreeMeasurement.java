@@ -1,6 +1,7 @@
 package dev.postage.report.measure;
 
 import dev.postage.report.baseline.RecordedTree;
+import dev.postage.report.cost.MetricId;
 import dev.postage.report.launch.LaunchException;
 import dev.postage.report.launch.ScenarioRunner.Start;
 import dev.postage.report.runs.CallPaths;
@@ -85,7 +86,8 @@ record TreeMeasurement(NotifyingRunner runs, TreeShape shape) {
                 messages,
                 run.fingerprint().unit().label(),
                 "JDK " + run.fingerprint().entries().getOrDefault(JDK, "unknown"),
-                shown);
+                shown,
+                MetricId.standardAnd(run.extraMetrics()));
     }
 
     private void noteWhatTheTreeCannotShow(Run run) {

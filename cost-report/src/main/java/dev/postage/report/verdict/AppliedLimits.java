@@ -13,8 +13,9 @@ import java.util.List;
  */
 record AppliedLimits(List<Limit> applied, List<ReplacedLimit> replaced) {
 
+    /** @param defaults those of the baseline; empty if none are to apply */
     static AppliedLimits choose(
-            Scenario scenario, List<Limit> configured, List<ScopedLimit> commandLine, boolean withDefaults) {
+            Scenario scenario, List<Limit> configured, List<ScopedLimit> commandLine, List<Limit> defaults) {
         List<Limit> given = commandLine.stream()
                 .filter(scoped -> scoped.scenarios().matches(scenario.name()))
                 .map(ScopedLimit::limit)
@@ -29,9 +30,7 @@ record AppliedLimits(List<Limit> applied, List<ReplacedLimit> replaced) {
             }
         }
         applied.addAll(given);
-        if (withDefaults) {
-            applied.addAll(defaultsBeside(applied));
-        }
+        applied.addAll(defaultsBeside(defaults, applied));
         return new AppliedLimits(List.copyOf(applied), List.copyOf(replaced));
     }
 
@@ -42,9 +41,9 @@ record AppliedLimits(List<Limit> applied, List<ReplacedLimit> replaced) {
                 .toList();
     }
 
-    /** The default limits that none of these replaces. */
-    static List<Limit> defaultsBeside(List<Limit> set) {
-        return Limit.builtIn().stream()
+    /** The default limits that none of the limits that were set replaces. */
+    static List<Limit> defaultsBeside(List<Limit> defaults, List<Limit> set) {
+        return defaults.stream()
                 .filter(limit -> set.stream().noneMatch(other -> sameKind(limit, other)))
                 .toList();
     }

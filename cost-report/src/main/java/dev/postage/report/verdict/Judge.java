@@ -65,11 +65,13 @@ public final class Judge {
         Cost cost = known.flatMap(Judge::recorded)
                 .map(recorded -> MatchingWindow.of(measured, recorded))
                 .orElse(measured);
-        AppliedLimits limits = AppliedLimits.choose(
-                cost.scenario(),
-                configured,
-                commandLine,
-                known.filter(entry -> takesDefaults(cost, entry)).isPresent());
+        // without an entry nothing can grow, and today's defaults are only listed as unchecked
+        List<Limit> defaults = known.flatMap(Judge::recorded)
+                .map(recorded -> Limit.of(recorded.defaultLimits()))
+                .orElseGet(() -> Limit.defaultsFor(cost.metrics()));
+        boolean withDefaults = known.filter(entry -> takesDefaults(cost, entry)).isPresent();
+        AppliedLimits limits =
+                AppliedLimits.choose(cost.scenario(), configured, commandLine, withDefaults ? defaults : List.of());
         List<Verdict.Obstacle> obstacles =
                 ComparabilityCheck.between(known.flatMap(Judge::recorded), cost, limits.applied());
         boolean inPartAlone = obstacles.stream().allMatch(Verdict.Obstacle::ofAPart);
@@ -87,7 +89,8 @@ public final class Judge {
                 .toList();
         Verdict verdict = new VerdictChoice(cost, known, comparable, build, checks, obstacles).verdict();
         Stream<LimitCheck> skipped = comparable.stream()
-                .flatMap(recorded -> AppliedLimits.defaultsBeside(limits.applied()).stream()
+                .flatMap(recorded -> AppliedLimits.defaultsBeside(defaults, limits.applied()).stream()
+                        .filter(limit -> cost.metrics().contains(limit.measure().id()))
                         .map(limit -> LimitChecker.unchecked(limit, cost, recorded)));
         return new Judged(
                 cost, known, build, Stream.concat(checks.stream(), skipped).toList(), limits.replaced(), verdict);

@@ -1,5 +1,6 @@
 package dev.postage.report.verdict;
 
+import dev.postage.report.baseline.DefaultLimit;
 import dev.postage.report.cost.Measure;
 import dev.postage.report.cost.MetricId;
 import java.util.List;
@@ -27,21 +28,29 @@ public record Limit(Measure measure, Bound bound, Origin origin) {
         return new LimitParser(text, 0, origin).limit();
     }
 
-    /** The limits that hold against a baseline when no other is set: 5 % for instructions, 0 for blocks. */
+    /** Today's default limits on the standard metrics. A saved baseline is judged by those that it records. */
     public static List<Limit> builtIn() {
         return defaultsFor(MetricId.standard());
     }
 
     /** The default limits that a baseline saved today gets for these metrics. */
     public static List<Limit> defaultsFor(List<MetricId> metrics) {
-        return metrics.stream()
-                .flatMap(metric -> metric.type().defaultLimit().map(growth -> builtIn(metric, growth)).stream())
+        return of(DefaultLimit.current(metrics));
+    }
+
+    /** The default limits of a baseline entry, as limits. */
+    public static List<Limit> of(List<DefaultLimit> defaults) {
+        return defaults.stream()
+                .map(limit -> new Limit(
+                        Measure.steady(limit.metric()),
+                        new Bound.Growth(limit.percent(), limit.floor()),
+                        new Origin.BuiltIn()))
                 .toList();
     }
 
-    /** These limits, followed by the default limits that none of them replaces. */
+    /** These limits, followed by today's default limits that none of them replaces. */
     public static List<Limit> withDefaults(List<Limit> limits) {
-        return Stream.concat(limits.stream(), AppliedLimits.defaultsBeside(limits).stream())
+        return Stream.concat(limits.stream(), AppliedLimits.defaultsBeside(builtIn(), limits).stream())
                 .toList();
     }
 
@@ -54,13 +63,5 @@ public record Limit(Measure measure, Bound bound, Origin origin) {
     /** Whether a baseline is needed to check it. */
     public boolean needsBaseline() {
         return bound instanceof Bound.Growth;
-    }
-
-    private static Limit builtIn(MetricId metric, String growth) {
-        try {
-            return parse(metric.label() + "<=" + growth, new Origin.BuiltIn());
-        } catch (LimitException e) {
-            throw new IllegalStateException("the default limit of " + metric.label() + " is malformed", e);
-        }
     }
 }

@@ -78,7 +78,7 @@ final class BaselinesTest {
                 .isEqualTo(new Baseline.Absent("main", Baseline.Missing.SCENARIO));
     }
 
-    /** How many classes were counted is in no file since version 3. */
+    /** Files do not keep the number of counted classes. */
     private static void assertSame(BaselineFile read, BaselineFile written) {
         assertThat(read)
                 .usingRecursiveComparison()
@@ -169,32 +169,47 @@ final class BaselinesTest {
             delimiter = '|',
             quoteCharacter = '"',
             value = {
-                "baseline-version 4 | 1 | 'baseline-version 4' found, expected 'baseline-version 3' or an earlier one before",
-                "cost raw messages 1 | 1 | 'cost raw messages 1' found, expected 'baseline-version 3' or an earlier one",
-                "\"\" | 1 | the file ends without a line, expected 'baseline-version 3' first",
-                "baseline-version 3;cost raw messages 1 | 2 | expected 'scenario NAME', 'all scenarios', or blanks",
-                "baseline-version 3;scenario a;  price 1 | 3 | 'price 1' found, expected one of cold, condition, highest",
-                "baseline-version 3;scenario a;  steady 1 2 | 3 | 'steady 1 2' found, expected steady and 3 words",
-                "baseline-version 3;scenario a;  messages 1;  messages 2 | 4 | 'messages' found again after line 3",
-                "baseline-version 3;scenario a;scenario a | 3 | 'scenario a' found again after line 2",
-                "baseline-version 3;scenario a;  messages 3 | 2 | scenario 'a' has no line 'steady'",
-                "baseline-version 3;scenario a;  messages 3;  steady 1.5 0 0 | 2 | '1.5' found, expected what one of 3",
-                "baseline-version 3;scenario a;  messages 0 | 2 | scenario 'a' has 0 messages, expected at least 1",
-                "baseline-version 1;price raw messages 1 | 2 | 'price' found, expected cost, coverage, fingerprint, method or type",
-                "baseline-version 1;cost raw messages | 2 | 'cost raw messages' found, expected 4 words",
-                "baseline-version 1;cost raw  1 | 2 | 'cost raw  1' found, expected 4 words",
-                "baseline-version 1;cost raw messages many | 2 | 'many' found, expected a whole number",
-                "baseline-version 1;cost raw messages 1.5 | 2 | '1.5' found, expected a whole number",
-                "baseline-version 1;cost raw messages 9999999999999999999 | 2 | expected a whole number of at most 18 digits",
-                "baseline-version 1;cost raw cold.blocks -1 | 2 | '-1' found, expected a number not below 0",
-                "baseline-version 1;cost raw warm.blocks 1 | 2 | 'cost warm.blocks' found, expected one of cost messages",
-                "baseline-version 1;cost raw messages 1;cost raw messages 2 | 3 | 'cost raw messages' found again after line 2",
-                "baseline-version 1;cost raw messages 1 | 2 | scenario 'raw' has no line 'cost cold.instructions'",
-                "baseline-version 1;method raw a.B c ()V seconds 1 | 2 | 'seconds' found, expected instructions, blocks or bytes",
-                "baseline-version 1;fingerprint raw na\\xme 1 | 2 | '\\xme' found, expected \\s",
+                "baseline-version 5 | 1 | found 'baseline-version 5'. If a newer release of Postage saved this file, use that",
+                "cost raw messages 1 | 1 | expected 'baseline-version 4' or an earlier version but found 'cost raw messages 1'",
+                "\"\" | 1 | expected 'baseline-version 4' or an earlier version but found an empty file",
+                "baseline-version 4 | 1 | the file ends after its version",
+                "baseline-version 4;scenario a | 2 | expected 'columns instructions blocks bytes' but found 'scenario a'",
+                "baseline-version 4;columns instructions blocks | 2 | expected 'columns instructions blocks bytes'",
+                "V4;scenario a;  messages 1;  steady 1 0 0 | 3 | 'scenario a' has no line 'limits'",
+                "V4;scenario a;  messages 1;  metrics joules | 5 | does not know the metric 'joules'. If a newer release",
+                "V4;scenario a;  messages 1;  steady 1 0 0;  limits joules<=+1% | 6 | does not know the metric 'joules'",
+                "V4;scenario a;  messages 1;  steady 1 0 0;  limits bytes<=1 | 6 | 'bytes<=1' is not a limit on growth",
+                "V4;scenario a;  messages 1;  steady 1 0 0 calls(a.B#c)=1 | 5 | with a name from the line 'metrics'",
+                "V4;scenario a;  messages 1;  steady 1 0 0;  run 1 0 0 | 3 | 'scenario a' has no line 'cold'",
+                "baseline-version 3;cost raw messages 1 | 2 | is neither indented nor 'scenario NAME' or 'all scenarios'",
+                "baseline-version 3;scenario a;  price 1 | 3 | no line of a baseline begins with 'price'",
+                "baseline-version 3;scenario a;  messages 1;  steady 1 2 | 4 | 'steady 1 2' lacks a field",
+                "baseline-version 3;scenario a;  messages 1 2 | 3 | 'messages 1 2' has too many fields",
+                "baseline-version 3;scenario a;  messages 1;  messages 2 | 4 | 'messages' is already on line 3",
+                "baseline-version 3;scenario a;scenario a | 3 | 'scenario a' is already on line 2",
+                "baseline-version 3;scenario a;  messages 3 | 2 | 'scenario a' has no line 'steady'",
+                "baseline-version 3;scenario a;  messages 3;  steady 1.5 0 0 | 4 | '1.5' cannot be the cost of one of 3",
+                "baseline-version 3;scenario a;  messages 0 | 3 | 'messages 0' has 0 where at least 1 is needed",
+                "baseline-version 3;scenario a;  messages 1;  steady 1 0 0;  cold 0 -1 0 | 5 | has a negative count",
+                "baseline-version 1;price raw messages 1 | 2 | 'price' is none of cost, coverage, fingerprint, method and type",
+                "baseline-version 1;cost raw messages | 2 | 'cost raw messages' lacks a field",
+                "baseline-version 1;cost raw  1 | 2 | 'cost raw  1' lacks a field",
+                "baseline-version 1;cost raw messages many | 2 | 'many' is not a whole number",
+                "baseline-version 1;cost raw messages 1.5 | 2 | '1.5' is not a whole number",
+                "baseline-version 1;cost raw messages 9999999999999999999 | 2 | not a whole number of at most 18 digits",
+                "baseline-version 1;cost raw cold.blocks -1 | 2 | has -1 where at least 0 is needed",
+                "baseline-version 1;cost raw warm.blocks 1 | 2 | 'warm.blocks' is not a cost",
+                "baseline-version 1;cost raw messages 1;cost raw messages 2 | 3 | 'messages' is already on line 2",
+                "baseline-version 1;cost raw run.bytes 1;cost raw run.bytes 2 | 3 | 'run bytes' is already on line 2",
+                "baseline-version 1;cost raw messages 1 | 2 | 'scenario raw' has no line 'steady'",
+                "baseline-version 1;cost raw run.bytes 1 | 2 | the line for 'run instructions' is missing",
+                "baseline-version 1;method raw a.B c ()V seconds 1 | 2 | 'seconds' is none of instructions, blocks, bytes",
+                "baseline-version 1;fingerprint raw na\\xme 1 | 2 | '\\xme' is none of the escapes",
             })
     void damageIsNamedWithItsLine(String content, int line, String part) throws Exception {
-        write(content.replace(';', '\n').getBytes(StandardCharsets.UTF_8));
+        write(content.replace("V4", "baseline-version 4;columns instructions blocks bytes")
+                .replace(';', '\n')
+                .getBytes(StandardCharsets.UTF_8));
         assertThatExceptionOfType(BaselineFormatException.class)
                 .isThrownBy(() -> baselines.read("main"))
                 .withMessageContaining("main.txt:" + line + ": ")
@@ -208,7 +223,7 @@ final class BaselinesTest {
         Files.writeString(file, Files.readString(file).replace("messages 1000", "messages 0"));
         assertThatExceptionOfType(BaselineFormatException.class)
                 .isThrownBy(() -> baselines.read("main"))
-                .withMessageContaining("scenario 'raw' has 0 messages, expected at least 1");
+                .withMessageContaining("'messages 0' has 0 where at least 1 is needed");
     }
 
     @Test
@@ -216,9 +231,9 @@ final class BaselinesTest {
         byte[] text = lines("baseline-version 1", "# ?").getBytes(StandardCharsets.UTF_8);
         text[text.length - 2] = (byte) 0xC0;
         write(text);
-        assertThatExceptionOfType(BaselineFormatException.class)
+        assertThatExceptionOfType(IOException.class)
                 .isThrownBy(() -> baselines.read("main"))
-                .withMessageContaining("main.txt:2: bytes that are no UTF-8 text found");
+                .withMessageContainingAll("main.txt, line 2: ", "UTF-8");
     }
 
     private void write(byte[] content) throws IOException {

@@ -3,12 +3,16 @@ package dev.postage.report.baseline;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import dev.postage.report.cost.MetricId;
+import dev.postage.report.runs.Counts;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -41,6 +45,31 @@ final class CallTreeFileTest {
         assertThat(tree.messages()).isEqualTo(10);
         assertThat(tree.tree().calls()).hasSize(2);
         assertThat(tree.tree().calls().get(1).self().instructions()).isEqualTo(4020);
+    }
+
+    @Test
+    void readsWhatTheSecondReleaseWrote() throws IOException {
+        StoredTree stored = CallTreeFile.stored(FIRST.resolveSibling("call-tree-2.tree"));
+
+        assertThat(stored.ended()).isTrue();
+        assertThat(stored.recorded().metrics()).isEqualTo(MetricId.standard());
+        assertThat(stored.recorded().tree().calls()).hasSize(19);
+        assertThat(stored.recorded().tree().total()).isEqualTo(new Counts(161_000, 2_000, 56_000));
+    }
+
+    @Test
+    void namesOtherMetricsWhereTheyAreNotZero() throws IOException {
+        String named = text.replace("\n0 70", "\nmetrics calls(a.B#never) calls(com.example.Import#row)\n0 70")
+                .replace("row (I)V", "row (I)V calls(com.example.Import#row)=10");
+
+        RecordedTree read = read(named, StandardCharsets.UTF_8);
+        StringWriter written = new StringWriter();
+        CallTreeFile.write(read, written);
+
+        assertThat(read.metrics())
+                .isEqualTo(MetricId.standardAnd(List.of("calls(a.B#never)", "calls(com.example.Import#row)")));
+        assertThat(read.tree().total().extra()).isEqualTo(Map.of("calls(com.example.Import#row)", 10L));
+        assertThat(written).hasToString(named);
     }
 
     @Test

@@ -16,6 +16,8 @@ import dev.postage.report.sample.SampleProgram;
 import dev.postage.report.sample.Samples;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 /** What {@code git diff} shows after a baseline was saved again. */
@@ -25,10 +27,15 @@ final class EntryUpdateTest {
     }
 
     private static List<String> changed(BaselineFile before, BaselineFile now) {
-        List<String> lines =
-                new ArrayList<>(OutlineWriter.text(now.keeping(before)).lines().toList());
-        lines.removeAll(OutlineWriter.text(before).lines().toList());
+        List<String> lines = new ArrayList<>(lines(now.keeping(before)));
+        lines.removeAll(lines(before));
         return lines;
+    }
+
+    private static List<String> lines(BaselineFile file) {
+        SortedMap<String, Recorded> committed = new TreeMap<>(file.scenarios());
+        committed.replaceAll((name, entry) -> PackageSummary.of(entry));
+        return BaselineWriter.text(committed).lines().toList();
     }
 
     private static SampleProgram program(long handler) {

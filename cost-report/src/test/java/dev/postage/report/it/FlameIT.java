@@ -160,7 +160,7 @@ final class FlameIT {
 
         String tree = Files.readString(folder.resolve("paths.tree"));
         String older = tree.replaceAll("(?m)^\\d+ 0 \\d+ \\d+ new.*\\n", "")
-                .replace("call-tree-version 2", "call-tree-version 1")
+                .replace("call-tree-version 3\ncolumns instructions blocks bytes", "call-tree-version 1")
                 .replaceAll("end \\d+\n", "");
         assertThat(older).isNotEqualTo(tree);
         Files.writeString(folder.resolve("older.tree"), older);
@@ -197,10 +197,10 @@ final class FlameIT {
         Files.writeString(folder.resolve("less.tree"), cut.replace("0 70 ", "0 50 "));
         Files.writeString(folder.resolve("vouched.tree"), cut + "end 1\n");
 
-        String refusal = "cut.tree:6: the end of the file found behind 1 of the 2 paths";
+        String refusal = "cut.tree:6: the file looks cut off: it equals the first 1 of the 2 paths";
         assertThat(flame("--diff", "whole.tree", "cut.tree").ends(1).err()).contains(refusal, "add the line 'end 1'");
         assertThat(flame("--diff", "cut.tree", "whole.tree").ends(1).err()).contains(refusal);
-        assertThat(flame("--diff", "whole.tree", "less.tree").ends(0).err()).contains("less.tree is of version 1");
+        assertThat(flame("--diff", "whole.tree", "less.tree").ends(0).err()).contains("less.tree is in an old format");
         assertThat(flame("--diff", "whole.tree", "vouched.tree").ends(0).err()).doesNotContain("vouched.tree");
     }
 

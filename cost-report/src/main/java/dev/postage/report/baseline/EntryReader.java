@@ -1,0 +1,121 @@
+package dev.postage.report.baseline;
+
+import dev.postage.report.baseline.Recorded.CoverageSize;
+import dev.postage.report.baseline.syntax.Fields;
+import dev.postage.report.baseline.syntax.Line;
+import dev.postage.report.cost.Figures;
+import dev.postage.report.cost.MetricId;
+import dev.postage.report.cost.Spread;
+import dev.postage.report.runs.Allocation;
+import dev.postage.report.runs.Counts;
+import dev.postage.report.runs.Fingerprint;
+import dev.postage.report.runs.MethodKey;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** Reads the entry of one scenario from its section and from the section that all scenarios share. */
+final class EntryReader {
+    private final Section own;
+    private final Section shared;
+    private final long messages;
+    private final Columns columns;
+
+    EntryReader(Section own, Section shared, Columns columns) {
+        this.own = own;
+        this.shared = shared;
+        Fields count = own.one("messages");
+        this.messages = count.number(1);
+        count.end();
+        this.columns = columns.measuring(inherited("metrics").stream()
+                .flatMap(fields -> Columns.metrics(fields).stream())
+                .toList());
+    }
+
+    Recorded read() {
+        Counts steady = counts(own.one("steady"), messages);
+        boolean wholeRuns = Stream.of("cold", "run", "uncounted").anyMatch(own::has);
+        Figures figures = new Figures(
+                messages,
+                steady,
+                wholeRuns ? wholeRun("cold") : Counts.ZERO,
+                wholeRuns ? wholeRun("run") : Counts.ZERO,
+                columns.measured());
+        Spread spread = own.has("lowest") || own.has("highest")
+                ? new Spread(counts(own.one("lowest"), messages), counts(own.one("highest"), messages), 2)
+                : Spread.none(steady);
+        CoverageSize coverage = wholeRuns ? coverage() : CoverageSize.NONE;
+        return new Recorded(figures, coverage, fingerprint(), methods(), types(), spread, limits());
+    }
+
+    private Counts wholeRun(String kind) {
+        Fields fields = own.one(kind);
+        Counts counts = counts(fields, 1);
+        if (counts.any(value -> value < 0)) {
+            throw fields.line().damaged(Line.quote(fields.line().text()) + " has a negative count");
+        }
+        return counts;
+    }
+
+    private CoverageSize coverage() {
+        Fields fields = own.one("uncounted");
+        CoverageSize coverage = new CoverageSize(0, fields.number(0), fields.number(0), fields.number(0));
+        fields.end();
+        return coverage;
+    }
+
+    private Fingerprint fingerprint() {
+        SortedMap<String, String> conditions = new TreeMap<>();
+        inherited("condition").forEach(fields -> conditions.put(fields.name(), fields.rest()));
+        for (Fields fields : inherited("place")) {
+            while (fields.hasNext()) {
+                conditions.put(Fingerprint.PLACE + fields.name(), fields.name());
+            }
+        }
+        return new Fingerprint(conditions);
+    }
+
+    private SortedMap<MethodKey, Counts> methods() {
+        SortedMap<MethodKey, Counts> methods = new TreeMap<>();
+        for (Fields fields : own.all("method")) {
+            methods.put(new MethodKey(fields.name(), fields.name(), fields.name()), counts(fields, messages));
+        }
+        for (Fields fields : own.all("package")) {
+            methods.put(PackageSummary.ofPackage(fields.name()), counts(fields, messages));
+        }
+        return methods;
+    }
+
+    private SortedMap<String, Allocation> types() {
+        SortedMap<String, Allocation> types = new TreeMap<>();
+        for (Fields fields : own.all("type")) {
+            types.put(fields.name(), new Allocation(fields.total(messages), fields.total(messages)));
+            fields.end();
+        }
+        return types;
+    }
+
+    /** The line is required even if it is empty, so that losing it does not let all growth pass. */
+    private List<DefaultLimit> limits() {
+        List<Fields> lines = shared.has("limits") ? inherited("limits") : List.of(own.one("limits"));
+        Map<MetricId, DefaultLimit> limits = new HashMap<>();
+        for (Fields fields : lines) {
+            while (fields.hasNext()) {
+                DefaultLimit limit = DefaultLimit.parse(fields.name(), fields.line());
+                limits.put(limit.metric(), limit);
+            }
+        }
+        return List.copyOf(limits.values());
+    }
+
+    private Counts counts(Fields fields, long divisor) {
+        return columns.readNamed(fields, divisor, columns.readPositional(fields, divisor));
+    }
+
+    private List<Fields> inherited(String kind) {
+        return Stream.concat(shared.all(kind).stream(), own.all(kind).stream()).toList();
+    }
+}

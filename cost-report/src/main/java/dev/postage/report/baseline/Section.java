@@ -1,0 +1,68 @@
+package dev.postage.report.baseline;
+
+import dev.postage.report.baseline.syntax.Fields;
+import dev.postage.report.baseline.syntax.Line;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** The indented lines below one heading of a baseline file, by their first word. Their order does not matter. */
+final class Section {
+    private static final Set<String> UNNAMED =
+            Set.of("messages", "metrics", "steady", "lowest", "highest", "cold", "run", "uncounted", "limits", "place");
+
+    /** The kinds of lines that may repeat, with the number of fields that tell them apart. */
+    private static final Map<String, Integer> NAMED = Map.of("method", 3, "package", 1, "type", 1, "condition", 1);
+
+    private final Line heading;
+    private final Map<String, List<Line>> byKind = new HashMap<>();
+    private final Map<String, Line> byKey = new HashMap<>();
+
+    Section(Line heading) {
+        this.heading = heading;
+    }
+
+    Line heading() {
+        return heading;
+    }
+
+    /** Refuses a line of an unknown kind, and one that is there already. */
+    void add(Line line) {
+        Fields fields = line.fields();
+        String kind = fields.word();
+        if (!UNNAMED.contains(kind) && !NAMED.containsKey(kind)) {
+            throw line.damaged("no line of a baseline begins with " + Line.quote(kind));
+        }
+        StringBuilder key = new StringBuilder(kind);
+        for (int i = 0; i < NAMED.getOrDefault(kind, 0); i++) {
+            key.append(' ').append(fields.word());
+        }
+        Line earlier = byKey.putIfAbsent(key.toString(), line);
+        if (earlier != null) {
+            throw line.repeats(key.toString(), earlier);
+        }
+        byKind.computeIfAbsent(kind, absent -> new ArrayList<>()).add(line);
+    }
+
+    boolean has(String kind) {
+        return byKind.containsKey(kind);
+    }
+
+    /** The fields after the first word of a line that must be there. */
+    Fields one(String kind) {
+        if (!has(kind)) {
+            throw heading.damaged(Line.quote(heading.text()) + " has no line '" + kind + "'");
+        }
+        return all(kind).get(0);
+    }
+
+    /** The fields after the first word of each line of a kind. */
+    List<Fields> all(String kind) {
+        List<Fields> all =
+                byKind.getOrDefault(kind, List.of()).stream().map(Line::fields).toList();
+        all.forEach(Fields::word);
+        return all;
+    }
+}

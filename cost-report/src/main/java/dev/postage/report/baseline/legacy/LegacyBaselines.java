@@ -1,0 +1,47 @@
+package dev.postage.report.baseline.legacy;
+
+import dev.postage.report.baseline.syntax.Line;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Converts baselines of versions 1 to 3 into version 4. Version 3 differs only in what it does not state: its columns
+ * and its default limits.
+ */
+public final class LegacyBaselines {
+    /** The default limits of all releases that did not record them. Changing these would change old verdicts. */
+    public static final List<String> DEFAULT_LIMITS = List.of("instructions<=+5%", "objects<=+0%");
+
+    static final String COLUMNS = "columns instructions blocks bytes";
+
+    private LegacyBaselines() {}
+
+    /**
+     * The same content in version 4. Lines of any other version are returned unchanged.
+     *
+     * @param lines of the whole file, without comments
+     * @throws dev.postage.report.baseline.syntax.SyntaxException if a line cannot be converted
+     */
+    public static List<Line> upgrade(List<Line> lines) {
+        if (lines.isEmpty()) {
+            return lines;
+        }
+        Line version = lines.get(0);
+        List<Line> body = lines.subList(1, lines.size());
+        return switch (version.text()) {
+            case "baseline-version 1", "baseline-version 2" -> fromVersion3(version, FlatBaseline.toVersion3(body));
+            case "baseline-version 3" -> fromVersion3(version, body);
+            default -> lines;
+        };
+    }
+
+    private static List<Line> fromVersion3(Line version, List<Line> body) {
+        List<Line> lines = new ArrayList<>(List.of(
+                version.with("baseline-version 4"),
+                version.with(COLUMNS),
+                version.with("all scenarios"),
+                version.with("  limits " + String.join(" ", DEFAULT_LIMITS))));
+        lines.addAll(body);
+        return lines;
+    }
+}

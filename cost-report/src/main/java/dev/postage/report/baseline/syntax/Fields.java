@@ -1,0 +1,81 @@
+package dev.postage.report.baseline.syntax;
+
+import java.util.regex.Pattern;
+
+/**
+ * Reads the fields of a line from left to right; one space separates them. Each method throws {@link SyntaxException}
+ * if its field is missing or malformed. Not thread-safe.
+ */
+public final class Fields {
+    /** The largest absolute value in a file, so that the sum of two cannot overflow. */
+    public static final long MAX_NUMBER = 999_999_999_999_999_999L;
+
+    private static final Pattern WHOLE = Pattern.compile("-?[0-9]{1,18}");
+
+    private final Line line;
+    private final String text;
+    private int position;
+
+    Fields(Line line) {
+        this.line = line;
+        this.text = line.text().stripLeading();
+    }
+
+    public Line line() {
+        return line;
+    }
+
+    public boolean hasNext() {
+        return position < text.length();
+    }
+
+    /** The next field as it is written. */
+    public String word() {
+        int space = text.indexOf(' ', position);
+        return upTo(space < 0 ? text.length() : space);
+    }
+
+    /** The next field, unescaped. */
+    public String name() {
+        return Escapes.unescape(word(), line);
+    }
+
+    /** The rest of the line, which may contain spaces, unescaped. */
+    public String rest() {
+        return Escapes.unescape(upTo(text.length()), line);
+    }
+
+    /** A whole number from {@code least} to {@link #MAX_NUMBER}. */
+    public long number(long least) {
+        String word = word();
+        if (!WHOLE.matcher(word).matches()) {
+            throw line.damaged(Line.quote(word) + " is not a whole number of at most 18 digits");
+        }
+        long number = Long.parseLong(word);
+        if (number < least) {
+            throw line.damaged(Line.quote(text) + " has " + number + " where at least " + least + " is needed");
+        }
+        return number;
+    }
+
+    /** A number in {@link PerMessageFormat}, as the total of all messages. */
+    public long total(long messages) {
+        return PerMessageFormat.parse(word(), messages, line);
+    }
+
+    /** Checks that no field is left. */
+    public void end() {
+        if (hasNext()) {
+            throw line.damaged(Line.quote(text) + " has too many fields");
+        }
+    }
+
+    private String upTo(int end) {
+        if (end <= position) {
+            throw line.damaged(Line.quote(text) + " lacks a field");
+        }
+        String field = text.substring(position, end);
+        position = end + 1;
+        return field;
+    }
+}
