@@ -52,7 +52,7 @@ final class AgentInstaller {
         PostageClock.on = options.timed();
         VmLayout.measure(instrumentation);
         AllocatedBytes allocated = new AllocatedBytes();
-        SiteRegistry registry = new SiteRegistry();
+        SiteRegistry registry = new SiteRegistry(options.metrics());
         CoverageLog coverage = new CoverageLog();
         SnapshotRecorder marks = new SnapshotRecorder(allocated, options.treeOfDeliveries());
         InvocationCosts points = new InvocationCosts(instrumentation, registry, coverage);
@@ -66,8 +66,8 @@ final class AgentInstaller {
                 options.tracksContacts());
         ConstantPatcher pinner = options.pinned() ? ConstantPatcher.on() : ConstantPatcher.off();
         InstrumentedClassCache kept = kept(options, unit);
-        CountingTransformer transformer =
-                new CountingTransformer(new ClassFilter(options.excluded()), pinner, weaver, kept, registry, coverage);
+        CountingTransformer transformer = new CountingTransformer(
+                new ClassFilter(options.excluded()), pinner, weaver, kept, registry, coverage, options.metrics());
         ExitWriter exit = new ExitWriter(
                 instrumentation,
                 options.out(),
@@ -103,6 +103,9 @@ final class AgentInstaller {
         LambdaForms.generateAgain(instrumentation);
         FindOpsLambdas.makeAgain();
         atExit(new ShutdownHook(exit, kept));
+        for (int i = 0; i < options.metrics().size(); i++) {
+            options.metrics().get(i).start();
+        }
         PostageThreads.tryOut();
         Thread[] threads = threads();
         if (options.pinned()) {

@@ -2,6 +2,8 @@ package dev.postage.agent;
 
 import dev.postage.agent.instrument.CountingUnit;
 import dev.postage.agent.instrument.DeliveryPoint;
+import dev.postage.agent.instrument.ExtraMetric;
+import dev.postage.agent.metrics.ExtraMetrics;
 import java.lang.management.ManagementFactory;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
@@ -32,6 +34,7 @@ import java.util.regex.Pattern;
  * @param treeOfDeliveries whether only those call paths are written that ran from the first delivery to the last
  * @param realDate whether the program gets the real date from the start, even if time follows the work
  * @param contacts where the program's contacts with the outside world are logged; empty if nobody will read them
+ * @param metrics what is counted in addition to instructions, objects and bytes
  */
 record AgentOptions(
         Path out,
@@ -51,10 +54,11 @@ record AgentOptions(
         List<DeliveryPoint> tests,
         boolean treeOfDeliveries,
         boolean realDate,
-        Optional<Path> contacts) {
+        Optional<Path> contacts,
+        List<ExtraMetric> metrics) {
 
     private static final String VALID =
-            "valid keys are out (required), delivery, test, apart, inside, follow, expect, threads, exclude, pin, unit, tree, woven, jdk, clock, date and contacts";
+            "valid keys are out (required), delivery, test, apart, inside, follow, expect, metrics, threads, exclude, pin, unit, tree, woven, jdk, clock, date and contacts";
 
     /** Stands in {@code out} for the number of the process. */
     private static final String PID = "{pid}";
@@ -172,6 +176,7 @@ record AgentOptions(
         private Optional<Path> contacts = Optional.empty();
         private Optional<Boolean> apart = Optional.empty();
         private final List<DeliveryPoint> tests = new ArrayList<>();
+        private final List<String> metrics = new ArrayList<>();
 
         private void option(String key, String value) {
             switch (key) {
@@ -182,6 +187,7 @@ record AgentOptions(
                 case "inside" -> inside.add(inside(value));
                 case "follow" -> follows = choice(key, value, "on", "off");
                 case "expect" -> expected = number(value);
+                case "metrics" -> metrics.add(value);
                 case "threads" -> threads.add(glob(value));
                 case "exclude" -> excluded.add(glob(value));
                 case "pin" -> pinned = choice(key, value, "on", "off");
@@ -287,7 +293,8 @@ record AgentOptions(
                     List.copyOf(tests),
                     treeOfDeliveries,
                     realDate,
-                    contacts);
+                    contacts,
+                    ExtraMetrics.of(metrics));
         }
     }
 }

@@ -42,6 +42,9 @@ final class BootClasses {
         "PostagePaths",
         "PostageType",
         "PostageTypes",
+        "PostageCallMatch",
+        "PostageCallMatcher",
+        "PostageMethodCalls",
         "PostageCounters",
         "PostageLoaders"
     };

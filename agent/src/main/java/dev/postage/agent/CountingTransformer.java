@@ -10,6 +10,8 @@ import dev.postage.agent.instrument.AgentLaunchVisitor;
 import dev.postage.agent.instrument.ClassFileHeader;
 import dev.postage.agent.instrument.ClassFilter;
 import dev.postage.agent.instrument.ClassInstrumenter;
+import dev.postage.agent.instrument.ClassMetrics;
+import dev.postage.agent.instrument.ExtraMetric;
 import dev.postage.agent.instrument.InstrumentationException;
 import dev.postage.agent.instrument.InstrumentedClass;
 import dev.postage.agent.sites.SiteRegistry;
@@ -17,6 +19,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.lang.instrument.ClassFileTransformer;
 import java.security.ProtectionDomain;
+import java.util.List;
 import java.util.Optional;
 
 /** Weaves each class the VM loads. Never breaks the program: whatever goes wrong, the class keeps its bytes and is listed. */
@@ -36,6 +39,7 @@ final class CountingTransformer implements ClassFileTransformer {
     private final InstrumentedClassCache kept;
     private final SiteRegistry registry;
     private final CoverageLog coverage;
+    private final List<ExtraMetric> metrics;
 
     CountingTransformer(
             ClassFilter filter,
@@ -43,13 +47,15 @@ final class CountingTransformer implements ClassFileTransformer {
             ClassInstrumenter weaver,
             InstrumentedClassCache kept,
             SiteRegistry registry,
-            CoverageLog coverage) {
+            CoverageLog coverage,
+            List<ExtraMetric> metrics) {
         this.filter = filter;
         this.pinner = pinner;
         this.weaver = weaver;
         this.kept = kept;
         this.registry = registry;
         this.coverage = coverage;
+        this.metrics = metrics;
     }
 
     @Override
@@ -118,6 +124,7 @@ final class CountingTransformer implements ClassFileTransformer {
         String name = className.replace('/', '.');
         if (excluded.isPresent()) {
             coverage.excluded(name, excluded.get());
+            showToMetrics(className, classFile);
             return AgentLaunchVisitor.concerns(className)
                     ? AgentLaunchVisitor.reported(classFile)
                     : uncounted(className, classFile);
@@ -139,13 +146,26 @@ final class CountingTransformer implements ClassFileTransformer {
     }
 
     private InstrumentedClass woven(String className, byte[] classFile) {
-        Optional<InstrumentedClass> known = kept.find(classFile);
-        if (known.isPresent()) {
-            return known.get();
+        ClassMetrics extra = ClassMetrics.of(metrics, className, classFile);
+        byte[] key = extra.cacheKey(classFile);
+        InstrumentedClass woven = kept.find(key).orElse(null);
+        if (woven == null) {
+            woven = weaver.weave(pinner.pinned(className, classFile), extra);
+            kept.woven(key, woven);
         }
-        InstrumentedClass woven = weaver.weave(pinner.pinned(className, classFile));
-        kept.woven(classFile, woven);
+        extra.instrumented(woven.sites());
         return woven;
+    }
+
+    /** A metric has to know about an excluded class in order to report that it could not count there. */
+    private void showToMetrics(String className, byte[] classFile) {
+        try {
+            if (!ClassFilter.isOwn(className)) {
+                var unused = ClassMetrics.of(metrics, className, classFile);
+            }
+        } catch (InstrumentationException e) {
+            coverage.failed(className.replace('/', '.'), e.getMessage());
+        }
     }
 
     /** The class with what is fixed in it and no more, or null when that is nothing. */

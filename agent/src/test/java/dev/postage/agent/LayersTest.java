@@ -42,6 +42,8 @@ class LayersTest {
                 .definedBy(ROOT + ".instrument")
                 .layer("cache")
                 .definedBy(ROOT + ".cache")
+                .layer("metrics")
+                .definedBy(ROOT + ".metrics")
                 .layer("sites")
                 .definedBy(ROOT + ".sites")
                 .layer("collect")
@@ -54,7 +56,7 @@ class LayersTest {
                 .mayNotBeAccessedByAnyLayer()
                 // weave emits calls to boot by name and must not run its code
                 .whereLayer("boot")
-                .mayOnlyBeAccessedByLayers("start", "collect")
+                .mayOnlyBeAccessedByLayers("start", "collect", "metrics")
                 .whereLayer("flags")
                 .mayNotBeAccessedByAnyLayer()
                 .whereLayer("contact")
@@ -64,9 +66,11 @@ class LayersTest {
                 .whereLayer("cache")
                 .mayOnlyBeAccessedByLayers("start")
                 .whereLayer("instrument")
-                .mayOnlyBeAccessedByLayers("start", "cache")
+                .mayOnlyBeAccessedByLayers("start", "cache", "metrics")
                 .whereLayer("sites")
-                .mayOnlyBeAccessedByLayers("start", "instrument", "cache", "collect")
+                .mayOnlyBeAccessedByLayers("start", "instrument", "cache", "collect", "metrics")
+                .whereLayer("metrics")
+                .mayOnlyBeAccessedByLayers("start")
                 .whereLayer("collect")
                 .mayOnlyBeAccessedByLayers("start")
                 .whereLayer("counts")
@@ -92,6 +96,14 @@ class LayersTest {
                 only("contact", "java.."),
                 only("instrument", "java..", ROOT + ".contact", ROOT + ".sites", "net.bytebuddy.jar.asm.."),
                 only("cache", "java..", "jdk.internal.misc", ROOT + ".sites", ROOT + ".instrument"),
+                only(
+                        "metrics",
+                        "java..",
+                        "jdk.internal.misc",
+                        ROOT + ".boot",
+                        ROOT + ".instrument",
+                        ROOT + ".sites",
+                        "net.bytebuddy.jar.asm.."),
                 only("sites", "java.."),
                 only("collect", "java..", "com.sun.management", ROOT + ".boot", ROOT + ".sites", ROOT + ".counts"),
                 only("counts", "java.."),

@@ -17,6 +17,7 @@ public final class PostageLoaders {
         PostageDeliveries.class,
         PostageInside.class,
         PostageTasks.class,
+        PostageMethodCalls.class,
         PostageCoroutines.class,
         PostageClock.class,
         PostageDate.class,

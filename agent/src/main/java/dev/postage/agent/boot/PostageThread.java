@@ -101,6 +101,9 @@ public final class PostageThread {
     /** The Kotest test case whose body the thread is about to call, or null. */
     Object kotestCase;
 
+    /** The state of the {@code calls} metrics, as a linked list; null until one of them needs it. */
+    PostageMethodCalls methodCalls;
+
     /** How many bodies that are not counted the thread is inside of; kept where it counts meanwhile. */
     int silences;
 

@@ -4,6 +4,7 @@ import dev.postage.agent.instrument.InstrumentedClass;
 import dev.postage.agent.sites.AllocationSite;
 import dev.postage.agent.sites.ClassSites;
 import dev.postage.agent.sites.MethodSite;
+import dev.postage.agent.sites.MetricSite;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.Arrays;
@@ -106,6 +107,13 @@ final class CacheOutput {
             text(site.type());
             number(site.slot());
             number(site.measured() ? 1 : 0);
+        }
+        List<MetricSite> metrics = sites.metrics();
+        number(metrics.size());
+        for (int i = 0; i < metrics.size(); i++) {
+            number(metrics.get(i).method());
+            number(metrics.get(i).metric());
+            number(metrics.get(i).slot());
         }
     }
 }

@@ -3,6 +3,7 @@ package dev.postage.agent.cache;
 import dev.postage.agent.sites.AllocationSite;
 import dev.postage.agent.sites.ClassSites;
 import dev.postage.agent.sites.MethodSite;
+import dev.postage.agent.sites.MetricSite;
 import dev.postage.agent.sites.SiteSource;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -28,7 +29,7 @@ final class CachedSites implements SiteSource {
         CacheInput in = new CacheInput(file, offset);
         try {
             String className = in.text();
-            return new ClassSites(className, slots, methodSites(in), allocationSites(in));
+            return new ClassSites(className, slots, methodSites(in), allocationSites(in), metricSites(in));
         } catch (IOException e) {
             throw new UncheckedIOException("kept sites at byte " + offset, e);
         }
@@ -46,6 +47,14 @@ final class CachedSites implements SiteSource {
         List<AllocationSite> sites = new ArrayList<>();
         for (int left = in.number(); left > 0; left--) {
             sites.add(new AllocationSite(in.number(), in.text(), in.number(), in.number() != 0));
+        }
+        return sites;
+    }
+
+    private static List<MetricSite> metricSites(CacheInput in) throws IOException {
+        List<MetricSite> sites = new ArrayList<>();
+        for (int left = in.number(); left > 0; left--) {
+            sites.add(new MetricSite(in.number(), in.number(), in.number()));
         }
         return sites;
     }

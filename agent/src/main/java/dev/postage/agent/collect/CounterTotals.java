@@ -3,6 +3,7 @@ package dev.postage.agent.collect;
 import dev.postage.agent.sites.AllocationSite;
 import dev.postage.agent.sites.ClassSites;
 import dev.postage.agent.sites.MethodSite;
+import dev.postage.agent.sites.MetricSite;
 import dev.postage.agent.sites.SiteRegistry;
 import java.lang.instrument.Instrumentation;
 import java.util.Arrays;
@@ -13,8 +14,8 @@ import java.util.List;
  * several threads.
  */
 final class CounterTotals {
-    /** Instructions, blocks and bytes. */
-    static final int NUMBERS = 3;
+    /** Totals start with instructions, objects and bytes; the extra metrics follow. */
+    static final int STANDARD = 3;
 
     private static final long UNKNOWN = -1;
 
@@ -34,6 +35,7 @@ final class CounterTotals {
         private final int[] instructions;
         private final AllocationSite[] allocations;
         private final long[] sizes;
+        private final MetricSite[] metrics;
 
         private ClassSlots(ClassSites sites) {
             List<MethodSite> methods = sites.methods();
@@ -44,12 +46,18 @@ final class CounterTotals {
             allocations = sites.allocations().toArray(new AllocationSite[0]);
             sizes = new long[allocations.length];
             Arrays.fill(sizes, UNKNOWN);
+            metrics = sites.metrics().toArray(new MetricSite[0]);
         }
+    }
+
+    /** The length of the arrays that {@link #of} returns. */
+    int width() {
+        return STANDARD + registry.metrics().size();
     }
 
     /** Sums over all pages, by class number; missing ones are null. */
     synchronized long[] of(long[][] pages) {
-        long[] sums = new long[NUMBERS];
+        long[] sums = new long[width()];
         for (int number = 0; number < pages.length; number++) {
             if (pages[number] != null) {
                 add(slots(number), pages[number], number, sums);
@@ -71,6 +79,9 @@ final class CounterTotals {
     private void add(ClassSlots slots, long[] page, int number, long[] sums) {
         for (int slot : slots.instructions) {
             sums[0] += page[slot];
+        }
+        for (MetricSite site : slots.metrics) {
+            sums[STANDARD + site.metric()] += page[site.slot()];
         }
         for (int i = 0; i < slots.allocations.length; i++) {
             AllocationSite site = slots.allocations[i];

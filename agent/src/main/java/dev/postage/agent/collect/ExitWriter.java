@@ -3,10 +3,12 @@ package dev.postage.agent.collect;
 import dev.postage.agent.boot.PostageDeliveries;
 import dev.postage.agent.boot.PostageThread;
 import dev.postage.agent.boot.PostageThreads;
+import dev.postage.agent.counts.CountedMetric;
 import dev.postage.agent.counts.CountsWriter;
 import dev.postage.agent.counts.PathCounts;
 import dev.postage.agent.counts.RawCounts;
 import dev.postage.agent.counts.Snapshot;
+import dev.postage.agent.sites.RequestedMetric;
 import dev.postage.agent.sites.SiteRegistry;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
@@ -134,8 +136,9 @@ public final class ExitWriter implements Runnable {
         List<CounterSnapshot> images = marks.finish();
         missed();
         overflowed();
-        NameResolver naming = new NameResolver(registry.entries(), new TypeSizes(vm, coverage));
-        PathCountsBuilder paths = new PathCountsBuilder(naming, threads);
+        NameResolver naming = new NameResolver(registry, new TypeSizes(vm, coverage));
+        PathCountsBuilder paths =
+                new PathCountsBuilder(naming, threads, registry.metrics().size());
         List<Snapshot> snapshots = new ArrayList<>();
         for (CounterSnapshot image : images) {
             snapshots.add(naming.snapshot(image, threads));
@@ -155,7 +158,25 @@ public final class ExitWriter implements Runnable {
                 snapshots,
                 byPath,
                 deliverers(images.get(images.size() - 1)),
-                points.counts());
+                points.counts(),
+                metrics());
+    }
+
+    /** Evaluated after the coverage, because checking a metric may load classes. */
+    private List<CountedMetric> metrics() {
+        List<CountedMetric> metrics = new ArrayList<>();
+        for (RequestedMetric metric : registry.metrics()) {
+            metrics.add(new CountedMetric(metric.label(), problem(metric)));
+        }
+        return metrics;
+    }
+
+    private String problem(RequestedMetric metric) {
+        try {
+            return metric.problem(vm.getAllLoadedClasses());
+        } catch (RuntimeException | LinkageError e) {
+            return "The agent could not check whether it counted everything: " + e;
+        }
     }
 
     private static List<String> deliverers(CounterSnapshot exit) {

@@ -157,7 +157,7 @@ public final class InvocationCosts {
         String key = spec + "#kotest " + path;
         if (!points.containsKey(key)) {
             MethodName body = new MethodName(spec, "invokeSuspend", "(Ljava/lang/Object;)Ljava/lang/Object;");
-            points.put(key, new InvocationStatistics(spec, body, path));
+            points.put(key, new InvocationStatistics(spec, body, path, sums.width()));
         }
         return points.get(key);
     }
@@ -172,7 +172,10 @@ public final class InvocationCosts {
             known = points.get(key);
             if (known == null) {
                 known = new InvocationStatistics(
-                        type, name, sourceNames.getOrDefault(new Place(classNumber, method, ""), name.name()));
+                        type,
+                        name,
+                        sourceNames.getOrDefault(new Place(classNumber, method, ""), name.name()),
+                        sums.width());
                 points.put(key, known);
             }
             places.put(place, known);

@@ -1,6 +1,7 @@
 package dev.postage.agent.collect;
 
 import dev.postage.agent.counts.MethodName;
+import dev.postage.agent.counts.MetricCount;
 import dev.postage.agent.counts.PointCounts;
 
 /** What the runs of one delivery point have cost so far. Safe for use by several threads. */
@@ -10,15 +11,24 @@ final class InvocationStatistics {
     private MethodName method;
     private long runs;
     private long thrown;
-    private long[] first = new long[CounterTotals.NUMBERS];
-    private final long[] later = new long[CounterTotals.NUMBERS];
-    private long[] lowest = new long[CounterTotals.NUMBERS];
-    private long[] highest = new long[CounterTotals.NUMBERS];
+    private long[] first;
+    private final long[] later;
+    private long[] lowest;
+    private long[] highest;
 
-    InvocationStatistics(String className, MethodName method, String sourceName) {
+    /** @param width how many numbers a cost has */
+    InvocationStatistics(String className, MethodName method, String sourceName, int width) {
+        this.first = new long[width];
+        this.later = new long[width];
+        this.lowest = new long[width];
+        this.highest = new long[width];
         this.sourceName = sourceName;
         this.className = className;
         this.method = method;
+    }
+
+    int width() {
+        return later.length;
     }
 
     /** Sets the class of the lambda that is a Kotest test's body, which is known only once it runs. */
@@ -29,7 +39,7 @@ final class InvocationStatistics {
     /**
      * Adds a run.
      *
-     * @param cost instructions, blocks and bytes; not copied
+     * @param cost as {@link CounterTotals} returns it; not copied
      * @param ended whether by an exception
      */
     synchronized void add(long[] cost, boolean ended) {
@@ -56,6 +66,7 @@ final class InvocationStatistics {
     }
 
     private static PointCounts.Cost cost(long[] numbers) {
-        return new PointCounts.Cost(numbers[0], numbers[1], numbers[2]);
+        return new PointCounts.Cost(
+                numbers[0], numbers[1], numbers[2], MetricCount.nonZero(numbers, CounterTotals.STANDARD));
     }
 }

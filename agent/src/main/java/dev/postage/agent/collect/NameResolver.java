@@ -2,10 +2,12 @@ package dev.postage.agent.collect;
 
 import dev.postage.agent.boot.PostageTreeNode;
 import dev.postage.agent.counts.MethodName;
+import dev.postage.agent.counts.MetricCount;
 import dev.postage.agent.counts.Snapshot;
 import dev.postage.agent.counts.ThreadCounts;
 import dev.postage.agent.sites.AllocationSite;
 import dev.postage.agent.sites.MethodSite;
+import dev.postage.agent.sites.MetricSite;
 import dev.postage.agent.sites.SiteRegistry;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -20,13 +22,15 @@ final class NameResolver {
     private final ResolvedClass[] known;
 
     private final TypeSizes sizes;
+    private final int metrics;
     private final Map<String, Integer> methodIndex = new HashMap<>();
     private final Map<String, Integer> typeIndex = new HashMap<>();
     final List<MethodName> methods = new ArrayList<>();
     final List<String> types = new ArrayList<>();
 
-    NameResolver(List<SiteRegistry.Entry> entries, TypeSizes sizes) {
-        this.entries = entries;
+    NameResolver(SiteRegistry registry, TypeSizes sizes) {
+        this.entries = registry.entries();
+        this.metrics = registry.metrics().size();
         this.known = new ResolvedClass[entries.size()];
         this.sizes = sizes;
     }
@@ -52,11 +56,12 @@ final class NameResolver {
     }
 
     private ThreadCounts counts(ThreadSnapshot thread) {
-        ThreadCountsBuilder sums = new ThreadCountsBuilder();
+        ThreadCountsBuilder sums = new ThreadCountsBuilder(metrics);
         long[][] pages = thread.pages();
         for (int number = 0; number < pages.length; number++) {
             if (pages[number] != null) {
                 add(sums, number, pages[number]);
+                addMetrics(sums, named(number), pages[number]);
             }
         }
         return sums.counts(thread);
@@ -82,6 +87,34 @@ final class NameResolver {
                 }
             }
         }
+    }
+
+    private void addMetrics(ThreadCountsBuilder sums, ResolvedClass named, long[] page) {
+        for (MetricSite site : named.metrics) {
+            if (page[site.slot()] != 0) {
+                sums.counted(method(named, site.method()), site.metric(), page[site.slot()]);
+            }
+        }
+    }
+
+    /**
+     * Reads the extra metrics that the last method of a path has counted on it.
+     *
+     * @param counts holds the path's slots from index {@code first} on
+     * @return the metrics that are not zero
+     */
+    List<MetricCount> metrics(PostageTreeNode path, long[] counts, int first) {
+        ResolvedClass named = named(path.classNumber);
+        if (named.metrics.length == 0) {
+            return List.of();
+        }
+        long[] values = new long[metrics];
+        for (MetricSite site : named.metrics) {
+            if (named.slots[site.method()] == path.method) {
+                values[site.metric()] = counts[first + site.slot() - path.method];
+            }
+        }
+        return MetricCount.nonZero(values, 0);
     }
 
     /** Takes what a method has allocated on one path, a type at a time; one may come twice. */

@@ -3,10 +3,12 @@ package dev.postage.agent.collect;
 import dev.postage.agent.boot.PostageTree;
 import dev.postage.agent.boot.PostageTreeNode;
 import dev.postage.agent.counts.Mark;
+import dev.postage.agent.counts.MethodCounts;
 import dev.postage.agent.counts.PathCounts;
 import dev.postage.agent.counts.Snapshot;
 import dev.postage.agent.counts.ThreadCounts;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -14,18 +16,24 @@ import java.util.regex.Pattern;
 
 /** Turns counters by call path into counts, one tree for all threads of a name and all marks. */
 final class PathCountsBuilder {
-    private static final int MARKS = 3;
-    private static final int FIRST = 0;
-    private static final int LAST = 1;
-    private static final int EXIT = 2;
+    static final int FIRST = 0;
+    static final int LAST = 1;
+    static final int EXIT = 2;
+
+    private static final int MARKS = PathCounts.MARKS;
 
     private final NameResolver naming;
     private final List<Pattern> patterns;
+    private final int metrics;
 
     /** In the place of a class, paths have the index of their method here. */
     private final Map<String, PostageTree> trees = new LinkedHashMap<>();
 
-    PathCountsBuilder(NameResolver naming, List<Pattern> patterns) {
+    private final Map<PostageTree, PathMetrics> extra = new HashMap<>();
+
+    /** @param metrics how many extra metrics there are */
+    PathCountsBuilder(NameResolver naming, List<Pattern> patterns, int metrics) {
+        this.metrics = metrics;
         this.naming = naming;
         this.patterns = patterns;
     }
@@ -64,19 +72,26 @@ final class PathCountsBuilder {
         }
         for (PostageTree tree : trees.values()) {
             subtractFromRest(tree);
+            extra.get(tree).subtractFromRest(index(rest(tree)));
         }
     }
 
     private void addToRest(ThreadCounts thread, int mark) {
-        long[] rest = rest(tree(thread.name()));
+        PostageTree tree = tree(thread.name());
+        long[] rest = rest(tree).counts;
         rest[1 + mark] += thread.instructions();
         rest[1 + MARKS + mark] += thread.blocks();
         rest[1 + 2 * MARKS + mark] += thread.bytes();
+        if (metrics > 0) {
+            for (MethodCounts method : thread.methods()) {
+                extra.get(tree).add(index(rest(tree)), mark, method.extra());
+            }
+        }
     }
 
     /** The paths stay as the last delivery left them, and the rest has what they do not. */
     private static void subtractFromRest(PostageTree tree) {
-        long[] rest = rest(tree);
+        long[] rest = rest(tree).counts;
         for (int i = 1; i < tree.number; i++) {
             long[] counts = tree.nodes[i].counts;
             for (int k = 1; k < counts.length && counts != rest; k += MARKS) {
@@ -92,8 +107,13 @@ final class PathCountsBuilder {
         }
     }
 
-    private static long[] rest(PostageTree tree) {
-        return tree.path(tree.nodes[0], PathCounts.LIMIT_REACHED, 0, PathCounts.NUMBERS).counts;
+    private static PostageTreeNode rest(PostageTree tree) {
+        return tree.path(tree.nodes[0], PathCounts.LIMIT_REACHED, 0, PathCounts.NUMBERS);
+    }
+
+    /** A path's index in the counts file, which leaves out the root. */
+    private static int index(PostageTreeNode path) {
+        return PostageTree.numberOf(path) - 1;
     }
 
     private void add(CounterSnapshot image) {
@@ -109,6 +129,7 @@ final class PathCountsBuilder {
         if (tree == null) {
             tree = PostageTree.sum();
             trees.put(thread, tree);
+            extra.put(tree, new PathMetrics(metrics));
         }
         return tree;
     }
@@ -120,6 +141,7 @@ final class PathCountsBuilder {
     private void add(CallTreeSnapshot image, PostageTree tree, int mark) {
         PostageTreeNode[] places = new PostageTreeNode[image.number];
         places[0] = tree.nodes[0];
+        PathMetrics pathMetrics = extra.get(tree);
         int place = 0;
         for (int i = 1; i < places.length; i++) {
             PostageTreeNode path = image.nodes[i];
@@ -141,6 +163,9 @@ final class PathCountsBuilder {
                         image.counts,
                         place,
                         (type, blocks, bytes) -> add(tree, named, type, blocks, bytes, mark));
+                if (metrics > 0) {
+                    pathMetrics.add(index(named), mark, naming.metrics(path, image.counts, place));
+                }
                 places[i] = named;
             }
             place += path.counts.length - 1;
@@ -166,17 +191,17 @@ final class PathCountsBuilder {
     }
 
     /** Without the first path, which has no method. */
-    private static PathCounts counts(String thread, PostageTree tree) {
+    private PathCounts counts(String thread, PostageTree tree) {
         int size = tree.number - 1;
         int[] callers = new int[size];
         int[] methods = new int[size];
         long[] numbers = new long[PathCounts.NUMBERS * size];
         for (int i = 0; i < size; i++) {
             PostageTreeNode path = tree.nodes[i + 1];
-            callers[i] = PostageTree.numberOf(path.caller) - 1;
+            callers[i] = index(path.caller);
             methods[i] = path.classNumber;
             System.arraycopy(path.counts, 1, numbers, PathCounts.NUMBERS * i, PathCounts.NUMBERS);
         }
-        return new PathCounts(thread, callers, methods, numbers);
+        return new PathCounts(thread, callers, methods, numbers, extra.get(tree).counts());
     }
 }

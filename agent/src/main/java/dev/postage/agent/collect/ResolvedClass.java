@@ -3,6 +3,7 @@ package dev.postage.agent.collect;
 import dev.postage.agent.sites.AllocationSite;
 import dev.postage.agent.sites.ClassSites;
 import dev.postage.agent.sites.MethodSite;
+import dev.postage.agent.sites.MetricSite;
 import java.util.Arrays;
 import java.util.List;
 
@@ -11,6 +12,7 @@ final class ResolvedClass {
     final ClassSites sites;
     final int[] slots;
     final AllocationSite[] allocations;
+    final MetricSite[] metrics;
 
     /** Size of what each site allocates; -1 until it is asked for. */
     final long[] blockBytes;
@@ -37,6 +39,7 @@ final class ResolvedClass {
             slots[i] = found.get(i).slot();
         }
         allocations = sites.allocations().toArray(new AllocationSite[0]);
+        metrics = sites.metrics().toArray(new MetricSite[0]);
         blockBytes = new long[allocations.length];
         Arrays.fill(blockBytes, -1);
         allocated = new int[allocations.length];

@@ -3,7 +3,7 @@ package dev.postage.agent.collect;
 /** One run of a test or listener that is a suspend function, added up over its slices. Safe for use by several threads. */
 final class SuspendedInvocation {
     private final InvocationStatistics point;
-    private final long[] cost = new long[CounterTotals.NUMBERS];
+    private final long[] cost;
     private int running;
     private boolean completed;
     private boolean thrown;
@@ -11,6 +11,7 @@ final class SuspendedInvocation {
 
     SuspendedInvocation(InvocationStatistics point) {
         this.point = point;
+        this.cost = new long[point.width()];
     }
 
     InvocationStatistics point() {
@@ -21,7 +22,7 @@ final class SuspendedInvocation {
         running++;
     }
 
-    /** Adds a slice's instructions, objects and bytes, and returns whether that was the end of the run. */
+    /** Adds a slice's cost, and returns whether that was the end of the run. */
     synchronized boolean sliceEnds(long[] slice) {
         for (int i = 0; i < cost.length; i++) {
             cost[i] += slice[i];

@@ -1,6 +1,7 @@
 package dev.postage.agent.collect;
 
 import dev.postage.agent.counts.MethodCounts;
+import dev.postage.agent.counts.MetricCount;
 import dev.postage.agent.counts.ThreadCounts;
 import dev.postage.agent.counts.TypeCounts;
 import java.util.ArrayList;
@@ -9,14 +10,26 @@ import java.util.List;
 
 /** What one thread has counted, by the indexes of methods and types. In arrays: lists of the JDK are woven. */
 final class ThreadCountsBuilder {
-    /** Instructions, blocks and bytes of each; null where there are none. */
+    private final int width;
+
+    /** For each method: instructions, objects, bytes and then the extra metrics; null if it counted nothing. */
     private long[][] methods = {};
 
     private long[][] types = {};
 
+    /** @param metrics how many extra metrics there are */
+    ThreadCountsBuilder(int metrics) {
+        this.width = CounterTotals.STANDARD + metrics;
+    }
+
     void executed(int method, long instructions) {
         methods = with(methods, method);
         methods[method][0] += instructions;
+    }
+
+    void counted(int method, int metric, long value) {
+        methods = with(methods, method);
+        methods[method][CounterTotals.STANDARD + metric] += value;
     }
 
     void madeBy(int method, long blocks, long bytes) {
@@ -30,10 +43,10 @@ final class ThreadCountsBuilder {
     }
 
     /** The same sums, or more of them, with one at the index. */
-    private static long[][] with(long[][] sums, int index) {
+    private long[][] with(long[][] sums, int index) {
         long[][] all = index < sums.length ? sums : Arrays.copyOf(sums, 2 * index + 1);
         if (all[index] == null) {
-            all[index] = new long[3];
+            all[index] = new long[width];
         }
         return all;
     }
@@ -49,7 +62,8 @@ final class ThreadCountsBuilder {
         for (int i = 0; i < methods.length; i++) {
             long[] sum = methods[i];
             if (sum != null) {
-                methodCounts.add(new MethodCounts(i, sum[0], sum[1], sum[2]));
+                methodCounts.add(
+                        new MethodCounts(i, sum[0], sum[1], sum[2], MetricCount.nonZero(sum, CounterTotals.STANDARD)));
                 total[0] += sum[0];
                 add(total, sum[1], sum[2]);
             }

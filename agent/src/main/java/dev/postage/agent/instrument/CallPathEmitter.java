@@ -13,18 +13,21 @@ import net.bytebuddy.jar.asm.Opcodes;
 final class CallPathEmitter {
     private final MethodVisitor mv;
     private final MethodPlan plan;
+    private final int slots;
     private boolean caught;
 
-    CallPathEmitter(MethodVisitor mv, MethodPlan plan) {
+    /** @param metricSlots how many slots the method may need for extra metrics */
+    CallPathEmitter(MethodVisitor mv, MethodPlan plan, int metricSlots) {
         this.mv = mv;
         this.plan = plan;
+        this.slots = plan.facts().slots + metricSlots;
     }
 
     /** Stack: unchanged; the counters of the method on the way it was called are in the local afterwards. */
     void enter() {
         mv.visitLdcInsn(CounterCalls.CLASS_NUMBER); // class
         CounterCalls.push(mv, plan.sites().methodStart()); // class, method
-        CounterCalls.push(mv, plan.facts().slots); // class, method, slots
+        CounterCalls.push(mv, slots); // class, method, slots
         CounterCalls.call(mv, "enter", "(III)[J"); // counters
         mv.visitVarInsn(Opcodes.ASTORE, plan.pageLocal()); // (empty)
     }
@@ -57,9 +60,9 @@ final class CallPathEmitter {
 
     /** The method is complete. */
     void end() {
-        if (plan.byPath() && plan.sites().methodSlots() > plan.facts().slots) {
-            throw new IllegalStateException(plan.sites().methodSlots() + " slots used, at most " + plan.facts().slots
-                    + " expected by the first pass");
+        if (plan.byPath() && plan.sites().methodSlots() > slots) {
+            throw new IllegalStateException(
+                    plan.sites().methodSlots() + " slots used, at most " + slots + " expected by the first pass");
         }
     }
 

@@ -20,6 +20,7 @@ final class CatchAllHandler {
     private final InstructionCounter count;
     private final CallPathEmitter paths;
     private final KotestCalls kotest;
+    private final MethodMetrics metrics;
     private final Label start = new Label();
     private final Label initialisedStart = new Label();
     private Label uninitialisedEnd;
@@ -33,13 +34,15 @@ final class CatchAllHandler {
             StackMapFrames frames,
             InstructionCounter count,
             CallPathEmitter paths,
-            KotestCalls kotest) {
+            KotestCalls kotest,
+            MethodMetrics metrics) {
         this.mv = mv;
         this.plan = plan;
         this.frames = frames;
         this.count = count;
         this.paths = paths;
         this.kotest = kotest;
+        this.metrics = metrics;
         this.uninitialisedThis = plan.constructor();
     }
 
@@ -93,6 +96,7 @@ final class CatchAllHandler {
         if (plan.framed()) {
             frames.emitHandler(mv, thisUninitialised);
         }
+        metrics.onExit(true);
         kotest.methodThrows();
         count.flush();
         paths.leave();

@@ -22,7 +22,17 @@ public final class ClassFilter {
 
     private static final String AGENT = "dev/postage/agent/";
     private static final List<String> PACKAGES = List.of(
-            "boot", "contact", "determinism", "instrument", "cache", "sites", "collect", "counts", "flags", "shaded");
+            "boot",
+            "contact",
+            "determinism",
+            "instrument",
+            "cache",
+            "metrics",
+            "sites",
+            "collect",
+            "counts",
+            "flags",
+            "shaded");
 
     private final List<Pattern> userExcluded;
 

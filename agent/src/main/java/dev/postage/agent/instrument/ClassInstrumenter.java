@@ -43,10 +43,15 @@ public final class ClassInstrumenter {
      * @throws InstrumentationException when the class file cannot be read or the class has no room
      */
     public InstrumentedClass weave(byte[] classFile) {
+        return weave(classFile, ClassMetrics.NONE);
+    }
+
+    /** The same for a class that also counts extra metrics. */
+    public InstrumentedClass weave(byte[] classFile, ClassMetrics metrics) {
         ClassFileHeader.require(classFile);
         try {
             OffsetReader reader = new OffsetReader(classFile);
-            return weave(reader, timed ? ClockCalls.of(reader.getClassName()) : ClockCalls.REAL);
+            return weave(reader, timed ? ClockCalls.of(reader.getClassName()) : ClockCalls.REAL, metrics);
         } catch (ClassTooLargeException e) {
             throw new InstrumentationException("woven it would exceed the 65535 constants a class may have", e);
         } catch (InstrumentationException e) {
@@ -56,12 +61,12 @@ public final class ClassInstrumenter {
         }
     }
 
-    private InstrumentedClass weave(OffsetReader reader, ClockCalls clock) {
+    private InstrumentedClass weave(OffsetReader reader, ClockCalls clock, ClassMetrics metrics) {
         Set<String> left = new HashSet<>();
         List<String> tooLarge = new ArrayList<>();
         while (true) {
             try {
-                return weave(reader, clock, left, tooLarge);
+                return weave(reader, clock, metrics, left, tooLarge);
             } catch (MethodTooLargeException e) {
                 if (!left.add(e.getMethodName() + e.getDescriptor())) {
                     throw e;
@@ -71,14 +76,15 @@ public final class ClassInstrumenter {
         }
     }
 
-    private InstrumentedClass weave(OffsetReader reader, ClockCalls clock, Set<String> left, List<String> tooLarge) {
+    private InstrumentedClass weave(
+            OffsetReader reader, ClockCalls clock, ClassMetrics metrics, Set<String> left, List<String> tooLarge) {
         ClassScanner scan = new ClassScanner(deliveries, unit, byPath, clock, reader);
         // frames cost time, and whether there are any is known but for one version
         boolean look = reader.readUnsignedShort(VERSION) == Opcodes.V1_6;
         reader.accept(scan, ClassReader.SKIP_DEBUG | (look ? 0 : ClassReader.SKIP_FRAMES));
         ClassWriter writer = new ClassWriter(reader, 0);
         int numberOffset = scan.facts().isEmpty() ? -1 : numberOffset(reader, writer);
-        reader.accept(new Rewriting(tracked(writer), scan, left, tooLarge, timed), ClassReader.EXPAND_FRAMES);
+        reader.accept(new Rewriting(tracked(writer), scan, metrics, left, tooLarge, timed), ClassReader.EXPAND_FRAMES);
         ClassSites sites =
                 scan.context().sites().build(scan.context().className().replace('/', '.'));
         InstrumentedClass.Extent extent =
@@ -128,15 +134,22 @@ public final class ClassInstrumenter {
     /** The second pass. */
     private static final class Rewriting extends ClassVisitor {
         private final ClassScanner scan;
+        private final ClassMetrics metrics;
         private final Set<String> left;
         private final List<String> tooLarge;
         private final boolean timed;
         private int bodies;
 
         private Rewriting(
-                ClassVisitor next, ClassScanner scan, Set<String> left, List<String> tooLarge, boolean timed) {
+                ClassVisitor next,
+                ClassScanner scan,
+                ClassMetrics metrics,
+                Set<String> left,
+                List<String> tooLarge,
+                boolean timed) {
             super(Opcodes.ASM9, next);
             this.scan = scan;
+            this.metrics = metrics;
             this.left = left;
             this.tooLarge = tooLarge;
             this.timed = timed;
@@ -167,14 +180,16 @@ public final class ClassInstrumenter {
             Intrinsics.Body body = scan.context().body(name, facts);
             if (body == Intrinsics.Body.COUNTED) {
                 return new CountingMethodVisitor(
-                        written, new MethodPlan(scan.context(), facts, access, name, descriptor, false));
+                        written, new MethodPlan(scan.context(), facts, access, name, descriptor, false), metrics);
             }
             if (body == Intrinsics.Body.MUTED) {
                 return new MutingMethodVisitor(next, CounterCalls.COUNTERS);
             }
             return facts.creating
                     ? new CountingMethodVisitor(
-                            written, new MethodPlan(scan.context(), facts, access, name, descriptor, true))
+                            written,
+                            new MethodPlan(scan.context(), facts, access, name, descriptor, true),
+                            ClassMetrics.NONE)
                     : next;
         }
     }

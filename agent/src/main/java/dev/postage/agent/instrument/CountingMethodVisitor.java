@@ -26,18 +26,20 @@ final class CountingMethodVisitor extends MethodVisitor {
     private final CatchAllHandler wayOut;
     private final CallSiteEmitter call;
     private final KotestCalls kotest;
+    private final MethodMetrics metrics;
     private int place = -1;
     private boolean afterThis;
 
-    CountingMethodVisitor(MethodVisitor next, MethodPlan plan) {
+    CountingMethodVisitor(MethodVisitor next, MethodPlan plan, ClassMetrics ofClass) {
         super(Opcodes.ASM9, next);
         this.plan = plan;
         this.frames = new StackMapFrames(plan);
         this.superCall = plan.superCall();
         this.count = new InstructionCounter(next, plan);
-        this.paths = new CallPathEmitter(next, plan);
+        this.metrics = ofClass.ofMethod(next, plan);
+        this.paths = new CallPathEmitter(next, plan, metrics.slots());
         this.kotest = new KotestCalls(next, plan);
-        this.wayOut = new CatchAllHandler(next, plan, frames, count, paths, kotest);
+        this.wayOut = new CatchAllHandler(next, plan, frames, count, paths, kotest, metrics);
         this.call = new CallSiteEmitter(next, plan, wayOut);
     }
 
@@ -55,6 +57,7 @@ final class CountingMethodVisitor extends MethodVisitor {
         if (plan.local()) {
             count.zero();
         }
+        metrics.onEntry();
         wayOut.begin();
     }
 
@@ -78,6 +81,7 @@ final class CountingMethodVisitor extends MethodVisitor {
     }
 
     private void leave() {
+        metrics.onExit(false);
         paths.leave();
         count.flushAtReturn();
         plan.epilogue(mv);
@@ -117,6 +121,7 @@ final class CountingMethodVisitor extends MethodVisitor {
 
     @Override
     public void visitInsn(int opcode) {
+        metrics.beforeInstruction(opcode);
         if (opcode >= Opcodes.IRETURN && opcode <= Opcodes.RETURN) {
             count(1);
             leave();
@@ -203,7 +208,9 @@ final class CountingMethodVisitor extends MethodVisitor {
         count(1 + UninstrumentedCallee.instructions(opcode, owner, name, descriptor));
         settle();
         kotest.before(owner, name);
+        metrics.beforeCall(opcode, owner, name, descriptor, initialises);
         call.emit(opcode, owner, name, descriptor, isInterface, initialises);
+        metrics.afterCall(opcode, owner, name, descriptor, initialises);
         kotest.after(owner);
     }
 

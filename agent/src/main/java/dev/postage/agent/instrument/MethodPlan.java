@@ -73,6 +73,10 @@ final class MethodPlan {
         return context.className();
     }
 
+    int access() {
+        return access;
+    }
+
     String name() {
         return name;
     }

@@ -3,6 +3,7 @@ package dev.postage.agent.instrument;
 import dev.postage.agent.sites.AllocationSite;
 import dev.postage.agent.sites.ClassSites;
 import dev.postage.agent.sites.MethodSite;
+import dev.postage.agent.sites.MetricSite;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -10,6 +11,7 @@ import java.util.List;
 final class SlotAllocator {
     private final List<MethodSite> methods = new ArrayList<>();
     private final List<AllocationSite> allocations = new ArrayList<>();
+    private final List<MetricSite> metrics = new ArrayList<>();
     private final boolean byPath;
     private int slots;
     private int methodStart;
@@ -58,7 +60,13 @@ final class SlotAllocator {
         return emitted(slot);
     }
 
+    /** A slot in which the method counts an extra metric. */
+    int metric(int metric) {
+        metrics.add(new MetricSite(methods.size() - 1, metric, slots));
+        return emitted(slots++);
+    }
+
     ClassSites build(String className) {
-        return new ClassSites(className, slots, methods, allocations);
+        return new ClassSites(className, slots, methods, allocations, metrics);
     }
 }

@@ -8,6 +8,17 @@ import java.util.Optional;
 /** Gives woven classes their numbers. Safe for use by several threads. */
 public final class SiteRegistry {
     private final List<Entry> entries = new ArrayList<>();
+    private final List<RequestedMetric> metrics;
+
+    /** @param metrics the extra metrics, each numbered by its position */
+    public SiteRegistry(List<? extends RequestedMetric> metrics) {
+        this.metrics = List.copyOf(metrics);
+    }
+
+    /** The extra metrics in the order of their numbers. */
+    public List<RequestedMetric> metrics() {
+        return metrics;
+    }
 
     /**
      * Numbers a class.

@@ -1,0 +1,43 @@
+package dev.postage.agent.instrument;
+
+import dev.postage.agent.sites.MethodSite;
+import java.util.List;
+
+/**
+ * Emits the code that counts one {@link ExtraMetric} in one class. The code is not counted itself. It must not branch, must leave
+ * the operand stack as it found it, and may use six more stack slots.
+ */
+public interface MetricEmitter {
+    /** Whether to call the other methods for this method of the class. */
+    boolean instruments(int access, String name, String descriptor);
+
+    /** Emits code that runs before the method's first instruction. */
+    default void onEntry(MetricCode code) {}
+
+    /** Emits code that runs before a call, whose arguments are on the stack. */
+    default void beforeCall(MetricCode code, Call call) {}
+
+    /** Emits code that runs after a call has returned, with its result on the stack. */
+    default void afterCall(MetricCode code, Call call) {}
+
+    /** Emits code that runs before an instruction without operands, such as {@code monitorenter}. */
+    default void beforeInstruction(MetricCode code, int opcode) {}
+
+    /** Emits code that runs when the method returns or throws. The method's local variables may be gone by then. */
+    default void onExit(MetricCode code, boolean thrown) {}
+
+    /**
+     * Reports that the class has been instrumented or found in the class cache. Never called for an excluded class.
+     *
+     * @param counting the methods that count the metric. Methods that are too large, or that the JVM may replace with an
+     *     intrinsic, are missing
+     */
+    default void instrumented(List<MethodSite> counting) {}
+
+    /**
+     * An invoke instruction.
+     *
+     * @param initialisesThis whether it is a constructor's call of {@code super(...)} or {@code this(...)}
+     */
+    record Call(int opcode, String owner, String name, String descriptor, boolean initialisesThis) {}
+}

@@ -1,0 +1,346 @@
+package dev.postage.agent.it;
+
+import static dev.postage.agent.counts.Mark.Kind.DELIVERY_END;
+import static dev.postage.agent.counts.Mark.Kind.EXIT;
+import static dev.postage.agent.counts.Mark.Kind.FIRST_BEGIN;
+import static dev.postage.agent.counts.Mark.Kind.LAST_END;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.postage.agent.counts.CountedMetric;
+import dev.postage.agent.counts.CountsReader;
+import dev.postage.agent.counts.Mark;
+import dev.postage.agent.counts.PointCounts;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The counting rules of {@code calls(Class#method)}. Most tests share one JVM, which counts all the metrics at once. */
+@Tag("each-jdk")
+class CallsIT {
+    private static final String PROGRAM = "dev.postage.agent.traces.CallsProgram";
+    private static final int UNITS = 3;
+    private static final String PRICES = nested("Prices#lookUp");
+    private static final String WORK = nested("Job#work");
+
+    private static final List<String> LABELS = Stream.concat(
+                    Stream.of(
+                                    "Prices#lookUp",
+                                    "Fixed#lookUp",
+                                    "Rates#rate",
+                                    "Sized#size",
+                                    "Sized#describe",
+                                    "Adopted#size",
+                                    "Handler#handle",
+                                    "Parent#save",
+                                    "Child#save",
+                                    "Parent#secret",
+                                    "Parent#helper",
+                                    "Hashed#hashCode",
+                                    "Store#put",
+                                    "Built#<init>",
+                                    "Job#work",
+                                    "NeverLoaded#idle",
+                                    "NeverLoaded#size",
+                                    "NeverLoaded#idel",
+                                    "Prices#lookup",
+                                    "Prices#<init>",
+                                    "Child#onlyInParent",
+                                    "Fixed#hashCode")
+                            .map(CallsIT::nested),
+                    Stream.of(
+                                    PROGRAM + ".Prices#lookUp",
+                                    PROGRAM + ".NeverLoaded#idle",
+                                    PROGRAM + "#factorial",
+                                    "java.util.Map#get",
+                                    "java.lang.String#format",
+                                    "java.lang.Math#max",
+                                    "java.lang.Math#sqrt",
+                                    "java.lang.Object#<init>",
+                                    "java.lang.System#nanoTime",
+                                    "shop.Prices#lookUp",
+                                    "shop.Nothing#lookUp")
+                            .map(CallsIT::calls))
+            .toList();
+
+    @TempDir
+    private static Path folder;
+
+    private static Run counted;
+    private static MetricTotals totals;
+
+    private record Run(MetricTotals totals, String printed) {}
+
+    @BeforeAll
+    static void countWithAnEmptyCache() throws IOException {
+        counted = run(program().keeping(folder.resolve("cache")), LABELS);
+        totals = counted.totals();
+    }
+
+    @Test
+    void listsTheMetricsAsTheyWereRequested() {
+        assertThat(totals.counts().metrics()).map(CountedMetric::label).isEqualTo(LABELS);
+    }
+
+    @Test
+    void countsImplementationsButNeitherOtherOverloadsNorUnrelatedClasses() {
+        assertThat(totals.byMethod(PRICES, EXIT)).isEqualTo(Map.of("Fixed#lookUp", 11L, "Failing#lookUp", 3L));
+    }
+
+    @Test
+    void isInEverySnapshot() {
+        assertThat(Stream.of(FIRST_BEGIN, DELIVERY_END, LAST_END, EXIT).map(mark -> totals.total(PRICES, mark)))
+                .containsExactly(1L, 5L, 13L, 14L);
+    }
+
+    @Test
+    void countsAllOverloadsOfTheNamedClass() {
+        assertPerUnit(nested("Fixed#lookUp"), 4);
+    }
+
+    @Test
+    void acceptsADotBeforeANestedClass() {
+        assertPerUnit(calls(PROGRAM + ".Prices#lookUp"), 4);
+    }
+
+    /** A reference to an implementation is one call; the method that {@code NoRates::rate} refers to makes another. */
+    @Test
+    void countsLambdasAndMethodReferences() {
+        assertThat(totals.byMethod(nested("Rates#rate"), EXIT)).isEqualTo(Map.of("lambda#rate", 12L, "Flat#rate", 3L));
+    }
+
+    @Test
+    void countsAnInheritedImplementationOnlyForInstancesOfTheNamedType() {
+        assertThat(totals.byMethod(nested("Sized#size"), EXIT))
+                .isEqualTo(Map.of("Plain#size", 6L, "ArrayList#size", 3L));
+        assertThat(totals.byMethod(nested("Adopted#size"), EXIT)).isEqualTo(Map.of("Plain#size", 6L));
+    }
+
+    @Test
+    void countsDefaultMethods() {
+        assertThat(totals.byMethod(nested("Sized#describe"), EXIT))
+                .isEqualTo(Map.of("Sized#describe", 3L, "SizedList#describe", 3L));
+    }
+
+    @Test
+    void countsACallThroughABridgeOnce() {
+        assertThat(totals.byMethod(nested("Handler#handle"), EXIT))
+                .isEqualTo(Map.of("OfText#handle", 6L, "NoHandler#handle", 3L));
+    }
+
+    /** The parent's method counts when it is called on another object, and when {@code load} calls it through super. */
+    @Test
+    void countsAnOverrideAndItsSuperCallOnce() {
+        assertThat(totals.byMethod(nested("Parent#save"), EXIT)).isEqualTo(Map.of("Child#save", 3L, "Parent#save", 6L));
+        assertThat(totals.byMethod(nested("Child#save"), EXIT)).isEqualTo(Map.of("Child#save", 3L, "Parent#save", 3L));
+    }
+
+    @Test
+    void countsTheCallThatFollowsASuperCallOfANativeMethod() {
+        assertPerUnit(nested("Hashed#hashCode"), 2);
+    }
+
+    @Test
+    void countsEachRecursiveCall() {
+        assertPerUnit(calls(PROGRAM + "#factorial"), 4);
+    }
+
+    @Test
+    void countsStaticAndPrivateMethodsButNotThoseThatHideThem() {
+        assertThat(totals.byMethod(nested("Parent#helper"), EXIT)).isEqualTo(Map.of("Parent#helper", 3L));
+        assertThat(totals.byMethod(nested("Parent#secret"), EXIT)).isEqualTo(Map.of("Parent#secret", 3L));
+    }
+
+    @Test
+    void countsAChainOfConstructorsOnce() {
+        assertPerUnit(nested("Built#<init>"), 3);
+    }
+
+    /** Five calls go to a proxy. The target counts for two retries and for two direct calls. */
+    @Test
+    void countsAProxyAndItsTargetOnce() {
+        assertThat(totals.byMethod(nested("Store#put"), EXIT))
+                .isEqualTo(Map.of("Proxy#put", 15L, "RealStore#put", 12L));
+    }
+
+    @Test
+    void countsOnThreadsThatHaveEnded() {
+        assertPerUnit(WORK, 2);
+    }
+
+    /** The agent reads its own maps at every mark. */
+    @Test
+    void countsMethodsOfTheJdkWithoutTheAgentsOwnCalls() {
+        String get = calls("java.util.Map#get");
+        assertThat(totals.byMethod(get, LAST_END)).containsEntry("TreeMap#get", 3L);
+        assertThat(totals.byMethod(get, LAST_END).get("HashMap#get")
+                        - totals.byMethod(get, DELIVERY_END).get("HashMap#get"))
+                .isEqualTo(2);
+        assertThat(totals.total(calls("java.lang.String#format"), EXIT)).isEqualTo(UNITS);
+        assertThat(totals.problem(calls("java.lang.Math#max"))).isEmpty();
+    }
+
+    @Test
+    void aClassThatWasNeverLoadedIsATrueZero() {
+        assertPerUnit(nested("NeverLoaded#idle"), 0);
+        assertPerUnit(nested("NeverLoaded#size"), 0);
+        assertPerUnit(calls(PROGRAM + ".NeverLoaded#idle"), 0);
+    }
+
+    @Test
+    void aNameThatMatchesNothingIsAProblem() {
+        assertThat(totals.problem(calls("shop.Nothing#lookUp")))
+                .isEqualTo("The program has no class shop.Nothing. Check the spelling, and include the package.");
+        assertThat(totals.problem(calls("shop.Prices#lookUp")))
+                .isEqualTo("The program has no class shop.Prices. Did you mean " + PROGRAM + "$Prices?");
+        assertThat(totals.problem(nested("Prices#lookup")))
+                .isEqualTo(PROGRAM + "$Prices has no method lookup. Did you mean lookUp?");
+        assertThat(totals.problem(nested("NeverLoaded#idel")))
+                .isEqualTo(PROGRAM + "$NeverLoaded has no method idel. Did you mean idle?");
+        assertThat(totals.problem(nested("Prices#<init>"))).startsWith(PROGRAM + "$Prices has no method <init>.");
+        assertThat(totals.problem(nested("Child#onlyInParent")))
+                .startsWith("onlyInParent is a static method of " + PROGRAM + "$Parent. Name that class");
+    }
+
+    @Test
+    void refusesWhatTheJvmRunsItself() {
+        assertThat(totals.problem(calls("java.lang.System#nanoTime")))
+                .isEqualTo(
+                        "Calls of java.lang.System#nanoTime cannot be counted, because it is native. Name a method that calls it.");
+        assertThat(totals.problem(nested("Fixed#hashCode")))
+                .startsWith("Calls of java.lang.Object#hashCode cannot be counted, because it is native.");
+        assertThat(totals.problem(calls("java.lang.Math#sqrt")))
+                .contains("the JVM may run its own code in place of it");
+        assertThat(totals.problem(calls("java.lang.Object#<init>")))
+                .contains("the JVM may run its own code in place of it");
+    }
+
+    /** The program prints the next identity hash code, which shows whether the agent has used up any. */
+    @Test
+    void changesNoOtherCountAndSharesTheClassCache() throws IOException {
+        ChildRun cached = program().keeping(folder.resolve("cache"));
+        Run warm = run(cached, LABELS);
+        Run without = run(cached, List.of());
+
+        for (Run other : List.of(warm, without)) {
+            assertThat(other.printed()).isEqualTo(counted.printed());
+            for (Mark.Kind mark : List.of(FIRST_BEGIN, DELIVERY_END, LAST_END, EXIT)) {
+                assertThat(standardCounts(other.totals(), mark)).containsExactlyEntriesOf(standardCounts(totals, mark));
+            }
+        }
+        assertThat(without.totals().counts().metrics()).isEmpty();
+        assertThat(without.totals().counts().fingerprint())
+                .isEqualTo(totals.counts().fingerprint());
+        assertThat(warm.totals().counts().metrics()).isEqualTo(totals.counts().metrics());
+        for (String label : LABELS) {
+            if (totals.problem(label).isEmpty()) {
+                assertThat(warm.totals().byMethod(label, LAST_END))
+                        .as(label)
+                        .isEqualTo(totals.byMethod(label, LAST_END));
+            }
+        }
+    }
+
+    @Test
+    void countsByCallPathAndForEachDeliveryPoint() throws IOException {
+        MetricTotals paths = run(withoutJdkCache().with("tree=on").with("apart=on"), List.of(WORK, PRICES))
+                .totals();
+
+        assertThat(paths.byCaller(PRICES, LAST_END))
+                .isEqualTo(Map.of(
+                        "rest > Fixed#lookUp", 1L,
+                        "CallsProgram#implementations > Fixed#lookUp", 3L,
+                        "CallsProgram#implementations > Failing#lookUp", 3L,
+                        "Fixed#lookUp > Fixed#lookUp", 3L,
+                        "Unrelated#lookUp > Fixed#lookUp", 3L));
+        assertThat(paths.total(WORK, EXIT)).isEqualTo(6);
+        assertThat(pointCosts(paths, PRICES)).containsExactly(4L, 8L, 4L, 4L);
+    }
+
+    @Test
+    void countsOutsideOfDeliveriesAsOneSumIfOnlyTheirPathsAreWanted() throws IOException {
+        MetricTotals paths = run(withoutJdkCache().with("tree=deliveries"), List.of(WORK, PRICES))
+                .totals();
+
+        assertThat(paths.byCaller(PRICES, FIRST_BEGIN)).isEqualTo(Map.of("rest", 1L));
+        assertThat(paths.byCaller(PRICES, EXIT))
+                .isEqualTo(Map.of(
+                        "rest", 2L,
+                        "CallsProgram#implementations > Fixed#lookUp", 3L,
+                        "CallsProgram#implementations > Failing#lookUp", 3L,
+                        "Fixed#lookUp > Fixed#lookUp", 3L,
+                        "Unrelated#lookUp > Fixed#lookUp", 3L));
+        assertThat(paths.byCaller(WORK, LAST_END)).isEqualTo(Map.of("Job#run > Job#work", 6L));
+    }
+
+    @Test
+    void countsOnlyInsideAMethodAndTheTasksItHandsOver() throws IOException {
+        ChildRun inside =
+                program().with("inside=" + PROGRAM + "#unit").with("follow=on").with("apart=on");
+        MetricTotals below = run(inside, List.of(WORK, PRICES)).totals();
+
+        assertThat(below.total(PRICES, EXIT)).isEqualTo(12);
+        assertThat(below.total(WORK, EXIT)).isEqualTo(6);
+        assertThat(pointCosts(below, PRICES)).containsExactly(4L, 8L, 4L, 4L);
+    }
+
+    private static void assertPerUnit(String label, long calls) {
+        assertThat(totals.inDeliveries(label)).as(label).isEqualTo(UNITS * calls);
+    }
+
+    private static Stream<Long> pointCosts(MetricTotals totals, String label) {
+        PointCounts unit = totals.counts().points().get(0);
+        return Stream.of(unit.first(), unit.later(), unit.lowest(), unit.highest())
+                .map(cost -> totals.value(label, cost.extra()));
+    }
+
+    /** Instructions, objects and bytes of the main thread by method. */
+    private static Map<String, List<Long>> standardCounts(MetricTotals totals, Mark.Kind mark) {
+        Map<String, List<Long>> counts = new TreeMap<>();
+        totals.snapshot(mark).threads().stream()
+                .filter(thread -> thread.name().equals("main"))
+                .flatMap(thread -> thread.methods().stream())
+                .forEach(method -> counts.put(
+                        totals.counts().methods().get(method.method()).toString(),
+                        List.of(method.instructions(), method.blocks(), method.bytes())));
+        return counts;
+    }
+
+    private static ChildRun program() throws IOException {
+        return withoutJdkCache().beforehand();
+    }
+
+    private static ChildRun withoutJdkCache() throws IOException {
+        return ChildRun.ofProgram(TestJdk.tested(), Mode.FIRST_COMPILER, PROGRAM, UNITS);
+    }
+
+    private static Run run(ChildRun program, List<String> labels) throws IOException {
+        ChildRun run = program;
+        for (String label : labels) {
+            run = run.with("metrics=" + label);
+        }
+        Path out = folder.resolve("run.counts");
+        List<String> command = new ArrayList<>(run.command(out));
+        // sequential hash codes, as in users' measurements; the last flag wins
+        command.add(command.indexOf("-cp"), "-XX:hashCode=3");
+        ChildJvm.Ended ended = ChildJvm.run(run.jdk(), command, folder);
+        assertThat(ended.err()).isEmpty();
+        assertThat(ended.exitCode()).isZero();
+        return new Run(new MetricTotals(CountsReader.read(out)), ended.out());
+    }
+
+    private static String nested(String method) {
+        return calls(PROGRAM + "$" + method);
+    }
+
+    private static String calls(String method) {
+        return "calls(" + method + ")";
+    }
+}
