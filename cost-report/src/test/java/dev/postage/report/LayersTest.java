@@ -4,161 +4,85 @@ import static com.tngtech.archunit.base.DescribedPredicate.anyElementThat;
 import static com.tngtech.archunit.base.DescribedPredicate.not;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.equivalentTo;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
-import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noFields;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noMethods;
+import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
-import dev.postage.report.launch.ScenarioRunner;
+import java.io.IOException;
 import java.io.Serial;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Data flows one way; each package imports only what the table in ARCHITECTURE.md allows it. */
+/**
+ * Checks the rules of ARCHITECTURE.md. To let a package use another, add it to the "may use" column of the table there.
+ */
 final class LayersTest {
     private static final String ROOT = "dev.postage.report.";
     private static final JavaClasses MAIN = new ClassFileImporter()
             .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
             .importPackages("dev.postage.report");
 
+    /** A row of the table: the package, what it holds, and what it may use. */
+    private static final Pattern ROW = Pattern.compile("\\| `report\\.([a-z.]+)` \\|.*\\| ([^|]+) \\|");
+
+    /** The packages behind the names of libraries in the table. Every package may use the JDK. */
+    private static final Map<String, List<String>> LIBRARIES = Map.of(
+            "the JDK", List.of("java..", "javax..", "org.w3c.dom", "org.xml.sax..", "com.sun.management"),
+            "ASM", List.of("org.objectweb.asm"),
+            "Jackson", List.of("com.fasterxml.jackson.."),
+            "SnakeYAML", List.of("org.snakeyaml..", "org.yaml.."),
+            "picocli", List.of("picocli"),
+            "progressbar", List.of("me.tongfei.progressbar"),
+            "JLine", List.of("org.jline.utils"),
+            "Commons Statistics", List.of("org.apache.commons.statistics.distribution"),
+            "Maven's versions", List.of("org.apache.maven.artifact.versioning"),
+            "jfr-converter", List.of("one.jfr.."));
+
     @Test
-    void runsReadsTheCountsFileAndNothingElse() {
-        onlyUses("runs", "dev.postage.agent.counts");
+    void everyPackageHasARow() throws IOException {
+        Set<String> existing = MAIN.stream().map(JavaClass::getPackageName).collect(Collectors.toSet());
+        assertThat(table().keySet()).containsExactlyInAnyOrderElementsOf(existing);
     }
 
     @Test
-    void onlyRunsAndWhoReadsTheFileKnowItsRecords() {
-        noClasses()
-                .that()
-                .resideInAnyPackage(packages("cost", "baseline", "verdict", "render.."))
-                .should()
-                .dependOnClassesThat()
-                .resideInAnyPackage("dev.postage.agent..")
-                .check(MAIN);
+    void everyPackageUsesOnlyWhatItsRowAllows() throws IOException {
+        Set<String> violations = new TreeSet<>();
+        table().forEach((name, allowed) -> {
+            DescribedPredicate<JavaClass> forbidden = not(resideInAnyPackage(allowed.toArray(String[]::new)));
+            MAIN.that(resideInAnyPackage(name)).stream()
+                    .flatMap(type -> type.getDirectDependenciesFromSelf().stream())
+                    .map(dependency -> dependency.getTargetClass().getBaseComponentType())
+                    .filter(target -> !target.isPrimitive() && forbidden.test(target))
+                    .forEach(target -> violations.add(name + " uses " + target.getName()));
+        });
+        assertThat(violations)
+                .as("dependencies that ARCHITECTURE.md does not allow")
+                .isEmpty();
     }
 
     @Test
-    void costIsMadeOfRuns() {
-        onlyUses("cost", packages("runs"));
-    }
-
-    // A cost is made of names and numbers of runs, so whoever keeps or judges one needs those types too.
-    @Test
-    void baselineKeepsCosts() {
-        onlyUses("baseline", packages("baseline.syntax", "baseline.legacy", "cost", "runs", "files"));
-        onlyUses("baseline.legacy", packages("baseline.syntax"));
-        onlyUses("baseline.syntax");
-    }
-
-    @Test
-    void theBaselinesOfTestsNeedNoProcessAndNoVerdict() {
-        onlyUses("junit", packages("baseline", "cost", "runs"));
-    }
-
-    @Test
-    void filesAreWrittenWithoutKnowingWhatIsInThem() {
-        onlyUses("files", "dev.postage.codec.input", "dev.postage.codec.bytes");
-    }
-
-    @Test
-    void verdictJudgesCostsByBaselines() {
-        onlyUses("verdict", packages("cost", "baseline", "runs"));
-    }
-
-    @Test
-    void releasesAreFoundByProgramsThatLaunchEnds() {
-        onlyUses(
-                "releases",
-                ROOT + "launch",
-                "org.apache.maven.artifact.versioning",
-                "javax.xml..",
-                "org.w3c.dom",
-                "org.xml.sax..");
-    }
-
-    // Whoever compares releases measures as everybody does, and prints nothing.
-    @Test
-    void upgradesAreReleasesThatTheEngineHasMeasured() {
-        onlyUses(
-                "upgrade",
-                with(
-                        packages("releases", "config", "launch", "verdict", "baseline", "cost", "runs", "document"),
-                        "org.objectweb.asm"));
-    }
-
-    @Test
-    void documentsAreMadeOfVerdicts() {
-        onlyUses("document", with(packages("verdict", "baseline", "cost", "runs"), "com.fasterxml.jackson.."));
-    }
-
-    @Test
-    void pointsAreReadAndJudgedInOneRoom() {
-        onlyUses(
-                "points",
-                with(
-                        with(packages("verdict", "cost", "runs", "files"), "com.fasterxml.jackson.."),
-                        "dev.postage.agent.counts"));
-    }
-
-    // The values in a document belong to the packages that work with them.
-    @Test
-    void renderersAreFunctionsOfDocuments() {
-        String[] model = packages("document", "points", "verdict", "cost", "runs");
-        onlyUses("render.text", with(model, "org.jline.utils"));
-        onlyUses("render.terminal", with(model, ROOT + "render.text"));
-        onlyUses("render.markdown", with(with(model, ROOT + "render.text"), ROOT + "render.terminal"));
-        onlyUses("render.html", with(model, ROOT + "render.text"));
-        onlyUses("render.chart", with(model, ROOT + "render.text"));
-        onlyUses("render.json", model);
-        onlyUses(
-                "render.ci",
-                with(
-                        with(with(with(model, ROOT + "render.text"), ROOT + "render.terminal"), "javax.xml.stream"),
-                        "com.fasterxml.jackson.."));
-    }
-
-    @Test
-    void flameGraphsAreDrawnOfCallPaths() {
-        onlyUses("render.flame", with(packages("cost", "runs", "render.text"), "com.fasterxml.jackson.."));
-    }
-
-    // Whoever wants to measure needs no command line: the engine knows none, nor a configuration, a picture or a
-    // console.
-    @Test
-    void theEngineMeasuresAndJudgesAndNothingElse() {
-        onlyUses("measure", packages("launch", "verdict", "baseline", "cost", "runs"));
-    }
-
-    @Test
-    void onlyTheEnginePutsRunnersOfScenariosTogether() {
-        noClasses()
-                .that()
-                .resideOutsideOfPackages(packages("measure", "launch"))
-                .should()
-                .dependOnClassesThat()
-                .areAssignableTo(ScenarioRunner.class)
-                .check(MAIN);
-    }
-
-    @Test
-    void throughputRunsKnowTheirResultsAndHowToStartPrograms() {
-        String jackson = "com.fasterxml.jackson..";
-        onlyUses("bench.result", "org.apache.commons.statistics.distribution", jackson);
-        onlyUses("bench.page", packages("bench.result", "render.terminal"));
-        onlyUses("bench", with(packages("bench.result", "launch"), jackson));
-    }
-
-    // What was sampled has the shape of what was counted, so that both are drawn alike.
-    @Test
-    void profilesAreTakenOfRunsThatLaunchStarts() {
-        onlyUses("profile", with(packages("launch", "runs"), "one.jfr.."));
+    void packagesFormNoCycles() {
+        slices().matching(ROOT + "(**)").should().beFreeOfCycles().check(MAIN);
     }
 
     @Test
@@ -208,21 +132,34 @@ final class LayersTest {
                 .or(equivalentTo(Float.class));
     }
 
-    private static void onlyUses(String name, String... others) {
-        String[] allowed = with(with(others, ROOT + name), "java..");
-        classes()
-                .that()
-                .resideInAPackage(ROOT + name)
-                .should()
-                .onlyDependOnClassesThat(resideInAnyPackage(allowed))
-                .check(MAIN);
-    }
-
     private static String[] packages(String... names) {
         return Arrays.stream(names).map(name -> ROOT + name).toArray(String[]::new);
     }
 
-    private static String[] with(String[] packages, String more) {
-        return Stream.concat(Arrays.stream(packages), Stream.of(more)).toArray(String[]::new);
+    /** The patterns of the packages that each package may use, itself and the JDK included. */
+    private static Map<String, List<String>> table() throws IOException {
+        Map<String, List<String>> table = new TreeMap<>();
+        for (String line : Files.readAllLines(Path.of("..", "ARCHITECTURE.md"))) {
+            Matcher row = ROW.matcher(line);
+            if (row.matches()) {
+                List<String> allowed = new ArrayList<>(LIBRARIES.get("the JDK"));
+                allowed.add(ROOT + row.group(1));
+                Stream.of(row.group(2).split(", ")).forEach(entry -> allowed.addAll(patterns(entry)));
+                assertThat(table.put(ROOT + row.group(1), allowed))
+                        .as("a second row for " + row.group(1))
+                        .isNull();
+            }
+        }
+        return table;
+    }
+
+    /** An entry is a library, or a package in backticks; {@code .*} includes its subpackages. */
+    private static List<String> patterns(String entry) {
+        if (!entry.startsWith("`")) {
+            assertThat(LIBRARIES).containsKey(entry);
+            return LIBRARIES.get(entry);
+        }
+        String name = entry.replace("`", "").replace(".*", "..");
+        return List.of(name.matches("(agent|codec|report)\\..*") ? "dev.postage." + name : ROOT + name);
     }
 }

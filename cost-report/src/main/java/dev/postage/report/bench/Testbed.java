@@ -3,10 +3,12 @@ package dev.postage.report.bench;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.postage.report.bench.result.Delay;
+import dev.postage.report.broker.RunningBroker;
 import dev.postage.report.launch.LaunchException;
-import dev.postage.report.launch.ServiceProcess;
+import dev.postage.report.launch.Processes;
+import dev.postage.report.process.ProcessException;
+import dev.postage.report.process.ServiceProcess;
 import java.time.Duration;
-import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 
@@ -19,7 +21,7 @@ public final class Testbed {
 
     private final ServiceProcess consumer;
     private final ServiceProcess feeder;
-    private final Optional<ServiceProcess> broker;
+    private final RunningBroker broker;
     private final ObjectMapper json = new ObjectMapper();
     private final SplittableRandom random = new SplittableRandom();
 
@@ -28,7 +30,7 @@ public final class Testbed {
      * @param feeder publishes beside it
      * @param broker the one both use, unless it runs by itself
      */
-    public Testbed(ServiceProcess consumer, ServiceProcess feeder, Optional<ServiceProcess> broker) {
+    public Testbed(ServiceProcess consumer, ServiceProcess feeder, RunningBroker broker) {
         this.consumer = consumer;
         this.feeder = feeder;
         this.broker = broker;
@@ -40,7 +42,7 @@ public final class Testbed {
      * @throws LaunchException when the consumer does not reach the broker
      */
     public Capabilities offer() throws LaunchException, InterruptedException {
-        return read(consumer.order("offer", "look at the broker", SHORT_LIMIT), Capabilities.class);
+        return read(request(consumer, "offer", "look at the broker", SHORT_LIMIT), Capabilities.class);
     }
 
     /**
@@ -64,58 +66,57 @@ public final class Testbed {
     /** Carries messages through a new queue, which is deleted afterwards. */
     Outcome run(Plan plan) throws LaunchException, InterruptedException {
         String queue = newQueue();
-        try {
-            long startNs = System.nanoTime();
-            feeder.order(
-                    "feed %s %s %d %d %d".formatted(queue, plan.queue(), plan.messages(), plan.head(), plan.most()),
-                    "publish a head start",
-                    RUN_LIMIT);
-            long headNs = System.nanoTime() - startNs;
-            String run = consumer.order(
-                    "run %s %s %d %d".formatted(plan.loop(), queue, plan.prefetch(), plan.messages()),
-                    "consume " + plan.messages() + " messages",
-                    RUN_LIMIT);
-            return new Outcome(headNs, read(run, Replies.Run.class), read(end(queue), Replies.Feed.class));
-        } catch (LaunchException e) {
-            throw cause(e);
-        }
+        long startNs = System.nanoTime();
+        request(
+                feeder,
+                "feed %s %s %d %d %d".formatted(queue, plan.queue(), plan.messages(), plan.head(), plan.most()),
+                "publish a head start",
+                RUN_LIMIT);
+        long headNs = System.nanoTime() - startNs;
+        String run = request(
+                consumer,
+                "run %s %s %d %d".formatted(plan.loop(), queue, plan.prefetch(), plan.messages()),
+                "consume " + plan.messages() + " messages",
+                RUN_LIMIT);
+        return new Outcome(headNs, read(run, Replies.Run.class), read(end(queue), Replies.Feed.class));
     }
 
     /** Carries messages that are sent at a fixed rate. */
     Delay delay(Plan plan, long perSecond) throws LaunchException, InterruptedException {
         String queue = newQueue();
         long intervalNs = TimeUnit.SECONDS.toNanos(1) / perSecond;
-        try {
-            String start = feeder.order(
-                    "pace %s %s %d %d".formatted(queue, plan.queue(), plan.messages(), intervalNs),
-                    "publish at a fixed rate",
-                    SHORT_LIMIT);
-            String answer = consumer.order(
-                    "delay %s %s %d %d %s %d"
-                            .formatted(plan.loop(), queue, plan.prefetch(), plan.messages(), start, intervalNs),
-                    "consume " + plan.messages() + " messages",
-                    RUN_LIMIT);
-            end(queue);
-            Replies.Delays delays = read(answer, Replies.Delays.class);
-            return new Delay(
-                    perSecond, delays.messages(), delays.p50Ns(), delays.p99Ns(), delays.p999Ns(), delays.maxNs());
-        } catch (LaunchException e) {
-            throw cause(e);
-        }
+        String start = request(
+                feeder,
+                "pace %s %s %d %d".formatted(queue, plan.queue(), plan.messages(), intervalNs),
+                "publish at a fixed rate",
+                SHORT_LIMIT);
+        String answer = request(
+                consumer,
+                "delay %s %s %d %d %s %d"
+                        .formatted(plan.loop(), queue, plan.prefetch(), plan.messages(), start, intervalNs),
+                "consume " + plan.messages() + " messages",
+                RUN_LIMIT);
+        end(queue);
+        Replies.Delays delays = read(answer, Replies.Delays.class);
+        return new Delay(perSecond, delays.messages(), delays.p50Ns(), delays.p99Ns(), delays.p999Ns(), delays.maxNs());
     }
 
     /** A queue that is left after a failure is deleted by the feeder when it ends. */
     private String end(String queue) throws LaunchException, InterruptedException {
-        return feeder.order("end " + queue, "delete a queue", SHORT_LIMIT);
+        return request(feeder, "end " + queue, "delete a queue", SHORT_LIMIT);
     }
 
     private String newQueue() {
         return "postage-bench-" + Long.toHexString(random.nextLong());
     }
 
-    /** A client only sees that its connection is gone. */
-    private LaunchException cause(LaunchException seen) throws InterruptedException {
-        return broker.isPresent() ? broker.get().death().orElse(seen) : seen;
+    private String request(ServiceProcess service, String request, String purpose, Duration limit)
+            throws LaunchException, InterruptedException {
+        try {
+            return service.request(request, purpose, limit);
+        } catch (ProcessException e) {
+            throw Processes.failure(broker.causeOf(e));
+        }
     }
 
     private <T> T read(String answer, Class<T> type) throws LaunchException {

@@ -1,8 +1,8 @@
 package dev.postage.report.cli;
 
+import dev.postage.report.jvm.JavaArguments;
 import dev.postage.report.launch.Clock;
 import dev.postage.report.launch.Inputs;
-import dev.postage.report.launch.JavaArguments;
 import dev.postage.report.launch.LaunchException;
 import dev.postage.report.launch.Program;
 import dev.postage.report.launch.ScenarioPlan;

@@ -2,9 +2,9 @@ package dev.postage.report.cli;
 
 import dev.postage.report.cost.Cost;
 import dev.postage.report.cost.Metric;
+import dev.postage.report.jvm.JavaArguments;
 import dev.postage.report.launch.Clock;
 import dev.postage.report.launch.Inputs;
-import dev.postage.report.launch.JavaArguments;
 import dev.postage.report.launch.ScenarioPlan;
 import dev.postage.report.render.text.Numbers;
 import dev.postage.report.runs.Glob;

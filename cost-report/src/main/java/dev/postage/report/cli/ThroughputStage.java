@@ -4,22 +4,20 @@ import dev.postage.report.bench.BenchSettings;
 import dev.postage.report.bench.Capabilities;
 import dev.postage.report.bench.Testbed;
 import dev.postage.report.bench.result.Conditions;
+import dev.postage.report.broker.RunningBroker;
+import dev.postage.report.classpath.ClassPath;
+import dev.postage.report.classpath.ClassPathDigest;
 import dev.postage.report.config.Configuration;
 import dev.postage.report.config.ThroughputPrograms;
-import dev.postage.report.launch.ClassPathDigest;
 import dev.postage.report.launch.Cleanup;
 import dev.postage.report.launch.LaunchException;
 import dev.postage.report.launch.PlainJvm;
 import dev.postage.report.launch.Program;
-import dev.postage.report.launch.ScenarioPlan;
-import dev.postage.report.launch.ServiceProcess;
 import dev.postage.report.measure.Broker;
+import dev.postage.report.process.ServiceProcess;
 import java.io.IOException;
-import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
-import java.util.Map;
-import java.util.Optional;
 import picocli.CommandLine;
 import picocli.CommandLine.ParameterException;
 
@@ -30,8 +28,6 @@ import picocli.CommandLine.ParameterException;
  * @param consumer the program that is timed
  */
 record ThroughputStage(Testbed stage, Program consumer) {
-    /** A RabbitMQ node takes 16 s under load. */
-    private static final Duration START_LIMIT = Duration.ofMinutes(2);
 
     /**
      * Starts them.
@@ -47,19 +43,11 @@ record ThroughputStage(Testbed stage, Program consumer) {
                         line,
                         "no key 'throughput' found in " + configuration.file()
                                 + ", expected one with a consumer and a feeder: add it"));
-        Optional<ServiceProcess> broker = Optional.empty();
-        String uri;
-        if (choice instanceof Broker.Own own) {
-            ServiceProcess started = jvm.service("the broker '" + own.name() + "'", own.broker(), START_LIMIT, cleanup);
-            broker = Optional.of(started);
-            uri = started.greeting();
-        } else {
-            uri = ((Broker.Address) choice).uri();
-        }
-        Map<String, String> address = Map.of(ScenarioPlan.BROKER, uri);
-        ServiceProcess feeder = jvm.service("the feeder", programs.feeder().filled(address), START_LIMIT, cleanup);
-        ServiceProcess consumer =
-                jvm.service("the consumer", programs.consumer().filled(address), START_LIMIT, cleanup);
+        RunningBroker broker = choice instanceof Broker.Own own
+                ? jvm.broker(own.name(), own.broker(), cleanup)
+                : RunningBroker.at(((Broker.Address) choice).uri());
+        ServiceProcess feeder = jvm.client("the feeder", programs.feeder(), broker, cleanup);
+        ServiceProcess consumer = jvm.client("the consumer", programs.consumer(), broker, cleanup);
         return new ThroughputStage(new Testbed(consumer, feeder, broker), programs.consumer());
     }
 
@@ -75,7 +63,7 @@ record ThroughputStage(Testbed stage, Program consumer) {
                 offer.jdk(),
                 offer.product() + " " + offer.version(),
                 offer.client(),
-                ClassPathDigest.of(consumer),
+                ClassPathDigest.of(ClassPath.of(consumer.words(), consumer.directory())),
                 MachineInfo.commit(consumer.directory()),
                 offer.roundTripNs(),
                 effort.prefetch(),

@@ -1,2 +1,2 @@
-/** Files that a user has named for results. May import: nothing outside {@code java.base}. */
+/** Reads and writes the files that users name, and creates private and locked folders. */
 package dev.postage.report.files;

@@ -37,9 +37,4 @@ public record HugePages(boolean offered) {
     List<String> words() {
         return offered ? List.of(FLAG) : List.of();
     }
-
-    /** Words of a command line, one space between, without those that ask for them. */
-    static String without(String flags) {
-        return flags.replace(FLAG + " ", "");
-    }
 }

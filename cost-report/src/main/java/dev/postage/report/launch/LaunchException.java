@@ -1,5 +1,6 @@
 package dev.postage.report.launch;
 
+import dev.postage.report.hints.SystemLimitHint;
 import java.io.Serial;
 import java.util.List;
 
@@ -25,7 +26,7 @@ public final class LaunchException extends Exception {
      * @param lastLines the end of the program's output, oldest line first
      */
     public LaunchException(String sentence, List<String> lastLines) {
-        super(SystemLimit.explained(sentence, lastLines));
+        super(SystemLimitHint.explained(sentence, lastLines));
         this.lastLines = List.copyOf(lastLines);
     }
 

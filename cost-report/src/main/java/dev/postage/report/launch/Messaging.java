@@ -1,138 +1,74 @@
 package dev.postage.report.launch;
 
+import dev.postage.report.broker.QueueFeeder;
+import dev.postage.report.broker.RunningBroker;
+import dev.postage.report.process.ProcessException;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.util.Map;
-import java.util.Optional;
-import java.util.SplittableRandom;
 
-/** A broker in reach, and the feeder that fills its queues. Threads: any. */
+/** A running broker and the feeder that fills its queues. Thread-safe. */
 public final class Messaging {
-    /** A RabbitMQ node takes 16 s under load. */
-    private static final Duration START_LIMIT = Duration.ofMinutes(2);
-
-    private static final Duration FILL_LIMIT = Duration.ofMinutes(2);
-    private static final Duration DELETE_LIMIT = Duration.ofSeconds(20);
-
-    private final String uri;
-    private final Optional<ServiceProcess> broker;
-    private final ServiceProcess feeder;
+    private final RunningBroker broker;
+    private final QueueFeeder feeder;
     private final Cleanup cleanup;
-    private final SplittableRandom random = new SplittableRandom();
 
-    private Messaging(String uri, Optional<ServiceProcess> broker, ServiceProcess feeder, Cleanup cleanup) {
-        this.uri = uri;
+    private Messaging(RunningBroker broker, Program feeder, PlainJvm jvm, Cleanup cleanup)
+            throws LaunchException, InterruptedException {
         this.broker = broker;
-        this.feeder = feeder;
+        this.feeder =
+                new QueueFeeder(jvm.client("the feeder", feeder.withOptions(PlainJvm.SHORT_LIVED), broker, cleanup));
         this.cleanup = cleanup;
     }
 
     /**
      * Starts a broker and the feeder.
      *
-     * @param name how messages call the broker
+     * @param name what error messages call the broker
      * @param broker a program that starts it and prints {@code ready URI}
-     * @param feeder a program with <code>{broker}</code> in its words
-     * @param folder where they keep temporary files
-     * @throws LaunchException when one of them does not get ready
+     * @param feeder a program with <code>{broker}</code> in its arguments
+     * @param folder for their temporary files
+     * @throws LaunchException if one of them does not get ready
      */
     public static Messaging start(
             String name, Program broker, Program feeder, ChildJvm jvm, Path folder, Cleanup cleanup)
             throws LaunchException, InterruptedException {
-        ServiceProcess service =
-                plain(jvm, folder).service("the broker '" + name + "'", broker.shortLived(), START_LIMIT, cleanup);
-        if (service.greeting().isEmpty()) {
-            service.close();
-            throw new LaunchException("the broker '" + name
-                    + "' said 'ready' without its address: it must print 'ready URI' when it accepts connections");
-        }
-        return with(service.greeting(), Optional.of(service), feeder, jvm, folder, cleanup);
+        PlainJvm plain = PlainJvm.like(jvm, folder);
+        return new Messaging(
+                plain.broker(name, broker.withOptions(PlainJvm.SHORT_LIVED), cleanup), feeder, plain, cleanup);
     }
 
     /**
-     * Uses a broker that runs already.
+     * Starts the feeder for a broker that is already running.
      *
-     * @param uri its address
-     * @param feeder a program with <code>{broker}</code> in its words
-     * @param folder where they keep temporary files
-     * @throws LaunchException when the feeder does not get ready
+     * @param uri the broker's address
+     * @param feeder a program with <code>{broker}</code> in its arguments
+     * @param folder for its temporary files
+     * @throws LaunchException if the feeder does not get ready
      */
     public static Messaging at(String uri, Program feeder, ChildJvm jvm, Path folder, Cleanup cleanup)
             throws LaunchException, InterruptedException {
-        return with(uri, Optional.empty(), feeder, jvm, folder, cleanup);
+        return new Messaging(RunningBroker.at(uri), feeder, PlainJvm.like(jvm, folder), cleanup);
     }
 
-    private static Messaging with(
-            String uri, Optional<ServiceProcess> broker, Program feeder, ChildJvm jvm, Path folder, Cleanup cleanup)
+    RunningBroker broker() {
+        return broker;
+    }
+
+    /**
+     * Fills a new queue, passes its name to the action, and deletes the queue however the action ends.
+     *
+     * @throws LaunchException if the feeder or the action fails
+     */
+    <R> R withQueue(long messages, ScenarioLauncher.Action<String, R> action)
             throws LaunchException, InterruptedException {
-        Program filled = feeder.filled(Map.of(ScenarioPlan.BROKER, uri));
-        ServiceProcess service = plain(jvm, folder).service("the feeder", filled.shortLived(), START_LIMIT, cleanup);
-        return new Messaging(uri, broker, service, cleanup);
-    }
-
-    private static PlainJvm plain(ChildJvm jvm, Path folder) {
-        return new PlainJvm(jvm.java(), jvm.environment(), folder);
-    }
-
-    /** The broker's address. */
-    String uri() {
-        return uri;
-    }
-
-    /**
-     * Fills a queue nobody has used. Closing what is returned deletes it, whatever state it is in, and keeps quiet about
-     * failures: {@link #delete} reports them.
-     *
-     * @throws LaunchException when the feeder refuses or fails
-     */
-    Cleanup.Held<String> fill(long deliveries) throws LaunchException, InterruptedException {
-        String queue = newName();
-        // held before it is filled: a queue filled in part is deleted too
-        Cleanup.Held<String> held = cleanup.hold(() -> queue, this::deleteQuietly);
-        try {
-            feeder.order(
-                    "fill " + queue + " " + deliveries, "fill a queue with " + deliveries + " messages", FILL_LIMIT);
-            return held;
-        } catch (LaunchException e) {
-            held.close();
-            throw brokerDeath().orElse(e);
-        } catch (InterruptedException e) {
-            held.close();
-            throw e;
+        // held before it is filled, so that a partly filled queue is deleted too
+        try (Cleanup.Held<String> queue = cleanup.hold(feeder::newQueueName, feeder::deleteQuietly)) {
+            feeder.fill(queue.value(), messages);
+            R result = action.apply(queue.value());
+            feeder.delete(queue.value());
+            queue.release();
+            return result;
+        } catch (ProcessException e) {
+            throw Processes.failure(broker.causeOf(e));
         }
-    }
-
-    private synchronized String newName() {
-        return QueueName.of(random);
-    }
-
-    /**
-     * Deletes a queue after a run that went well.
-     *
-     * @param held what {@link #fill} returned
-     * @throws LaunchException when the feeder refuses or fails
-     */
-    void delete(Cleanup.Held<String> held) throws LaunchException, InterruptedException {
-        delete(held.value());
-        held.release();
-    }
-
-    private void delete(String queue) throws LaunchException, InterruptedException {
-        feeder.order("delete " + queue, "delete a queue", DELETE_LIMIT);
-    }
-
-    private void deleteQuietly(String queue) {
-        try {
-            delete(queue);
-        } catch (LaunchException failed) {
-            // the run has failed already: its failure is the one to report
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
-    }
-
-    /** Why the broker can no longer be used; empty while it runs, and for one that is not ours. */
-    Optional<LaunchException> brokerDeath() throws InterruptedException {
-        return broker.isPresent() ? broker.get().death() : Optional.empty();
     }
 }

@@ -1,59 +1,84 @@
 package dev.postage.report.launch;
 
+import dev.postage.report.broker.RunningBroker;
+import dev.postage.report.jvm.JvmEnvironment;
+import dev.postage.report.process.Command;
+import dev.postage.report.process.ServiceProcess;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
-import java.util.Set;
+import java.util.Optional;
 import java.util.SortedMap;
-import java.util.TreeMap;
 
 /**
- * The JVM of programs that nothing counts: brokers, feeders, and what is timed. It has the options its program names and
- * no others, as users have it.
+ * A JVM without the agent or Postage's flags, for brokers, feeders and programs that are timed.
  *
  * @param java the installation
- * @param environment this process's environment, of which little is passed on
- * @param temporary where it keeps temporary files, which thus are removed with the folder even if it is killed
+ * @param environment this process's environment; only a few variables are passed on
+ * @param temporary its folder for temporary files, which are therefore removed even if it is killed
  */
 public record PlainJvm(JavaHome java, Map<String, String> environment, Path temporary) {
-    /** The way to the network and the place for what comes from there, by names in either case. */
-    private static final Set<String> WAYS =
-            Set.of("http_proxy", "https_proxy", "ftp_proxy", "all_proxy", "no_proxy", "xdg_cache_home");
+    /** Turns off the optimising compiler, which costs a short-lived program more time than it saves. */
+    public static final List<String> SHORT_LIVED = List.of("-XX:TieredStopAtLevel=1");
+
+    /** A RabbitMQ node takes 16 s under load. */
+    private static final Duration START_LIMIT = Duration.ofMinutes(2);
 
     public PlainJvm {
         environment = Map.copyOf(environment);
     }
 
-    /** @throws LaunchException when something that the program is to get is not there */
-    Command command(Program program) throws LaunchException {
-        List<String> words = new ArrayList<>();
-        words.add(java.executable().toString());
-        words.add("-Djava.io.tmpdir=" + temporary);
-        words.addAll(program.words());
-        return Command.of(words, program, Command.cleared(environment), environment);
+    /** With the installation and the environment of a measured JVM. */
+    public static PlainJvm like(ChildJvm measured, Path temporary) {
+        return new PlainJvm(measured.java(), measured.environment(), temporary);
     }
 
     /**
-     * Starts a service and waits until it is ready. It may have to download what it runs, such as a broker, and gets the
-     * variables for that too.
+     * The command that runs a program.
      *
-     * @param name how error messages call it
-     * @param limit how long it may take to be ready
-     * @throws LaunchException when it cannot be started, reports a failure, ends, or is not ready in time
+     * @throws LaunchException if an input of the program is missing
      */
-    public ServiceProcess service(String name, Program program, Duration limit, Cleanup cleanup)
+    public Command command(Program program) throws LaunchException {
+        return command(program, JvmEnvironment.cleared(environment));
+    }
+
+    /**
+     * Starts a broker and waits until it accepts connections.
+     *
+     * @param name its name in the configuration
+     * @throws LaunchException if it does not get ready
+     */
+    public RunningBroker broker(String name, Program program, Cleanup cleanup)
             throws LaunchException, InterruptedException {
-        Command command = command(program);
-        SortedMap<String, String> all = new TreeMap<>(command.environment());
-        environment.forEach((variable, value) -> {
-            if (WAYS.contains(variable.toLowerCase(Locale.ROOT))) {
-                all.putIfAbsent(variable, value);
-            }
-        });
-        return ServiceProcess.start(
-                name, new Command(command.words(), all, command.directory(), command.input()), limit, cleanup);
+        ServiceProcess broker = service("the broker '" + name + "'", program, cleanup);
+        if (broker.greeting().isEmpty()) {
+            broker.close();
+            throw new LaunchException("the broker '" + name
+                    + "' said 'ready' without its address: it must print 'ready URI' when it accepts connections");
+        }
+        return new RunningBroker(broker.greeting(), Optional.of(broker));
+    }
+
+    /**
+     * Starts a service that connects to a broker, and waits until it is ready.
+     *
+     * @param name what error messages call it
+     * @param program has <code>{broker}</code> in its arguments
+     * @throws LaunchException if it does not get ready
+     */
+    public ServiceProcess client(String name, Program program, RunningBroker broker, Cleanup cleanup)
+            throws LaunchException, InterruptedException {
+        return service(name, program.filled(Map.of(ScenarioPlan.BROKER, broker.uri())), cleanup);
+    }
+
+    private ServiceProcess service(String name, Program program, Cleanup cleanup)
+            throws LaunchException, InterruptedException {
+        return Processes.service(name, command(program, JvmEnvironment.downloading(environment)), START_LIMIT, cleanup);
+    }
+
+    private Command command(Program program, SortedMap<String, String> variables) throws LaunchException {
+        Program complete = program.withOptions(List.of("-Djava.io.tmpdir=" + temporary));
+        return JvmCommands.of(java, complete, variables, environment);
     }
 }

@@ -1,107 +1,72 @@
 package dev.postage.report.launch;
 
-import java.io.OutputStream;
-import java.io.PrintStream;
-import java.nio.charset.StandardCharsets;
+import dev.postage.report.process.ProcessResult;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 
 /**
- * Runs a scenario as its users do: no agent of ours, the JIT as it is, and no flags but those of the program and those a
- * caller adds. One thread.
+ * Runs a scenario the way its users do: without the agent, with the normal JIT, and with no flags except the program's own
+ * and those that the caller adds. Not thread-safe.
  */
 public final class PlainRunner {
-    private static final PrintStream NOWHERE =
-            new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8);
-
     private final PlainJvm jvm;
-    private final Optional<Messaging> messaging;
-    private final Duration limit;
-    private final Cleanup cleanup;
+    private final ScenarioLauncher launcher;
 
-    PlainRunner(PlainJvm jvm, Optional<Messaging> messaging, Duration limit, Cleanup cleanup) {
+    PlainRunner(PlainJvm jvm, ScenarioLauncher launcher) {
         this.jvm = jvm;
-        this.messaging = messaging;
-        this.limit = limit;
-        this.cleanup = cleanup;
+        this.launcher = launcher;
     }
 
-    /** A folder that is removed with all it holds when the command ends. */
+    /** A temporary folder that is deleted when the command ends. */
     public Path folder() {
         return jvm.temporary();
     }
 
-    /** The Java that runs it. */
+    /** The Java installation that runs the programs. */
     public JavaHome java() {
         return jvm.java();
     }
 
     /**
-     * Runs one scenario once.
+     * Runs a scenario once.
      *
-     * @param deliveries how many it is to handle, at least 1
-     * @param options for the JVM, before those of the program, which win
-     * @throws LaunchException when queue or program fail, or when it does not end in time
+     * @param deliveries how many messages it is to handle, at least 1
+     * @param options for the JVM; the program's own override them
+     * @throws LaunchException if the feeder or the program fails, or if the program times out
      */
     public void run(ScenarioPlan plan, long deliveries, List<String> options)
             throws LaunchException, InterruptedException {
-        Map<String, String> values = new HashMap<>(Map.of(ScenarioPlan.DELIVERIES, Long.toString(deliveries)));
-        if (messaging.isPresent()) {
-            values.put(ScenarioPlan.BROKER, messaging.get().uri());
-        }
-        if (messaging.isEmpty() || !plan.needsQueue()) {
-            run(plan, deliveries, options, values);
-            return;
-        }
-        try (Cleanup.Held<String> queue = messaging.get().fill(deliveries)) {
-            values.put(ScenarioPlan.QUEUE, queue.value());
-            run(plan, deliveries, options, values);
-            messaging.get().delete(queue);
-        }
-    }
-
-    private void run(ScenarioPlan plan, long deliveries, List<String> options, Map<String, String> values)
-            throws LaunchException, InterruptedException {
-        Program program = with(options, plan.program().filled(values));
-        try (ChildProcess child = ChildProcess.start(jvm.command(program), NOWHERE, cleanup)) {
-            new ScenarioLauncher(messaging, limit).require(plan, deliveries, child);
-        }
+        launcher.withProgram(plan, deliveries, program -> {
+            ProcessResult result = run(program.withOptions(options));
+            launcher.requireSuccess(plan, deliveries, result, "");
+            return result;
+        });
     }
 
     /**
-     * Runs a JVM that only says its version, to see whether it starts with some options.
+     * Runs {@code java -version} to find out whether the JVM starts with these options.
      *
-     * @throws LaunchException when it cannot be started at all
+     * @throws LaunchException if no process can be started
      */
     public Attempt attempt(List<String> options) throws LaunchException, InterruptedException {
-        Program version = with(options, new Program(List.of("-version"), jvm.temporary()));
-        try (ChildProcess child = ChildProcess.start(jvm.command(version), NOWHERE, cleanup)) {
-            ChildProcess.Ending ending = child.await(limit);
-            boolean started = ending instanceof ChildProcess.Ending.Exited exited && exited.code() == 0;
-            return new Attempt(started, child.lastLines());
-        }
+        ProcessResult result = run(new Program(List.of("-version"), jvm.temporary()).withOptions(options));
+        return new Attempt(result.succeeded(), result.lastLines());
+    }
+
+    private ProcessResult run(Program program) throws LaunchException, InterruptedException {
+        return launcher.run(jvm.command(program), Processes.discarding());
     }
 
     /**
-     * What became of a JVM that was only to start.
+     * The result of {@link #attempt}.
      *
-     * @param started whether it ended well
-     * @param lines the end of what it printed
+     * @param started whether the JVM exited with code 0
+     * @param lines the end of its output
      */
     public record Attempt(boolean started, List<String> lines) {
+
         public Attempt {
             lines = List.copyOf(lines);
         }
-    }
-
-    private static Program with(List<String> options, Program program) {
-        List<String> words = new ArrayList<>(options);
-        words.addAll(program.words());
-        return new Program(words, program.directory(), program.inputs());
     }
 }

@@ -37,13 +37,9 @@ public record Program(List<String> words, Path directory, Inputs inputs) {
                 inputs.filled(text -> filled(text, values)));
     }
 
-    /** The same without the second compiler, which takes longer than a few seconds of work gain by it. Its own options win. */
-    Program shortLived() {
-        return new Program(
-                Stream.concat(Stream.of("-XX:TieredStopAtLevel=1"), words.stream())
-                        .toList(),
-                directory,
-                inputs);
+    /** A copy with JVM options before the program's own, which therefore override them. */
+    public Program withOptions(List<String> options) {
+        return new Program(Stream.concat(options.stream(), words.stream()).toList(), directory, inputs);
     }
 
     private static String filled(String word, Map<String, String> values) {

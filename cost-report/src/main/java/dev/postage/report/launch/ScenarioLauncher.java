@@ -1,88 +1,126 @@
 package dev.postage.report.launch;
 
+import dev.postage.report.classpath.ClassPath;
+import dev.postage.report.hints.FailureReason;
+import dev.postage.report.hints.InputHint;
+import dev.postage.report.hints.MainClassHint;
+import dev.postage.report.process.Command;
+import dev.postage.report.process.ProcessException;
+import dev.postage.report.process.ProcessResult;
+import dev.postage.report.process.TimeLimit;
+import java.io.PrintStream;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
- * Waits for a scenario's program and says what became of it.
+ * The steps that counted and uncounted runs share: filling the queue, running the program, and explaining a failure.
  *
- * @param messaging its broker, if it has one: when that has died, the program is not to blame
- * @param limit how long it may run
+ * @param messaging empty if there is no broker
+ * @param limit how long one run may take
+ * @param cleanup ends a run that is under way when the command ends
  */
-record ScenarioLauncher(Optional<Messaging> messaging, Duration limit) {
-    /** 128 and the number of the signal that no process can refuse. */
+public record ScenarioLauncher(Optional<Messaging> messaging, Duration limit, Cleanup cleanup) {
+    /** The exit code after SIGKILL. */
     private static final int KILLED = 128 + 9;
 
-    /**
-     * Waits until it has ended well.
-     *
-     * @throws LaunchException when it fails or does not end in time
-     */
-    void require(ScenarioPlan plan, long deliveries, ChildProcess child) throws LaunchException, InterruptedException {
-        require(plan, deliveries, child, child.await(limit), RunObservations.NONE);
+    /** A function that may start programs. */
+    @FunctionalInterface
+    public interface Action<T, R> {
+        R apply(T input) throws LaunchException, InterruptedException;
+    }
+
+    /** A runner for programs without the agent. */
+    public PlainRunner uncounted(PlainJvm jvm) {
+        return new PlainRunner(jvm, this);
     }
 
     /**
-     * Checks that a program that has ended has ended well.
+     * Passes the scenario's program to the action, with its placeholders filled in and its messages waiting in a queue
+     * if it needs one.
      *
-     * @param observed may explain a failure
-     * @throws LaunchException if it failed or did not end in time
+     * @throws LaunchException if there is no broker although one is needed, or if the feeder or the action fails
      */
-    void require(
-            ScenarioPlan plan,
-            long deliveries,
-            ChildProcess child,
-            ChildProcess.Ending ending,
-            RunObservations observed)
+    public <R> R withProgram(ScenarioPlan plan, long deliveries, Action<Program, R> action)
             throws LaunchException, InterruptedException {
-        if (ending instanceof ChildProcess.Ending.Exited exited && exited.code() == 0) {
+        Program program = plan.program().filled(Map.of(ScenarioPlan.DELIVERIES, Long.toString(deliveries)));
+        if (!plan.needsBroker()) {
+            return action.apply(program);
+        }
+        Messaging available = messaging.orElseThrow(() -> new LaunchException("scenario '" + plan.name()
+                + "' needs a broker and none is configured: add 'brokers' and 'feeder' to the configuration"));
+        Program connected =
+                program.filled(Map.of(ScenarioPlan.BROKER, available.broker().uri()));
+        return plan.needsQueue()
+                ? available.withQueue(
+                        deliveries, queue -> action.apply(connected.filled(Map.of(ScenarioPlan.QUEUE, queue))))
+                : action.apply(connected);
+    }
+
+    /**
+     * Runs a command until it exits or the time limit passes.
+     *
+     * @param copy receives all of its output
+     * @throws LaunchException if it cannot be started
+     */
+    public ProcessResult run(Command command, PrintStream copy) throws LaunchException, InterruptedException {
+        return Processes.run(command, copy, limit, cleanup);
+    }
+
+    /**
+     * Checks that a run succeeded.
+     *
+     * @param hints appended to the error message; may be empty
+     * @throws LaunchException if the program failed or timed out; it blames the broker if that has died
+     */
+    public void requireSuccess(ScenarioPlan plan, long deliveries, ProcessResult result, String hints)
+            throws LaunchException, InterruptedException {
+        if (result.succeeded()) {
             return;
         }
-        List<String> lastLines = child.lastLines();
-        if (messaging.isPresent() && messaging.get().brokerDeath().isPresent()) {
-            throw messaging.get().brokerDeath().get();
+        Optional<ProcessException> brokerFailure =
+                messaging.isPresent() ? messaging.get().broker().failure() : Optional.empty();
+        if (brokerFailure.isPresent()) {
+            throw Processes.failure(brokerFailure.get());
         }
+        List<String> lastLines = result.lastLines();
         if (plan.isTest()) {
-            throw new LaunchException(fateOfTest(ending, lastLines) + observed.hints(lastLines, true), lastLines);
+            throw new LaunchException(testFailure(result) + hints, lastLines);
         }
-        throw new LaunchException(
-                subject(plan, deliveries)
-                        + fate(ending, lastLines)
-                        + observed.hints(lastLines, false)
-                        + MainClassHint.of(plan.program(), lastLines)
-                                .orElseGet(() -> InputHint.of(child.command(), lastLines)),
-                lastLines);
+        String advice = MainClassHint.of(
+                        ClassPath.of(plan.program().words(), plan.program().directory()), lastLines)
+                .orElseGet(() -> InputHint.of(result.command(), lastLines));
+        throw new LaunchException(describe(plan, deliveries) + failure(result) + hints + advice, lastLines);
     }
 
-    private static String fateOfTest(ChildProcess.Ending ending, List<String> lastLines) {
-        if (ending instanceof ChildProcess.Ending.OutOfTime late) {
-            return "the JVM that measures the test did not finish within " + TimeLimit.seconds(late.limit())
+    /** Names a run at the start of an error message. */
+    public static String describe(ScenarioPlan plan, long deliveries) {
+        return "'" + plan.name() + "' with " + deliveries + (deliveries == 1 ? " delivery" : " deliveries");
+    }
+
+    private String testFailure(ProcessResult result) {
+        if (result.timedOut()) {
+            return "the JVM that measures the test did not finish within " + TimeLimit.seconds(limit)
                     + ". Unless the test waits for something that never comes, lower messages in @MessageCost";
         }
-        return lastLines.stream()
+        return result.lastLines().stream()
                 .filter(line -> line.startsWith(ScenarioPlan.TEST_FAILURE))
                 .map(line -> line.substring(ScenarioPlan.TEST_FAILURE.length()))
                 .findFirst()
-                .orElseGet(() -> "the JVM that measures the test" + fate(ending, lastLines));
+                .orElseGet(() -> "the JVM that measures the test" + failure(result));
     }
 
-    private static String fate(ChildProcess.Ending ending, List<String> lastLines) {
-        if (ending instanceof ChildProcess.Ending.Exited exited) {
-            return exited.code() == KILLED
-                    ? " was ended by the system (exit code " + KILLED
-                            + "), which does so when memory runs out: give the"
-                            + " machine or container more of it than the heap of 1 GB takes, or the program a smaller heap"
-                            + " with -Xmx, and measure fewer scenarios at once"
-                    : " ended with exit code " + exited.code() + ", expected 0: " + FailureReason.of(lastLines);
+    private String failure(ProcessResult result) {
+        if (result.timedOut()) {
+            return " did not end within " + TimeLimit.seconds(limit)
+                    + " and was ended: it may wait for something that never comes, or need a longer time limit";
         }
-        return " did not end within "
-                + TimeLimit.seconds(((ChildProcess.Ending.OutOfTime) ending).limit())
-                + " and was ended: it may wait for something that never comes, or need a longer time limit";
-    }
-
-    /** The begin of sentences about one run. */
-    static String subject(ScenarioPlan plan, long deliveries) {
-        return "'" + plan.name() + "' with " + deliveries + (deliveries == 1 ? " delivery" : " deliveries");
+        int exitCode = result.exitCode().orElseThrow();
+        return exitCode == KILLED
+                ? " was ended by the system (exit code " + KILLED + "), which does so when memory runs out: give the"
+                        + " machine or container more of it than the heap of 1 GB takes, or the program a smaller heap"
+                        + " with -Xmx, and measure fewer scenarios at once"
+                : " ended with exit code " + exitCode + ", expected 0: " + FailureReason.of(result.lastLines());
     }
 }

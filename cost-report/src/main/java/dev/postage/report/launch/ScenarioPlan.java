@@ -126,12 +126,12 @@ public record ScenarioPlan(
     }
 
     /** The options inherited from the JVM that runs the tests. */
-    List<String> inheritedOptions() {
+    public List<String> inheritedOptions() {
         return program.words().subList(0, inherited);
     }
 
     /** Whether it is a test with {@code @MessageCost}, whose author has no command line to change. */
-    boolean isTest() {
+    public boolean isTest() {
         return program.words().contains("dev.postage.junit.MeasuredTest");
     }
 

@@ -1,5 +1,7 @@
 package dev.postage.report.launch;
 
+import dev.postage.report.files.FolderLock;
+import dev.postage.report.files.PrivateFolder;
 import java.io.IOException;
 import java.nio.file.DirectoryIteratorException;
 import java.nio.file.DirectoryStream;

@@ -3,6 +3,7 @@ package dev.postage.report.launch;
 import dev.postage.agent.flags.FastMode;
 import dev.postage.agent.flags.Flag;
 import dev.postage.agent.flags.InterpreterOnlyException;
+import dev.postage.report.hints.FailureReason;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -66,7 +67,9 @@ record VmCapabilities(Optional<FastMode> fast, String reason, Optional<String> n
     private static PlainRunner.Attempt version(JavaHome java, List<String> options) {
         PlainJvm jvm = new PlainJvm(java, Map.of(), Path.of(System.getProperty("java.io.tmpdir")));
         try (Cleanup cleanup = new Cleanup()) {
-            return new PlainRunner(jvm, Optional.empty(), LIMIT, cleanup).attempt(options);
+            return new ScenarioLauncher(Optional.empty(), LIMIT, cleanup)
+                    .uncounted(jvm)
+                    .attempt(options);
         } catch (LaunchException e) {
             return new PlainRunner.Attempt(false, List.of(e.getMessage()));
         } catch (InterruptedException e) {

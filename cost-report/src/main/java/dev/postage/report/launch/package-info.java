@@ -1,7 +1,5 @@
 /**
- * Starts programs and ends them: the measured JVM with its fixed flags, the services a scenario needs, their output,
- * time limits and descendants.
- *
- * <p>May import: {@code report.runs}, {@code dev.postage.agent.flags}.
+ * Describes programs, scenarios and JVMs, and starts them under a {@code Cleanup} that ends them with the command. Most
+ * of these types are part of the engine's public API.
  */
 package dev.postage.report.launch;

@@ -1,12 +1,13 @@
 package dev.postage.report.measure;
 
 import dev.postage.report.baseline.RecordedTree;
+import dev.postage.report.classpath.ClassPath;
+import dev.postage.report.hints.MethodNameHint;
 import dev.postage.report.launch.Cleanup;
 import dev.postage.report.launch.LaunchException;
-import dev.postage.report.launch.MethodNameHint;
 import dev.postage.report.launch.PlainRunner;
 import dev.postage.report.launch.ScenarioPlan;
-import dev.postage.report.launch.ScenarioRunner;
+import dev.postage.report.runner.ScenarioRunner;
 import dev.postage.report.verdict.Report;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -121,7 +122,11 @@ public final class Engine implements AutoCloseable {
     }
 
     private static void begin(List<ScenarioPlan> plans, int runs, Listener listener) {
-        plans.forEach(plan -> MethodNameHint.amongSeveral(plan).forEach(listener::warning));
+        for (ScenarioPlan plan : plans) {
+            ClassPath classPath =
+                    ClassPath.of(plan.program().words(), plan.program().directory());
+            new MethodNameHint(classPath).warnings(plan.name(), plan.inside()).forEach(listener::warning);
+        }
         listener.begins(runs);
     }
 

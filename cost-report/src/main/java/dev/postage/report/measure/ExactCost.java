@@ -1,7 +1,7 @@
 package dev.postage.report.measure;
 
 import dev.postage.report.launch.LaunchException;
-import dev.postage.report.launch.ScenarioRunner.Start;
+import dev.postage.report.runner.ScenarioRunner.Start;
 import dev.postage.report.runs.Counts;
 
 /**
@@ -19,8 +19,8 @@ public record ExactCost(Counts counts, long messages) {
      * @throws LaunchException when a run fails
      */
     static ExactCost of(NotifyingRunner runs, long messages) throws LaunchException, InterruptedException {
-        Counts smaller = runs.run(messages, Start.ANEW).measured().total();
-        Counts larger = runs.run(2 * messages, Start.ANEW).measured().total();
+        Counts smaller = runs.run(messages, Start.FRESH).measured().total();
+        Counts larger = runs.run(2 * messages, Start.FRESH).measured().total();
         return new ExactCost(larger.minus(smaller), messages);
     }
 }

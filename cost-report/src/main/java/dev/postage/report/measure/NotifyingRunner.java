@@ -2,8 +2,8 @@ package dev.postage.report.measure;
 
 import dev.postage.report.launch.LaunchException;
 import dev.postage.report.launch.ScenarioPlan;
-import dev.postage.report.launch.ScenarioRunner;
-import dev.postage.report.launch.ScenarioRunner.Start;
+import dev.postage.report.runner.ScenarioRunner;
+import dev.postage.report.runner.ScenarioRunner.Start;
 import dev.postage.report.runs.Run;
 
 /**

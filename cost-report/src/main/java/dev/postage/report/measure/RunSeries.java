@@ -1,7 +1,7 @@
 package dev.postage.report.measure;
 
 import dev.postage.report.cost.Expectation;
-import dev.postage.report.launch.ScenarioRunner.Start;
+import dev.postage.report.runner.ScenarioRunner.Start;
 import dev.postage.report.runs.Run;
 import dev.postage.report.runs.RunException;
 import dev.postage.report.runs.RunSet;
@@ -114,7 +114,7 @@ public record RunSeries(List<Long> deliveries, boolean prove, int measurements, 
      * @param index of the run, from 0
      */
     Start start(int index) {
-        return index == 0 || deliveries.size() == 2 || oneJvm ? Start.ANEW : Start.WOVEN;
+        return index == 0 || deliveries.size() == 2 || oneJvm ? Start.FRESH : Start.REUSE;
     }
 
     /**

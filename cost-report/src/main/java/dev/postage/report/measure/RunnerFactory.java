@@ -4,11 +4,13 @@ import dev.postage.report.launch.ChildJvm;
 import dev.postage.report.launch.Cleanup;
 import dev.postage.report.launch.LaunchException;
 import dev.postage.report.launch.Messaging;
+import dev.postage.report.launch.PlainJvm;
 import dev.postage.report.launch.PlainRunner;
+import dev.postage.report.launch.ScenarioLauncher;
 import dev.postage.report.launch.ScenarioPlan;
-import dev.postage.report.launch.ScenarioRunner;
 import dev.postage.report.launch.TempFolder;
-import java.nio.file.Path;
+import dev.postage.report.runner.ScenarioRunner;
+import dev.postage.report.runner.SharedRunState;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -19,7 +21,7 @@ import java.util.Optional;
 final class RunnerFactory {
     private final Setting setting;
     private final Cleanup cleanup;
-    private final Map<ChildJvm, ScenarioRunner> first = new HashMap<>();
+    private final Map<ChildJvm, SharedRunState> shared = new HashMap<>();
     private Optional<Messaging> messaging = Optional.empty();
 
     /** @param cleanup ends all that is started here */
@@ -36,14 +38,14 @@ final class RunnerFactory {
      * @throws LaunchException when the broker does not get ready
      */
     ScenarioRunner counting(List<ScenarioPlan> plans, Cleanup call) throws LaunchException, InterruptedException {
-        return ready(first(setting.jvm()), plans).beside(TempFolder.make(call));
+        return runner(setting.jvm(), plans, call);
     }
 
     /** The same that counts by call path too. */
     ScenarioRunner byPath(ScenarioPlan plan, TreeShape shape, Cleanup call)
             throws LaunchException, InterruptedException {
         ChildJvm jvm = shape.wholeRun() ? setting.jvm().byPath() : setting.jvm().byPathOfDeliveries();
-        return ready(first(jvm), List.of(plan)).beside(TempFolder.make(call));
+        return runner(jvm, List.of(plan), call);
     }
 
     /**
@@ -52,44 +54,47 @@ final class RunnerFactory {
      * @param longer how much more time than a counted run it may take
      */
     PlainRunner uncounted(ScenarioPlan plan, Duration longer) throws LaunchException, InterruptedException {
-        return first(setting.jvm())
-                .with(plan.needsBroker() ? messaging() : Optional.empty())
-                .beside(TempFolder.make(cleanup))
-                .uncounted(longer);
+        Optional<Messaging> broker = plan.needsBroker() ? messaging() : Optional.empty();
+        return new ScenarioLauncher(broker, setting.timeLimit().plus(longer), cleanup)
+                .uncounted(PlainJvm.like(setting.jvm(), TempFolder.make(cleanup)));
     }
 
-    private synchronized ScenarioRunner first(ChildJvm jvm) throws LaunchException {
-        if (!first.containsKey(jvm)) {
-            Path folder = TempFolder.make(cleanup);
-            first.put(
-                    jvm,
-                    new ScenarioRunner(jvm, Optional.empty(), setting.timeLimit(), setting.output(), folder, cleanup));
-        }
-        return first.get(jvm);
-    }
-
-    /** A broker takes seconds to start, and so does weaving the JDK: neither waits for the other. */
-    private ScenarioRunner ready(ScenarioRunner runner, List<ScenarioPlan> plans)
+    private ScenarioRunner runner(ChildJvm jvm, List<ScenarioPlan> plans, Cleanup call)
             throws LaunchException, InterruptedException {
-        if (plans.stream().noneMatch(ScenarioPlan::needsBroker)) {
-            return runner;
+        SharedRunState state = shared(jvm);
+        Optional<Messaging> broker = plans.stream().anyMatch(ScenarioPlan::needsBroker)
+                ? messagingWhilePreparing(state, plans.get(0))
+                : Optional.empty();
+        ScenarioLauncher launcher = new ScenarioLauncher(broker, setting.timeLimit(), cleanup);
+        return new ScenarioRunner(state, launcher, setting.output(), TempFolder.make(call));
+    }
+
+    private synchronized SharedRunState shared(ChildJvm jvm) throws LaunchException {
+        if (!shared.containsKey(jvm)) {
+            shared.put(jvm, new SharedRunState(jvm, TempFolder.make(cleanup), cleanup));
         }
-        Thread early = new Thread(() -> prepare(runner, plans.get(0)), "preparation");
-        early.start();
+        return shared.get(jvm);
+    }
+
+    /** Starting a broker and instrumenting the JDK each take seconds, so they overlap. */
+    private Optional<Messaging> messagingWhilePreparing(SharedRunState state, ScenarioPlan plan)
+            throws LaunchException, InterruptedException {
+        Thread preparation = new Thread(() -> prepare(state, plan), "preparation");
+        preparation.start();
         try {
-            ScenarioRunner ready = runner.with(messaging());
-            early.join();
+            Optional<Messaging> ready = messaging();
+            preparation.join();
             return ready;
         } finally {
-            // it writes into a folder that is removed when the broker has failed
-            early.interrupt();
-            early.join();
+            // it writes into a folder that is removed if the broker has failed
+            preparation.interrupt();
+            preparation.join();
         }
     }
 
-    private static void prepare(ScenarioRunner runner, ScenarioPlan plan) {
+    private static void prepare(SharedRunState state, ScenarioPlan plan) {
         try {
-            runner.prepare(plan);
+            state.prepare(plan);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

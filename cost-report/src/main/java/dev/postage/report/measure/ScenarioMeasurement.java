@@ -1,11 +1,13 @@
 package dev.postage.report.measure;
 
+import dev.postage.report.classpath.ClassFiles;
+import dev.postage.report.classpath.ClassPath;
+import dev.postage.report.classpath.UncountedCalls;
 import dev.postage.report.cost.Cost;
 import dev.postage.report.cost.OutlierFilter;
-import dev.postage.report.launch.ClassFiles;
 import dev.postage.report.launch.LaunchException;
-import dev.postage.report.launch.ScenarioRunner;
-import dev.postage.report.launch.UncountedCalls;
+import dev.postage.report.launch.Program;
+import dev.postage.report.runner.ScenarioRunner;
 import dev.postage.report.runs.Run;
 import dev.postage.report.runs.RunException;
 import dev.postage.report.runs.RunSet;
@@ -73,7 +75,8 @@ record ScenarioMeasurement(ScenarioRunner runner, Request request, Listener list
     }
 
     private Judged judged(PlannedScenario planned, List<RunSet> measurements) {
-        ClassFiles classes = new ClassFiles(planned.plan().program());
+        Program program = planned.plan().program();
+        ClassFiles classes = new ClassFiles(ClassPath.of(program.words(), program.directory()));
         Cost cost = Cost.of(planned.scenario(), measurements, request.owners()).explained(classes);
         List<String> uncounted =
                 UncountedCalls.in(cost.methods().keySet(), classes, cost.runs().fingerprint());

@@ -2,7 +2,7 @@ package dev.postage.report.measure;
 
 import dev.postage.report.cost.Expectation;
 import dev.postage.report.launch.ScenarioPlan;
-import dev.postage.report.launch.ScenarioRunner;
+import dev.postage.report.runner.ScenarioRunner;
 import dev.postage.report.verdict.ScenarioResult;
 import java.util.ArrayList;
 import java.util.List;

@@ -7,9 +7,8 @@ import dev.postage.report.launch.HugePages;
 import dev.postage.report.launch.JavaHome;
 import dev.postage.report.launch.LaunchException;
 import dev.postage.report.launch.Mode;
-import java.io.OutputStream;
+import dev.postage.report.launch.Processes;
 import java.io.PrintStream;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -26,7 +25,7 @@ public record Setting(ChildJvm jvm, Duration timeLimit, Optional<Broker> broker,
 
     /** The same without what measured programs print. */
     public Setting(ChildJvm jvm, Duration timeLimit, Optional<Broker> broker) {
-        this(jvm, timeLimit, broker, new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8));
+        this(jvm, timeLimit, broker, Processes.discarding());
     }
 
     /**

@@ -3,7 +3,7 @@ package dev.postage.report.measure;
 import dev.postage.report.baseline.RecordedTree;
 import dev.postage.report.cost.MetricId;
 import dev.postage.report.launch.LaunchException;
-import dev.postage.report.launch.ScenarioRunner.Start;
+import dev.postage.report.runner.ScenarioRunner.Start;
 import dev.postage.report.runs.CallPaths;
 import dev.postage.report.runs.CallTree;
 import dev.postage.report.runs.Observations;
@@ -27,12 +27,12 @@ record TreeMeasurement(NotifyingRunner runs, TreeShape shape) {
      */
     RecordedTree of(long messages) throws LaunchException, InterruptedException {
         if (shape.wholeRun()) {
-            Run run = runs.run(messages, Start.ANEW);
+            Run run = runs.run(messages, Start.FRESH);
             runs.listener().note("The start of the JVM is included.");
             return recorded(messages, run, run.paths().whole(shape.byThread()));
         }
-        CallTree smaller = runs.run(messages, Start.ANEW).paths().measured(shape.byThread());
-        return difference(messages, smaller, runs.run(2 * messages, Start.ANEW));
+        CallTree smaller = runs.run(messages, Start.FRESH).paths().measured(shape.byThread());
+        return difference(messages, smaller, runs.run(2 * messages, Start.FRESH));
     }
 
     /**
@@ -58,7 +58,7 @@ record TreeMeasurement(NotifyingRunner runs, TreeShape shape) {
 
     private static Outcome outcome(NotifyingRunner lane, long messages) throws InterruptedException {
         try {
-            Run run = lane.run(messages, Start.ANEW);
+            Run run = lane.run(messages, Start.FRESH);
             return () -> run;
         } catch (LaunchException e) {
             return () -> {

@@ -1,6 +1,6 @@
 package dev.postage.report.upgrade;
 
-import dev.postage.report.launch.JavaArguments;
+import dev.postage.report.jvm.JavaArguments;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -1,6 +1,6 @@
 package dev.postage.report.upgrade;
 
-import dev.postage.report.launch.JavaArguments;
+import dev.postage.report.jvm.JavaArguments;
 import dev.postage.report.launch.LaunchException;
 import dev.postage.report.launch.Program;
 import dev.postage.report.launch.ScenarioPlan;

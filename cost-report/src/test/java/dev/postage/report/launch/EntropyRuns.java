@@ -2,16 +2,17 @@ package dev.postage.report.launch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.postage.report.classcache.PatchedJdk;
 import dev.postage.report.launch.entropy.EntropyProgram;
 import dev.postage.report.launch.entropy.Kind;
+import dev.postage.report.process.Command;
+import dev.postage.report.process.ProcessResult;
+import dev.postage.report.runner.MeasuredCommands;
 import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.Run;
 import dev.postage.report.runs.RunFile;
 import dev.postage.report.runs.ThreadFilter;
 import java.io.File;
-import java.io.OutputStream;
-import java.io.PrintStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -58,8 +59,7 @@ final class EntropyRuns {
         Map<String, String> environment = new TreeMap<>(more);
         environment.putIfAbsent("PATH", System.getenv("PATH"));
         environment.putIfAbsent("HOME", System.getProperty("user.home"));
-        Optional.ofNullable(System.getenv(ClassCache.VARIABLE))
-                .ifPresent(cache -> environment.put(ClassCache.VARIABLE, cache));
+        Optional.ofNullable(System.getenv("POSTAGE_CACHE")).ifPresent(cache -> environment.put("POSTAGE_CACHE", cache));
         return environment;
     }
 
@@ -117,9 +117,8 @@ final class EntropyRuns {
     }
 
     private Map<Kind, Counts> fixed(ChildJvm jvm, Program program) throws Exception {
-        AgentFiles files = AgentFiles.in(folder);
-        files.forget();
-        return counted(jvm.measured(plan, program, 1, files, base, false), files.counts());
+        Path counts = folder.resolve("counts");
+        return counted(MeasuredCommands.of(jvm, plan, program, base, counts), counts);
     }
 
     private Map<Kind, Counts> free(ChildJvm jvm, Program program) throws Exception {
@@ -137,12 +136,8 @@ final class EntropyRuns {
     }
 
     private Map<Kind, Counts> counted(Command command, Path counts) throws Exception {
-        PrintStream nowhere = new PrintStream(OutputStream.nullOutputStream(), true, StandardCharsets.UTF_8);
-        try (ChildProcess child = ChildProcess.start(command, nowhere, cleanup)) {
-            assertThat(child.await(LIMIT))
-                    .as(() -> "output of " + command)
-                    .isEqualTo(new ChildProcess.Ending.Exited(0));
-        }
+        ProcessResult result = Processes.run(command, Processes.discarding(), LIMIT, cleanup);
+        assertThat(result.exitCode()).as(() -> "output of " + command).hasValue(0);
         Run run = RunFile.read(counts, 1, ThreadFilter.standard(), false);
         return byKind(run);
     }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.postage.report.process.Command;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -23,8 +24,8 @@ final class InputsTest {
 
     @Test
     void variablesHaveTheirOwnValuesOrThoseSetHere() throws Exception {
-        Command command = Command.of(
-                List.of("java"),
+        Command command = JvmCommands.of(
+                new JavaHome(Path.of("/jdk"), 17),
                 program(Optional.empty(), "SHOP", "MODE=a=b", "EMPTY=", "TZ=CET"),
                 new TreeMap<>(Map.of("TZ", "UTC", "PATH", "/bin")),
                 Map.of("SHOP", "corner", "MODE", "other", "TOKEN", "secret"));
@@ -57,21 +58,5 @@ final class InputsTest {
         Inputs filled = program.filled(Map.of("{n}", "20")).inputs();
         assertThat(filled.file(folder)).contains(file);
         assertThat(filled.environment(Map.of())).isEqualTo(Map.of("ROWS", "20"));
-    }
-
-    /** Of a value that was set here nothing is kept: it may be a password. */
-    @Test
-    void conditionsTellInputsApartAndShowNone() throws Exception {
-        assertThat(InputConditions.of(program(Optional.empty()))).isEmpty();
-        Files.writeString(folder.resolve("orders"), "two teas\n");
-        assertThat(InputConditions.of(program(Optional.of("orders"), "SHOP", "MODE=fast", "ROWS={n}")))
-                .isEqualTo(Map.of(
-                        "input.environment",
-                        "MODE=" + ShortDigest.of("fast") + " ROWS=" + ShortDigest.of("{n}") + " SHOP",
-                        "input.standard",
-                        ShortDigest.of("two teas\n")));
-        assertThat(InputConditions.of(program(Optional.of("orders-{n}"))))
-                .isEqualTo(Map.of("input.standard", "a file for each run"));
-        assertThat(ShortDigest.of("fast")).matches("[0-9a-f]{12}").isNotEqualTo(ShortDigest.of("slow"));
     }
 }

@@ -1,14 +1,17 @@
 package dev.postage.report.launch;
 
+import dev.postage.report.jvm.JvmEnvironment;
+import dev.postage.report.process.Command;
+import java.net.URI;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
 /** Command lines of the programs beside this class. */
-final class TestPrograms {
+public final class TestPrograms {
     private TestPrograms() {}
 
-    static Command command(Class<?> main, String... arguments) {
+    public static Command command(Class<?> main, String... arguments) {
         List<String> words = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-XX:TieredStopAtLevel=1",
@@ -17,10 +20,14 @@ final class TestPrograms {
                 classes().toString(),
                 main.getName()));
         words.addAll(List.of(arguments));
-        return new Command(words, Command.cleared(System.getenv()), Path.of(""));
+        return new Command(words, JvmEnvironment.cleared(System.getenv()), Path.of(""));
     }
 
-    static Path classes() {
-        return Path.of("target", "test-classes").toAbsolutePath();
+    public static Path classes() {
+        return Path.of(URI.create(TestPrograms.class
+                .getProtectionDomain()
+                .getCodeSource()
+                .getLocation()
+                .toString()));
     }
 }

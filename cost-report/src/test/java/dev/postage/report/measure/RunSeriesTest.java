@@ -2,8 +2,8 @@ package dev.postage.report.measure;
 
 import static dev.postage.report.cost.Expectation.EXACT;
 import static dev.postage.report.cost.Expectation.VARIES;
-import static dev.postage.report.launch.ScenarioRunner.Start.ANEW;
-import static dev.postage.report.launch.ScenarioRunner.Start.WOVEN;
+import static dev.postage.report.runner.ScenarioRunner.Start.FRESH;
+import static dev.postage.report.runner.ScenarioRunner.Start.REUSE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
@@ -40,8 +40,8 @@ final class RunSeriesTest {
     void runsThatAreSubtractedStartAlike() {
         RunSeries three = new RunSeries(List.of(1L, 10L, 20L), true, 2);
         assertThat(List.of(three.start(0), three.start(1), three.start(2), three.start(3)))
-                .containsExactly(ANEW, WOVEN, WOVEN, WOVEN);
+                .containsExactly(FRESH, REUSE, REUSE, REUSE);
         RunSeries two = new RunSeries(List.of(10L, 20L), true, 2);
-        assertThat(List.of(two.start(0), two.start(1), two.start(2))).containsExactly(ANEW, ANEW, ANEW);
+        assertThat(List.of(two.start(0), two.start(1), two.start(2))).containsExactly(FRESH, FRESH, FRESH);
     }
 }

@@ -1,0 +1,232 @@
+package dev.postage.report.classcache;
+
+import dev.postage.report.files.PrivateFolder;
+import dev.postage.report.files.Sha256;
+import dev.postage.report.launch.ChildJvm;
+import dev.postage.report.launch.Clock;
+import dev.postage.report.launch.ScenarioPlan;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.FileTime;
+import java.security.MessageDigest;
+import java.util.Comparator;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.ToLongFunction;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import java.util.zip.Adler32;
+import java.util.zip.CRC32;
+
+/**
+ * Classes kept from one command to the next: those of JDKs, fixed and woven, which follow from JDK and agent alone, and the
+ * woven ones of programs, which a later run takes by their content. Losing them costs time only, so that whatever goes wrong
+ * here is as if there were none. Commands that run at the same time may use one folder.
+ *
+ * @param folder where they are; empty when nothing is to be kept
+ */
+record ClassCache(Optional<Path> folder) {
+    /** Names the folder, or says {@code off}. */
+    static final String VARIABLE = "POSTAGE_CACHE";
+
+    private static final String PART = ".part";
+    private static final long LONGEST_COPY_MS = 3_600_000;
+
+    /** What a command makes for itself has another name each time. */
+    private static final Pattern RUN_FOLDER = Pattern.compile("postage-[0-9a-f]{16}");
+
+    private static final String OFF = "off";
+    private static final String SUFFIX = ".woven";
+    private static final int MOST = 6;
+
+    /** What {@code java.base} is patched with. */
+    private static final String PATCH = ".patch";
+
+    private static final String PROGRAM = ".program";
+    private static final long MOST_BYTES_OF_PROGRAMS = 256L << 20;
+
+    /** The folder the environment names, else one in the user's folder for caches. */
+    static ClassCache of(Map<String, String> environment) {
+        String named = environment.getOrDefault(VARIABLE, "");
+        if (!named.isEmpty()) {
+            return new ClassCache(named.equals(OFF) ? Optional.empty() : Optional.of(Path.of(named)));
+        }
+        // the second is that of Windows; the specification of the first has relative ones ignored
+        String caches = Stream.of("XDG_CACHE_HOME", "LOCALAPPDATA")
+                .map(name -> environment.getOrDefault(name, ""))
+                .filter(place -> !place.isEmpty() && Path.of(place).isAbsolute())
+                .findFirst()
+                .orElse("");
+        String home = environment.getOrDefault("HOME", "");
+        if (caches.isEmpty() && home.isEmpty()) {
+            return new ClassCache(Optional.empty());
+        }
+        Path parent = caches.isEmpty() ? Path.of(home, ".cache") : Path.of(caches);
+        return new ClassCache(Optional.of(parent.resolve("postage")));
+    }
+
+    /**
+     * Identifies a file in the cache.
+     *
+     * @param jvm its JDK and agent are part of every key
+     * @param variant whatever else the content depends on
+     * @param suffix the kind of content
+     */
+    record Key(ChildJvm jvm, String variant, String suffix) {
+
+        /** The instrumented classes of the JDK. */
+        static Key ofJdk(ChildJvm jvm, Clock clock) {
+            return new Key(jvm, clock.word(), SUFFIX);
+        }
+
+        /** The classes that {@code java.base} is patched with. */
+        static Key ofPatch(ChildJvm jvm) {
+            return new Key(jvm, "", PATCH);
+        }
+
+        /** The instrumented classes of a program. */
+        static Key ofProgram(ChildJvm jvm, ScenarioPlan plan) {
+            return new Key(jvm, programVariant(jvm, plan), PROGRAM);
+        }
+    }
+
+    /** Copies a cached file to the target; false if there is none or it is damaged. */
+    boolean copy(Key key, Path target) {
+        if (folder.isEmpty()) {
+            return false;
+        }
+        try {
+            Path kept = folder.get().resolve(fileName(key));
+            if (!Files.isRegularFile(kept)) {
+                return false;
+            }
+            byte[] content = Files.readAllBytes(kept);
+            if (!isIntact(content)) {
+                return false;
+            }
+            Files.write(target, content);
+            touch(kept);
+            return true;
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
+    /** Has it stay longer than others. */
+    private static void touch(Path kept) {
+        try {
+            Files.setLastModifiedTime(kept, FileTime.fromMillis(System.currentTimeMillis()));
+        } catch (IOException e) {
+            // it is another user's, or was removed just now
+            return;
+        }
+    }
+
+    /** Each such file ends with the CRC-32 of all before. */
+    private static boolean isIntact(byte[] woven) {
+        int end = woven.length - Integer.BYTES;
+        if (end < 0) {
+            return false;
+        }
+        CRC32 checksum = new CRC32();
+        checksum.update(woven, 0, end);
+        return ByteBuffer.wrap(woven).getInt(end) == (int) checksum.getValue();
+    }
+
+    /** Stores a copy of a file atomically, and evicts the least recently used files. */
+    void store(Key key, Path content) {
+        if (folder.isEmpty()) {
+            return;
+        }
+        try {
+            PrivateFolder.makeAll(folder.get());
+            Path part = Files.createTempFile(folder.get(), "woven", PART);
+            try {
+                Files.copy(content, part, StandardCopyOption.REPLACE_EXISTING);
+                Files.move(part, folder.get().resolve(fileName(key)), StandardCopyOption.ATOMIC_MOVE);
+            } finally {
+                Files.deleteIfExists(part);
+            }
+            for (Path left : latest(PART)) {
+                // by a command that was killed while it copied
+                if (left.toFile().lastModified() < System.currentTimeMillis() - LONGEST_COPY_MS) {
+                    Files.deleteIfExists(left);
+                }
+            }
+            removeOldest(latest(SUFFIX), MOST, file -> 1);
+            removeOldest(latest(PATCH), MOST, file -> 1);
+            removeOldest(
+                    latest(PROGRAM),
+                    MOST_BYTES_OF_PROGRAMS,
+                    file -> file.toFile().length());
+        } catch (IOException e) {
+            // the next command weaves them again
+            return;
+        }
+    }
+
+    private List<Path> latest(String suffix) throws IOException {
+        try (Stream<Path> files = Files.list(folder.orElseThrow())) {
+            // other commands use them meanwhile, and an order has to be one
+            return files.filter(file -> file.toString().endsWith(suffix))
+                    .map(file -> new Used(file, file.toFile().lastModified()))
+                    .sorted(Comparator.comparingLong(Used::time).reversed())
+                    .map(Used::file)
+                    .toList();
+        }
+    }
+
+    /** A file and when it was last used. */
+    private record Used(Path file, long time) {}
+
+    private static void removeOldest(List<Path> latestFirst, long room, ToLongFunction<Path> size) throws IOException {
+        long used = 0;
+        for (Path file : latestFirst) {
+            used += size.applyAsLong(file);
+            if (used > room) {
+                Files.deleteIfExists(file);
+            }
+        }
+    }
+
+    /** What decides how a program's classes are woven, and which these are likely to be. */
+    private static String programVariant(ChildJvm jvm, ScenarioPlan plan) {
+        return String.join(
+                "\n",
+                jvm.mode().word(),
+                plan.clock().word(),
+                plan.deliveryPoints().toString(),
+                plan.inside().toString(),
+                String.valueOf(plan.follows()),
+                RUN_FOLDER.matcher(plan.program().words().toString()).replaceAll("postage"));
+    }
+
+    private static String fileName(Key key) throws IOException {
+        Path home = key.jvm().java().home();
+        Path modules = home.resolve("lib").resolve("modules");
+        String jdk = home.toRealPath() + " " + Files.size(modules) + " "
+                + Files.getLastModifiedTime(modules).toMillis();
+        MessageDigest digest = Sha256.create();
+        digest.update(jdk.getBytes(StandardCharsets.UTF_8));
+        digest.update((byte) (key.jvm().agent().byPath() ? 1 : 0));
+        digest.update(key.variant().getBytes(StandardCharsets.UTF_8));
+        digest.update(Files.readAllBytes(home.resolve("release")));
+        digest.update(sums(Files.readAllBytes(key.jvm().agent().jar())).getBytes(StandardCharsets.US_ASCII));
+        return HexFormat.of().formatHex(digest.digest(), 0, 16) + key.suffix();
+    }
+
+    /** Tells one agent from another; a digest of megabytes would take this JVM longer than all else here. */
+    private static String sums(byte[] jar) {
+        CRC32 crc = new CRC32();
+        crc.update(jar);
+        Adler32 adler = new Adler32();
+        adler.update(jar);
+        return jar.length + " " + crc.getValue() + " " + adler.getValue();
+    }
+}

@@ -1,0 +1,146 @@
+package dev.postage.report.classcache;
+
+import dev.postage.report.jvm.JavaArguments;
+import dev.postage.report.launch.AgentOptions;
+import dev.postage.report.launch.ChildJvm;
+import dev.postage.report.launch.Cleanup;
+import dev.postage.report.launch.Clock;
+import dev.postage.report.launch.LaunchException;
+import dev.postage.report.launch.PlainJvm;
+import dev.postage.report.launch.Processes;
+import dev.postage.report.launch.Program;
+import dev.postage.report.process.Command;
+import dev.postage.report.process.ProcessResult;
+import dev.postage.report.process.TimeLimit;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * What a measured JVM starts with: classes of {@code java.base} in which the clock or a salt would steer what the JVM does
+ * before any agent can act, and classes of the JDK that are woven already, so that no start has to weave them. The
+ * agent's jar makes both, in JVMs of the same installation.
+ *
+ * @param folder holds them
+ * @param clock what time goes by in the woven ones
+ */
+public record PatchedJdk(Path folder, Clock clock) {
+    private static final String OPTION = "--patch-module";
+    private static final String MODULE = "java.base=";
+    private static final String WRITER = "dev.postage.agent.PatchWriter";
+    private static final String LOADER = "dev.postage.agent.JdkClassPreloader";
+    /** It takes seconds; a machine that is this busy would not measure either. */
+    private static final Duration LIMIT = Duration.ofMinutes(5);
+
+    /**
+     * Makes the classes, those that are there for another clock excepted.
+     *
+     * @param parent where the folder is made
+     * @throws LaunchException when they cannot be made
+     */
+    public static PatchedJdk make(ChildJvm jvm, Clock clock, Path parent, Cleanup cleanup)
+            throws LaunchException, InterruptedException {
+        PatchedJdk base = new PatchedJdk(parent.resolve("base"), clock);
+        Path complete = parent.resolve("base.complete");
+        if (!Files.exists(complete)) {
+            base.write(jvm, complete, cleanup);
+        }
+        ClassCache cache = ClassCache.of(jvm.environment());
+        if (!cache.copy(ClassCache.Key.ofJdk(jvm, clock), base.instrumented())) {
+            base.instrument(jvm, cleanup);
+            cache.store(ClassCache.Key.ofJdk(jvm, clock), base.instrumented());
+        }
+        return base;
+    }
+
+    private void write(ChildJvm jvm, Path complete, Cleanup cleanup) throws LaunchException, InterruptedException {
+        String jar = jvm.agent().jar().toString();
+        Program writer = new Program(List.of("-cp", jar, WRITER, folder.toString()), folder.getParent());
+        ClassCache cache = ClassCache.of(jvm.environment());
+        Path patch = folder.resolveSibling("patch");
+        try {
+            Files.createDirectories(folder);
+            if (cache.copy(ClassCache.Key.ofPatch(jvm), patch)) {
+                FolderArchive.unfold(patch, folder);
+            } else {
+                run(jvm, writer, "the classes that salts and clocks steer could not be fixed", cleanup);
+                FolderArchive.write(folder, patch);
+                cache.store(ClassCache.Key.ofPatch(jvm), patch);
+            }
+            Files.createFile(complete);
+        } catch (IOException e) {
+            throw new LaunchException("the folder for fixed classes cannot be made: " + e.getMessage());
+        }
+    }
+
+    private void instrument(ChildJvm jvm, Cleanup cleanup) throws LaunchException, InterruptedException {
+        Path parent = folder.getParent();
+        Program loader = new Program(
+                List.of(
+                        // as in the measured JVMs: what an archive holds is not what the agent is shown
+                        "-Xshare:off",
+                        option(),
+                        agentFlag(jvm.agent()),
+                        "-cp",
+                        jvm.agent().jar().toString(),
+                        LOADER),
+                parent);
+        run(jvm, loader, "the classes of the JDK could not be woven", cleanup);
+    }
+
+    private String agentFlag(AgentOptions agent) {
+        List<String> options =
+                new ArrayList<>(List.of("out=" + folder.resolveSibling("base.counts"), "pin=on", "unit=instructions"));
+        if (clock == Clock.WORK) {
+            options.add("clock=" + clock);
+        }
+        if (agent.byPath()) {
+            options.add("tree=on");
+        }
+        options.add("woven=" + instrumented());
+        return JavaArguments.agentFlag(agent.jar(), options);
+    }
+
+    private static void run(ChildJvm jvm, Program program, String failure, Cleanup cleanup)
+            throws LaunchException, InterruptedException {
+        Command command = PlainJvm.like(jvm, program.directory()).command(program.withOptions(PlainJvm.SHORT_LIVED));
+        ProcessResult result = Processes.run(command, Processes.discarding(), LIMIT, cleanup);
+        if (!result.succeeded()) {
+            String advice = result.timedOut()
+                    ? " within " + TimeLimit.seconds(LIMIT) + ": the machine is too busy, try again later"
+                    : ": look at the output below, or measure with another JDK";
+            throw new LaunchException(failure + " with " + jvm.java().home() + advice, result.lastLines());
+        }
+    }
+
+    /** The file with the woven classes of the JDK. */
+    public Path instrumented() {
+        return folder.resolveSibling("jdk-" + clock);
+    }
+
+    private String option() {
+        return OPTION + "=" + MODULE + folder;
+    }
+
+    /** The words that let a JVM start with them: none for a program that replaces classes of {@code java.base} itself. */
+    public List<String> options(Program program) {
+        List<String> words = program.words();
+        for (int i = 0; i < words.size(); i++) {
+            if (words.get(i).startsWith(OPTION + "=" + MODULE)
+                    || (words.get(i).equals(OPTION)
+                            && i + 1 < words.size()
+                            && words.get(i + 1).startsWith(MODULE))) {
+                return List.of();
+            }
+        }
+        return List.of(option());
+    }
+
+    /** Whether the program runs with the work clock, which depends on the patched classes. */
+    public boolean hasWorkClock(Program program) {
+        return clock == Clock.WORK && !options(program).isEmpty();
+    }
+}

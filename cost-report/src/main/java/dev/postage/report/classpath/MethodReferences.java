@@ -1,0 +1,42 @@
+package dev.postage.report.classpath;
+
+import dev.postage.report.runs.MethodKey;
+import java.util.HashSet;
+import java.util.Set;
+import org.objectweb.asm.ClassReader;
+
+/** The methods a class file refers to, from its table of constants. */
+final class MethodReferences {
+    private static final int METHOD = 10;
+    private static final int INTERFACE_METHOD = 11;
+
+    private MethodReferences() {}
+
+    /** All of them; none when it is no class file, a damaged one, or newer than what can be read. */
+    static Set<MethodKey> in(byte[] classFile) {
+        try {
+            return in(new ClassReader(classFile));
+        } catch (RuntimeException e) {
+            // the reader trusts the file: damage shows as whatever exception it leads to
+            return Set.of();
+        }
+    }
+
+    private static Set<MethodKey> in(ClassReader reader) {
+        char[] buffer = new char[reader.getMaxStringLength()];
+        Set<MethodKey> found = new HashSet<>();
+        for (int i = 1; i < reader.getItemCount(); i++) {
+            // behind the tag; 0 for the second place of a long or a double
+            int item = reader.getItem(i);
+            int tag = item == 0 ? 0 : reader.readByte(item - 1);
+            if (tag == METHOD || tag == INTERFACE_METHOD) {
+                int nameAndType = reader.getItem(reader.readUnsignedShort(item + Short.BYTES));
+                found.add(MethodKey.normalised(
+                        reader.readClass(item, buffer).replace('/', '.'),
+                        reader.readUTF8(nameAndType, buffer),
+                        reader.readUTF8(nameAndType + Short.BYTES, buffer)));
+            }
+        }
+        return found;
+    }
+}

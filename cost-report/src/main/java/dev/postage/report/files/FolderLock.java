@@ -1,0 +1,74 @@
+package dev.postage.report.files;
+
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.channels.FileLock;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * Says that a folder is in use: a lock on a file in it, which the system gives back however its process ends. So it holds
+ * between containers that share a folder too, where numbers of processes say nothing. Threads: any.
+ */
+public final class FolderLock implements AutoCloseable {
+    private static final String FILE = "in-use";
+
+    /** Folders of this process: to open their files and close them again would give the locks back. */
+    private static final Set<Path> OWN = ConcurrentHashMap.newKeySet();
+
+    private final Path folder;
+    private final FileChannel channel;
+
+    private FolderLock(Path folder, FileChannel channel) {
+        this.folder = folder;
+        this.channel = channel;
+    }
+
+    /**
+     * Marks a folder that has just been made. Where the file system knows no locks, nobody can tell that it is abandoned, and
+     * it stays if this process is killed.
+     *
+     * @throws IOException when there can be no file in it
+     */
+    public static FolderLock take(Path folder) throws IOException {
+        OWN.add(folder);
+        // under another name until it is locked, so that nobody finds it without
+        Path unlocked = folder.resolve(FILE + ".new");
+        FileChannel channel = FileChannel.open(unlocked, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
+        try {
+            channel.lock();
+            Files.move(unlocked, folder.resolve(FILE));
+        } catch (IOException e) {
+            Files.deleteIfExists(unlocked);
+        }
+        return new FolderLock(folder, channel);
+    }
+
+    /** Whether the process that has marked a folder has ended without removing it. */
+    public static boolean isAbandoned(Path folder) {
+        if (OWN.contains(folder)) {
+            return false;
+        }
+        try (FileChannel channel = FileChannel.open(folder.resolve(FILE), StandardOpenOption.WRITE);
+                FileLock lock = channel.tryLock()) {
+            return lock != null;
+        } catch (IOException e) {
+            // it has no mark yet or any more, or belongs to somebody else
+            return false;
+        }
+    }
+
+    /** Gives the folder back, which must be removed next. */
+    @Override
+    public void close() {
+        try {
+            channel.close();
+        } catch (IOException e) {
+            // the lock ends with the process at the latest
+        }
+        OWN.remove(folder);
+    }
+}

@@ -1,0 +1,42 @@
+package dev.postage.report.files;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileAttribute;
+import java.nio.file.attribute.PosixFilePermissions;
+
+/**
+ * Makes folders that only their owner may read. Where the file system knows no such permissions, as on Windows, they have
+ * those of the folder they are in, which there is the user's own.
+ */
+public final class PrivateFolder {
+    private static final FileAttribute<?> OWNER_ONLY =
+            PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------"));
+
+    private PrivateFolder() {}
+
+    /**
+     * Makes one that does not exist.
+     *
+     * @throws IOException when it exists, or cannot be made
+     */
+    public static Path make(Path folder) throws IOException {
+        return Files.createDirectory(folder, attributes(folder));
+    }
+
+    /**
+     * Makes one with the folders it is in, as far as they do not exist.
+     *
+     * @throws IOException when one of them cannot be made
+     */
+    public static Path makeAll(Path folder) throws IOException {
+        return Files.createDirectories(folder, attributes(folder));
+    }
+
+    private static FileAttribute<?>[] attributes(Path folder) {
+        return folder.getFileSystem().supportedFileAttributeViews().contains("posix")
+                ? new FileAttribute<?>[] {OWNER_ONLY}
+                : new FileAttribute<?>[0];
+    }
+}

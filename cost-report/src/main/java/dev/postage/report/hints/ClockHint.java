@@ -1,0 +1,35 @@
+package dev.postage.report.hints;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/** The end of a sentence on a program that failed because somebody refused a date of its clock. */
+public final class ClockHint {
+    /** What services say of dates that are too old, or to come. */
+    private static final Pattern REFUSED =
+            Pattern.compile("(?i)(.*\\W)?(clock ?skew|RequestTimeTooSkewed|RequestExpired"
+                    + "|(token|JWT|signature|request|ticket|certificate|message|license)\\b.{0,60}\\b"
+                    + "(has expired|is expired|expired|not yet valid|too old|in the future))(\\W.*)?");
+
+    private ClockHint() {}
+
+    /**
+     * Advice for a program that failed after it had read the fixed date; empty if it is no test and its output blames no date.
+     *
+     * @param lastLines the end of what it printed
+     * @param inTest whether the program is a test with {@code @MessageCost}
+     */
+    public static Optional<String> of(List<String> lastLines, boolean inTest) {
+        if (inTest) {
+            // it has just passed with the real date
+            return Optional.of(
+                    "; it read a fixed date there, and can have the machine's with realClock = true in @MessageCost");
+        }
+        return lastLines.stream().anyMatch(line -> REFUSED.matcher(line).matches())
+                ? Optional.of(
+                        "; it had a fixed date, because Postage saw no contact with the outside world: give it the"
+                                + " machine's clock with --clock real, or clock: real in postage.yaml")
+                : Optional.empty();
+    }
+}

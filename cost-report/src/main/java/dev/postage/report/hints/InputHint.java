@@ -1,0 +1,36 @@
+package dev.postage.report.hints;
+
+import dev.postage.report.process.Command;
+import java.util.List;
+import java.util.regex.Pattern;
+
+/** The end of a sentence on a program that failed, for those that miss what they get when they are started from a shell. */
+public final class InputHint {
+    /** Begins of lines that tell of another reason. */
+    private static final Pattern OTHER_REASON = Pattern.compile(
+            "(postage agent: |Error: |Error occurred during initialization |Exception in thread \"[^\"]*\" java\\.lang\\."
+                    + "(OutOfMemoryError|StackOverflowError|NoClassDefFoundError|UnsupportedClassVersionError)).*");
+
+    /** A program that has more variables has got all there are. */
+    private static final int MOST = 20;
+
+    private InputHint() {}
+
+    /**
+     * What the program got and how it gets more; empty where that cannot be why it failed.
+     *
+     * @param lastLines the end of what it printed
+     */
+    public static String of(Command command, List<String> lastLines) {
+        if (command.environment().size() > MOST) {
+            return "";
+        }
+        if (lastLines.stream().anyMatch(line -> OTHER_REASON.matcher(line).matches())) {
+            return "";
+        }
+        String input = command.input().isPresent() ? "" : " and no standard input";
+        return "; it got only the variables "
+                + String.join(", ", command.environment().keySet()) + input
+                + ", pass more with --env and --stdin, or with env and stdin in postage.yaml";
+    }
+}

@@ -1,0 +1,50 @@
+package dev.postage.report.hints;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/** Finds what a mistyped name of a class or a method may stand for. */
+final class SimilarNames {
+    private static final int MOST_SLIPS = 2;
+
+    private SimilarNames() {}
+
+    /** Those whose last part is nearest to that of the typed one, the nearest as a whole first; none where all are far. */
+    static List<String> to(String typed, List<String> names) {
+        String last = last(typed);
+        int allowed = Math.min(MOST_SLIPS, (last.length() - 1) / 2);
+        TreeMap<Integer, List<String>> bySlips = names.stream()
+                .distinct()
+                .collect(Collectors.groupingBy(name -> slips(last, last(name)), TreeMap::new, Collectors.toList()));
+        if (bySlips.isEmpty() || bySlips.firstKey() > allowed) {
+            return List.of();
+        }
+        return bySlips.firstEntry().getValue().stream()
+                .sorted(Comparator.comparingInt((String name) -> slips(typed, name))
+                        .thenComparing(Comparator.naturalOrder()))
+                .toList();
+    }
+
+    private static String last(String name) {
+        return name.substring(Math.max(name.lastIndexOf('.'), name.lastIndexOf('$')) + 1)
+                .toLowerCase(Locale.ROOT);
+    }
+
+    /** Levenshtein's distance. */
+    private static int slips(String one, String other) {
+        int[] row = IntStream.rangeClosed(0, other.length()).toArray();
+        for (int i = 0; i < one.length(); i++) {
+            int diagonal = row[0]++;
+            for (int j = 0; j < other.length(); j++) {
+                int replaced = diagonal + (one.charAt(i) == other.charAt(j) ? 0 : 1);
+                diagonal = row[j + 1];
+                row[j + 1] = Math.min(replaced, Math.min(row[j], row[j + 1]) + 1);
+            }
+        }
+        return row[other.length()];
+    }
+}

@@ -1,0 +1,47 @@
+package dev.postage.report.hints;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** What a system may refuse to a process, as the JVM and the C library say it, and what to do. */
+public enum SystemLimitHint {
+    FILES("error=24\\b|Too many open files", "more open files", "ulimit -n"),
+    THREADS(
+            "error=11\\b|unable to create native thread|pthread_create failed",
+            "more processes or threads",
+            "ulimit -u, or that of the container"),
+    MEMORY(
+            "error=12\\b|Cannot allocate memory|Native memory allocation \\(\\w+\\) failed|Could not allocate compressed class"
+                    + " space|Could not reserve enough space|Failed to reserve memory",
+            "more memory",
+            "ulimit -v, or that of the container; a program's heap is set with -Xmx");
+
+    private final Pattern words;
+    private final String refused;
+    private final String limit;
+
+    SystemLimitHint(String words, String refused, String limit) {
+        this.words = Pattern.compile(words);
+        this.refused = refused;
+        this.limit = limit;
+    }
+
+    /**
+     * The sentence with the reason behind it, where there is one.
+     *
+     * @param sentence says what has failed
+     * @param lines the end of what was printed
+     */
+    public static String explained(String sentence, List<String> lines) {
+        // what is refused first may be followed by other complaints
+        Optional<SystemLimitHint> found = Stream.concat(Stream.of(sentence), lines.stream())
+                .flatMap(line -> Stream.of(values())
+                        .filter(limit -> limit.words.matcher(line).find()))
+                .findFirst();
+        return found.map(limit ->
+                        sentence + "; the system refuses " + limit.refused + ": raise the limit (" + limit.limit + ")")
+                .orElse(sentence);
+    }
+}

@@ -1,0 +1,69 @@
+package dev.postage.report.jvm;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * Finds the options of a JVM that do not stand on its command line: in files that are named there behind an {@code @}, and in
+ * variables.
+ */
+public final class IndirectOptions {
+    /** A comment, or a word: anything but white space outside quotes. Possessive, because class paths are long. */
+    private static final Pattern PART = Pattern.compile(
+            "#.*+|(?:\"[^\"\\\\]*+(?:\\\\.[^\"\\\\]*+)*+\"|'[^'\\\\]*+(?:\\\\.[^'\\\\]*+)*+'|[^\\s\"'#]++)++");
+
+    private static final List<String> VARIABLES = List.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS");
+
+    private IndirectOptions() {}
+
+    /**
+     * The options with those of files in the place of their names.
+     *
+     * @param directory what names are relative to
+     */
+    public static List<String> expanded(List<String> options, Path directory) {
+        return options.stream().flatMap(option -> expanded(option, directory)).toList();
+    }
+
+    /** Whether a JVM reads options in the variable of this name. */
+    public static boolean isVariable(String name) {
+        return VARIABLES.contains(name);
+    }
+
+    /** The options in variables that a JVM reads, as far as there are any. */
+    public static List<String> inVariables(Map<String, String> environment) {
+        return VARIABLES.stream()
+                .flatMap(name -> words(environment.getOrDefault(name, "")))
+                .toList();
+    }
+
+    private static Stream<String> expanded(String option, Path directory) {
+        if (!option.startsWith("@") || option.startsWith("@@")) {
+            return Stream.of(option);
+        }
+        try {
+            // decoded without a complaint: flags are ASCII
+            return words(
+                    new String(Files.readAllBytes(directory.resolve(option.substring(1))), StandardCharsets.UTF_8));
+        } catch (IOException | InvalidPathException e) {
+            // the launcher says what is wrong with it
+            return Stream.of(option);
+        }
+    }
+
+    private static Stream<String> words(String text) {
+        return PART.matcher(text)
+                .results()
+                .map(MatchResult::group)
+                .filter(part -> !part.startsWith("#"))
+                .map(part -> part.replaceAll("[\"']", ""));
+    }
+}

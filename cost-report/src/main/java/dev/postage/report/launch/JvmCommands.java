@@ -1,0 +1,72 @@
+package dev.postage.report.launch;
+
+import dev.postage.agent.flags.MeasuredJvmFlags;
+import dev.postage.agent.flags.StartFlags;
+import dev.postage.report.jvm.IndirectOptions;
+import dev.postage.report.jvm.JavaArguments;
+import dev.postage.report.jvm.JvmEnvironment;
+import dev.postage.report.process.Command;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** Builds the commands that start JVMs. The flags themselves, each with its reason, are in {@link MeasuredJvmFlags}. */
+public final class JvmCommands {
+    private JvmCommands() {}
+
+    /**
+     * The command for one counted run.
+     *
+     * @param program the plan's program with its placeholders filled in
+     * @param patch the options that patch {@code java.base}; may be empty
+     * @param agent the flag that loads the agent
+     * @throws LaunchException if an input of the program is missing
+     */
+    public static Command measured(ChildJvm jvm, ScenarioPlan plan, Program program, List<String> patch, String agent)
+            throws LaunchException {
+        // inherited options override Postage's flags without changing them, because a baseline has to match those
+        List<String> own =
+                program.words().subList(plan.inherited(), program.words().size());
+        List<String> ownOptions =
+                new ArrayList<>(IndirectOptions.inVariables(program.inputs().environment(jvm.environment())));
+        ownOptions.addAll(IndirectOptions.expanded(new JavaArguments(own).options(), program.directory()));
+
+        List<String> options = new ArrayList<>();
+        MeasuredJvmFlags.of(jvm.mode().flags(jvm.java()), ownOptions).forEach(flag -> options.add(flag.word()));
+        options.addAll(jvm.pages().words());
+        if (plan.clock() == Clock.WORK) {
+            StartFlags.all().forEach(flag -> options.add(flag.word()));
+        }
+        options.addAll(patch);
+        // other agents come first, so that the code they add is counted
+        options.addAll(plan.inheritedOptions());
+        options.add(agent);
+        Program complete = new Program(own, program.directory(), program.inputs()).withOptions(options);
+        return of(jvm.java(), complete, JvmEnvironment.measured(jvm.environment()), jvm.environment());
+    }
+
+    /** The intrinsics that have to be off in this JVM's mode; empty if they are not known. */
+    public static List<String> intrinsics(ChildJvm jvm) {
+        return jvm.mode().intrinsics(jvm.java());
+    }
+
+    /** Removes the flag for huge pages, on which no count depends, from flags that are separated by spaces. */
+    public static String withoutHugePages(String flags) {
+        return flags.replace(HugePages.FLAG + " ", "");
+    }
+
+    /**
+     * @param variables what every such JVM gets; the program's own variables override them
+     * @param environment this process's environment
+     */
+    static Command of(JavaHome java, Program program, Map<String, String> variables, Map<String, String> environment)
+            throws LaunchException {
+        List<String> words = new ArrayList<>(List.of(java.executable().toString()));
+        words.addAll(program.words());
+        SortedMap<String, String> all = new TreeMap<>(variables);
+        all.putAll(program.inputs().environment(environment));
+        return new Command(words, all, program.directory(), program.inputs().file(program.directory()));
+    }
+}

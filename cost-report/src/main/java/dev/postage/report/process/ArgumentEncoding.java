@@ -1,0 +1,57 @@
+package dev.postage.report.process;
+
+import java.io.File;
+import java.nio.charset.Charset;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * What can be said to a program when it is started: the JVM writes words and variables by the encoding of its locale, with a
+ * question mark for each letter that this lacks.
+ */
+final class ArgumentEncoding {
+    /** From this release on it is that of the locale; before, it is the one for the content of files too. */
+    private static final int BY_LOCALE = 18;
+
+    private static final char LOST = '\uFFFD';
+
+    private ArgumentEncoding() {}
+
+    /**
+     * Sees to it that a program gets what it is to get.
+     *
+     * @throws ProcessException when a letter would be lost
+     */
+    static void requireEncodable(Command command) throws ProcessException {
+        // Windows takes them as they are
+        if (File.separatorChar == '/') {
+            requireEncodable(command, charset());
+        }
+    }
+
+    static void requireEncodable(Command command, Charset charset) throws ProcessException {
+        Optional<String> damaged = Stream.concat(
+                        command.words().stream(),
+                        command.environment().entrySet().stream()
+                                .map(ArgumentEncoding::assignment)
+                                // of this process's own, such as HOME, that it could not read either
+                                .filter(text -> text.indexOf(LOST) < 0))
+                .filter(text -> !charset.newEncoder().canEncode(text))
+                .findFirst();
+        if (damaged.isPresent()) {
+            throw new ProcessException("'" + damaged.get() + "' cannot be handed to a program, because the encoding of"
+                    + " this locale is " + charset + ", expected UTF-8: set LC_ALL=C.UTF-8");
+        }
+    }
+
+    private static String assignment(Map.Entry<String, String> variable) {
+        return variable.getKey() + "=" + variable.getValue();
+    }
+
+    private static Charset charset() {
+        return Runtime.version().feature() < BY_LOCALE
+                ? Charset.defaultCharset()
+                : Charset.forName(System.getProperty("sun.jnu.encoding", "UTF-8"));
+    }
+}

@@ -1,0 +1,107 @@
+package dev.postage.report.process;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+
+/**
+ * A process and every process it started, directly or not, as far as they were seen while it ran: once a parent has
+ * ended, its children can no longer be found through it. Threads: any.
+ */
+final class ProcessTree {
+    private static final long GRACE_MS = 3_000;
+    private static final long AFTER_KILL_MS = 2_000;
+
+    private final Process process;
+    private final ProcessHandle root;
+    private final OrphanKiller guard;
+    private final Set<ProcessHandle> descendants = new LinkedHashSet<>();
+
+    private ProcessTree(Process process, OrphanKiller guard) {
+        this.process = process;
+        this.root = process.toHandle();
+        this.guard = guard;
+        guard.watch(List.of(root));
+    }
+
+    /**
+     * Starts a process, which the caller must {@link #end}.
+     *
+     * @param guard kills the tree if this process is killed first
+     * @throws ProcessException if it cannot be started
+     */
+    static ProcessTree start(Command command, OrphanKiller guard) throws ProcessException {
+        try {
+            ArgumentEncoding.requireEncodable(command);
+            return new ProcessTree(command.builder().start(), guard);
+        } catch (ProcessException e) {
+            guard.close();
+            throw e;
+        } catch (IOException | OutOfMemoryError e) {
+            // OutOfMemoryError means that the system refuses another thread
+            guard.close();
+            throw new ProcessException(
+                    "could not start " + command.words().get(0) + " in " + command.directory() + ": " + e.getMessage());
+        }
+    }
+
+    Process process() {
+        return process;
+    }
+
+    /** Looks for processes started since the last look. */
+    synchronized void findDescendants() {
+        Descendants.of(root).forEach(descendants::add);
+        for (ProcessHandle seen : List.copyOf(descendants)) {
+            Descendants.of(seen).forEach(descendants::add);
+        }
+        descendants.removeIf(seen -> !seen.isAlive());
+        guard.watch(all());
+    }
+
+    /** Asks all of them to end (SIGTERM), and ends (SIGKILL) what is left after three seconds. */
+    void end() {
+        findDescendants();
+        List<ProcessHandle> all = all();
+        all.forEach(ProcessHandle::destroy);
+        if (!ended(all, GRACE_MS)) {
+            // a process asked to end may have started another one meanwhile
+            findDescendants();
+            all = all();
+            all.forEach(ProcessHandle::destroyForcibly);
+            ended(all, AFTER_KILL_MS);
+        }
+        release();
+    }
+
+    private synchronized void release() {
+        guard.close();
+    }
+
+    private synchronized List<ProcessHandle> all() {
+        List<ProcessHandle> all = new ArrayList<>();
+        all.add(root);
+        all.addAll(descendants);
+        return all;
+    }
+
+    private static boolean ended(List<ProcessHandle> processes, long limitMs) {
+        CompletableFuture<?>[] exits =
+                processes.stream().map(ProcessHandle::onExit).toArray(CompletableFuture<?>[]::new);
+        try {
+            CompletableFuture.allOf(exits).get(limitMs, TimeUnit.MILLISECONDS);
+            return true;
+        } catch (TimeoutException | ExecutionException e) {
+            return false;
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return false;
+        }
+    }
+}

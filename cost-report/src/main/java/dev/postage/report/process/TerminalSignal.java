@@ -1,0 +1,27 @@
+package dev.postage.report.process;
+
+import java.util.Set;
+
+/**
+ * A signal that ends a child and this process as well. Ctrl-C reaches every process of the terminal, and a child may have
+ * died of it before this process has begun to end: that is no failure of the child.
+ */
+final class TerminalSignal {
+    /** Of a program that was ended by SIGHUP, SIGINT or SIGTERM. */
+    private static final Set<Integer> EXIT_CODES = Set.of(128 + 1, 128 + 2, 128 + 15);
+
+    private static final long LIMIT_MS = 2_000;
+
+    private TerminalSignal() {}
+
+    /**
+     * Returns when the child ended for a reason of its own, which for a signal takes two seconds to know.
+     *
+     * @throws InterruptedException when this process is being ended too
+     */
+    static void await(int exitCode) throws InterruptedException {
+        if (EXIT_CODES.contains(exitCode)) {
+            Thread.sleep(LIMIT_MS);
+        }
+    }
+}

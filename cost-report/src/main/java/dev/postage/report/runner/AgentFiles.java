@@ -1,0 +1,52 @@
+package dev.postage.report.runner;
+
+import dev.postage.report.launch.LaunchException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/**
+ * The files the agent writes and reads in the runs of one runner.
+ *
+ * @param counts what was counted in the run that has just ended
+ * @param instrumented the classes the first run of a measurement has woven; the longer ones of the same scenario take them from
+ *     there
+ */
+record AgentFiles(Path counts, Path instrumented) {
+
+    static AgentFiles in(Path folder) {
+        return new AgentFiles(folder.resolve("counts"), folder.resolve("woven"));
+    }
+
+    /** Where the agent logs the program's contacts with the outside world. */
+    Path contacts() {
+        return counts.resolveSibling("contacts");
+    }
+
+    /**
+     * Removes what a run must not find that weaves every class itself.
+     *
+     * @throws LaunchException when a file cannot be removed
+     */
+    void deleteInstrumented() throws LaunchException {
+        delete(instrumented);
+    }
+
+    /**
+     * Removes what was counted and logged.
+     *
+     * @throws LaunchException when the file cannot be removed
+     */
+    void deleteCounts() throws LaunchException {
+        delete(counts);
+        delete(contacts());
+    }
+
+    private static void delete(Path file) throws LaunchException {
+        try {
+            Files.deleteIfExists(file);
+        } catch (IOException e) {
+            throw new LaunchException("the file " + file + " cannot be removed: " + e.getMessage());
+        }
+    }
+}

@@ -1,0 +1,50 @@
+package dev.postage.report.runner;
+
+import dev.postage.report.classpath.ClassPath;
+import dev.postage.report.hints.MethodNameHint;
+import dev.postage.report.launch.Program;
+import dev.postage.report.launch.ScenarioPlan;
+import dev.postage.report.runs.RunException;
+
+/** Says why the counts of a run cannot be used, with what is known of how it was started. */
+final class UnusableCountsHint {
+    private UnusableCountsHint() {}
+
+    /** @param inputHint what the program got, since one whose input ends at once does no work and ends well */
+    static String why(RunException e, ScenarioPlan plan, Program program, String inputHint) {
+        return switch (e.reason()) {
+            case WRONG_DELIVERIES -> ofDeliveries(e, plan, program, inputHint);
+            case ZERO_COUNTS -> plan.inside().isEmpty() ? e.getMessage() : ofInside(e, plan, program);
+            default -> e.getMessage();
+        };
+    }
+
+    private static String ofDeliveries(RunException e, ScenarioPlan plan, Program program, String inputHint) {
+        if (plan.isTest()) {
+            return "the test method did not run exactly once for each message. Check that no other code calls it, and that it"
+                    + " does not end the JVM";
+        }
+        String general = e.getMessage() + inputHint;
+        return e.neverEntered()
+                ? new MethodNameHint(ClassPath.of(program.words(), program.directory()))
+                        .of("delivery", plan.deliveryPoints())
+                        .orElse(general)
+                : general;
+    }
+
+    private static String ofInside(RunException e, ScenarioPlan plan, Program program) {
+        String methods = String.join(", ", plan.inside());
+        if (!e.neverEntered()) {
+            return e.getMessage() + "; only what runs below " + methods + " is counted";
+        }
+        return new MethodNameHint(ClassPath.of(program.words(), program.directory()))
+                .of("inside", plan.inside())
+                .orElse(
+                        plan.isTest()
+                                ? "the test never calls " + methods + ". Correct inside in @MessageCost, and name"
+                                        + " the class that declares the method that runs"
+                                : "no call of " + methods
+                                        + " found, expected one in each run: name the class that declares it, with its"
+                                        + " package, and let each run handle enough for it to be called, as with --at 10,100,200");
+    }
+}

@@ -1,0 +1,56 @@
+package dev.postage.report.runner.fingerprint;
+
+import dev.postage.report.jvm.JvmEnvironment;
+import dev.postage.report.launch.Program;
+import dev.postage.report.runs.Fingerprint;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * What a program can see of the place it runs in, and what cannot be fixed: taking it away would change what the program
+ * does. It is the same in all JVMs of a measurement. A baseline may be from another place, and is public at times: so it
+ * holds digests and no names.
+ */
+final class HostConditions {
+    private static final Path HOST = Path.of("/proc/sys/kernel/hostname");
+
+    private HostConditions() {}
+
+    /**
+     * The entries of the fingerprint.
+     *
+     * @param program that runs there
+     * @param environment of this process
+     */
+    static SortedMap<String, String> of(Program program, Map<String, String> environment) {
+        SortedMap<String, String> entries = new TreeMap<>();
+        SortedMap<String, String> seen = JvmEnvironment.cleared(environment);
+        put(entries, "host", host());
+        put(entries, "user", System.getProperty("user.name", ""));
+        put(entries, "home", System.getProperty("user.home", "") + ":" + seen.getOrDefault("HOME", ""));
+        put(entries, "folder", program.directory().toAbsolutePath().normalize().toString());
+        put(entries, "path", seen.getOrDefault("PATH", seen.getOrDefault("Path", "")));
+        put(entries, "temporary", seen.getOrDefault("TMPDIR", seen.getOrDefault("TEMP", "")));
+        return entries;
+    }
+
+    private static void put(Map<String, String> entries, String what, String value) {
+        entries.put(Fingerprint.PLACE + what, ShortDigest.of(value));
+    }
+
+    private static String host() {
+        try {
+            return Files.isReadable(HOST)
+                    ? Files.readString(HOST)
+                    : InetAddress.getLocalHost().getHostName();
+        } catch (IOException e) {
+            // a machine without a name is one as well
+            return "";
+        }
+    }
+}

@@ -1,0 +1,57 @@
+package dev.postage.report.runner.fingerprint;
+
+import dev.postage.report.launch.Inputs;
+import dev.postage.report.launch.Program;
+import dev.postage.report.launch.ScenarioPlan;
+import dev.postage.report.runs.Fingerprint;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/**
+ * What a program was given beside its words, as a condition of its numbers. Baselines are public at times: they hold names and
+ * digests, and nothing at all of a value that was set where the command ran, which may be a password.
+ */
+final class InputConditions {
+    private InputConditions() {}
+
+    /**
+     * The entries of the fingerprint; none for a program that got nothing.
+     *
+     * @param program with its placeholders, so that runs of any number of deliveries have the same
+     * @throws IOException when the file behind standard input cannot be read
+     */
+    static SortedMap<String, String> of(Program program) throws IOException {
+        TreeMap<String, String> entries = new TreeMap<>();
+        Inputs inputs = program.inputs();
+        if (!inputs.variables().isEmpty()) {
+            entries.put(
+                    Fingerprint.INPUT + "environment",
+                    inputs.variables().entrySet().stream()
+                            .map(variable -> variable.getKey()
+                                    + variable.getValue()
+                                            .map(value -> "=" + ShortDigest.of(value))
+                                            .orElse(""))
+                            .collect(Collectors.joining(" ")));
+        }
+        if (inputs.standardInput().isPresent()) {
+            entries.put(
+                    Fingerprint.INPUT + "standard",
+                    content(program.directory(), inputs.standardInput().get()));
+        }
+        return entries;
+    }
+
+    private static String content(Path directory, String name) throws IOException {
+        if (name.contains(ScenarioPlan.DELIVERIES)) {
+            return "a file for each run";
+        }
+        try (InputStream file = Files.newInputStream(directory.resolve(name))) {
+            return ShortDigest.of(file);
+        }
+    }
+}

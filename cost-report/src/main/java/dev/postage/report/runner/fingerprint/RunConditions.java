@@ -1,0 +1,117 @@
+package dev.postage.report.runner.fingerprint;
+
+import dev.postage.report.classcache.PatchedJdk;
+import dev.postage.report.launch.ChildJvm;
+import dev.postage.report.launch.Clock;
+import dev.postage.report.launch.JvmCommands;
+import dev.postage.report.launch.Program;
+import dev.postage.report.launch.ScenarioPlan;
+import dev.postage.report.runs.Fingerprint;
+import dev.postage.report.runs.Glob;
+import dev.postage.report.runs.Run;
+import java.io.IOException;
+import java.util.List;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Adds to what the agent knows of a run's conditions what only the starting side knows. */
+public final class RunConditions {
+    /** The agent's entry for the JVM's flags. */
+    private static final String FLAGS = "jvm.flags";
+
+    /** The agent's entry for the words that load other agents. */
+    private static final String AGENTS = "other.agents.arguments";
+
+    /** The folders of an absolute path, which are other ones on another machine or in another run. */
+    private static final Pattern FOLDERS =
+            Pattern.compile("(?<=[=:,;])(?:/(?:[^=:,; ]*/)?|[A-Za-z]:\\\\(?:[^=:,; ]*\\\\)?)");
+
+    /** The names of all intrinsics are some 6,000 characters: a list is told by its length and its hash. */
+    private static final Pattern INTRINSICS = Pattern.compile("(-XX:DisableIntrinsic=)(\\S{80,})");
+
+    private static final String OWN_BASE = Fingerprint.REAL_CLOCK + "because the program replaces classes of java.base";
+
+    private RunConditions() {}
+
+    /**
+     * The run with the digest of its class path, with what of it is counted, in which unit, and with flags that are the
+     * same for every number of deliveries.
+     *
+     * @param jvm it ran in
+     * @param plan with the program's placeholders
+     * @param filled the program as it ran
+     * @param base what the JVM started with, in a folder of another name each time
+     * @throws IOException when the class path or the standard input cannot be read, and when bodies were counted that a compiler may have replaced
+     */
+    public static Run added(
+            Run run, ChildJvm jvm, ScenarioPlan plan, Program filled, PatchedJdk base, String classPathDigest)
+            throws IOException {
+        List<String> intrinsics = JvmCommands.intrinsics(jvm);
+        TreeMap<String, String> entries =
+                new TreeMap<>(ExecutionMode.entries(run.fingerprint().entries(), intrinsics));
+        if (ExecutionMode.unitBroken(run.fingerprint().entries(), intrinsics)) {
+            throw new IOException("the VM says it ran with a compiler or with intrinsics that its command line does not"
+                    + " show, expected what the command line says: put flags of the JIT there and into no file");
+        }
+        entries.put(Fingerprint.PROGRAM + "classPath", classPathDigest);
+        entries.put(Fingerprint.PACKAGES, OwnPackages.of(plan));
+        entries.putAll(InputConditions.of(plan.program()));
+        // fewer threads or classes give lower numbers, which are no improvement
+        entries.put(
+                Fingerprint.THREADS,
+                plan.threads().isByDeliveries()
+                        ? Fingerprint.DELIVERING
+                        : patterns(plan.threads().globs().stream().map(Glob::pattern)));
+        if (!plan.inside().isEmpty()) {
+            entries.put(
+                    Fingerprint.INSIDE,
+                    patterns(plan.inside().stream()) + (plan.follows() ? " and the tasks they hand over" : ""));
+        }
+        if (plan.clock() == Clock.WORK) {
+            entries.put(
+                    Fingerprint.CLOCK, base.hasWorkClock(filled) ? plan.clock().word() : OWN_BASE);
+        }
+        entries.put("counted.without", patterns(plan.excluded().stream()));
+        InheritedOptions inherited = new InheritedOptions(plan.inheritedOptions());
+        entries.putAll(inherited.entries(run.fingerprint()));
+        String flags = run.fingerprint().entries().get(FLAGS);
+        if (flags != null) {
+            String same = JvmCommands.withoutHugePages(inherited.removedFromFlags(flags))
+                    .replace(base.folder().toString(), "pinned");
+            entries.put(FLAGS, shortened(unfilled(same, plan.program().words(), filled.words())));
+        }
+        String agents = run.fingerprint().entries().get(AGENTS);
+        if (agents != null) {
+            String same =
+                    unfilled(inherited.removedFromAgents(agents), plan.program().words(), filled.words());
+            entries.put(AGENTS, FOLDERS.matcher(same).replaceAll(""));
+        }
+        entries.putAll(HostConditions.of(filled, jvm.environment()));
+        return run.withFingerprint(entries);
+    }
+
+    private static String patterns(Stream<String> patterns) {
+        return patterns.sorted().collect(Collectors.joining(" "));
+    }
+
+    private static String unfilled(String flags, List<String> template, List<String> filled) {
+        String result = flags;
+        for (int i = 0; i < template.size(); i++) {
+            if (!template.get(i).equals(filled.get(i)) && filled.get(i).startsWith("-")) {
+                result = result.replace(filled.get(i), template.get(i));
+            }
+        }
+        return result;
+    }
+
+    private static String shortened(String flags) {
+        Matcher list = INTRINSICS.matcher(flags);
+        return list.replaceAll(found -> {
+            String names = found.group(2);
+            return found.group(1) + names.split(",", -1).length + "-names-" + Integer.toHexString(names.hashCode());
+        });
+    }
+}

@@ -1,0 +1,124 @@
+package dev.postage.report.launch;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.postage.agent.flags.MeasuredJvmFlags;
+import dev.postage.report.jvm.JvmEnvironment;
+import dev.postage.report.process.Command;
+import dev.postage.report.process.ProcessResult;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+final class MeasuredJvmFlagsTest {
+    private final Cleanup cleanup = new Cleanup();
+
+    @AfterEach
+    void endEverything() {
+        cleanup.close();
+    }
+
+    @ParameterizedTest
+    @EnumSource(Mode.class)
+    void isAcceptedByThisJava(Mode mode) throws Exception {
+        accepted(mode, JavaHome.choose(Optional.of(Path.of(System.getProperty("java.home"))), Map.of()));
+    }
+
+    @ParameterizedTest
+    @EnumSource(Mode.class)
+    void isAcceptedByJava25(Mode mode) throws Exception {
+        accepted(mode, java25());
+    }
+
+    private static JavaHome java25() throws LaunchException {
+        Optional<Path> home = Java25.find();
+        Assumptions.assumeTrue(home.isPresent(), Java25.ABSENT);
+        return JavaHome.choose(home, Map.of());
+    }
+
+    private void accepted(Mode mode, JavaHome java) throws Exception {
+        Assumptions.assumeTrue(mode.exactOn(java), "no list of intrinsics is known for Java " + java.feature());
+        List<String> words = new ArrayList<>(List.of(java.executable().toString()));
+        MeasuredJvmFlags.of(mode.flags(java), List.of()).forEach(flag -> words.add(flag.word()));
+        words.addAll(HugePages.here().words());
+        words.add("-version");
+        assertThat(printed(words)).contains("\"" + java.feature() + ".").doesNotContain("warning");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "-XX:+UseParallelGC",
+                "-XX:TieredStopAtLevel=4",
+                "-XX:-TieredCompilation",
+                "-XX:CompilationMode=high-only",
+                "-XX:CICompilerCount=2",
+                "-Xmx16m",
+                "-Xmx1000000000",
+                "-XX:MaxHeapSize=16777216",
+                "-Xms1500m",
+                "-Xmx3G"
+            })
+    void aProgramsOwnFlagIsAcceptedBesideThem(String own) throws Exception {
+        JavaHome java = JavaHome.choose(Optional.of(Path.of(System.getProperty("java.home"))), Map.of());
+        List<String> words = new ArrayList<>(List.of(java.executable().toString()));
+        MeasuredJvmFlags.of(Mode.FAST.flags(java), List.of(own)).forEach(flag -> words.add(flag.word()));
+        words.addAll(HugePages.here().words());
+        words.addAll(List.of(own, "-version"));
+        assertThat(printed(words)).contains("\"" + java.feature() + ".").doesNotContain("rror", "arning");
+        assertThat(MeasuredJvmFlags.of(Mode.FAST.flags(java), List.of("-Xss1m")))
+                .isEqualTo(MeasuredJvmFlags.of(Mode.FAST.flags(java), List.of()));
+    }
+
+    @Test
+    void aCacheOfClassesIsAcceptedBesideThem() throws Exception {
+        JavaHome java = java25();
+        List<String> words = new ArrayList<>(List.of(java.executable().toString()));
+        String own = "-XX:AOTCache=" + Path.of("no", "such.cache");
+        MeasuredJvmFlags.of(Mode.FAST.flags(java), List.of(own)).forEach(flag -> words.add(flag.word()));
+        words.addAll(List.of(own, "-version"));
+        assertThat(printed(words)).contains("\"" + java.feature() + ".").doesNotContain("cannot be used");
+    }
+
+    @Test
+    void identityHashCodesAreTheSameInEveryRun() throws Exception {
+        JavaHome java = JavaHome.choose(Optional.of(Path.of(System.getProperty("java.home"))), Map.of());
+        List<String> words = new ArrayList<>(List.of(java.executable().toString()));
+        MeasuredJvmFlags.of(Mode.XINT.flags(java), List.of()).forEach(flag -> words.add(flag.word()));
+        words.addAll(List.of("-cp", TestPrograms.classes().toString(), HashCodes.class.getName()));
+        String first = printed(words);
+        assertThat(first).hasLineCount(3);
+        for (int i = 0; i < 6; i++) {
+            assertThat(printed(words)).isEqualTo(first);
+        }
+    }
+
+    /** Prints identity hash codes of two threads. */
+    static final class HashCodes {
+        private HashCodes() {}
+
+        public static void main(String[] arguments) throws InterruptedException {
+            System.out.println(System.identityHashCode(new Object()));
+            Thread other = new Thread(() -> System.out.println(System.identityHashCode(new Object())));
+            other.start();
+            other.join();
+            System.out.println(System.identityHashCode(new Object()));
+        }
+    }
+
+    private String printed(List<String> words) throws Exception {
+        Command command = new Command(words, JvmEnvironment.cleared(System.getenv()), Path.of(""));
+        ProcessResult result = Processes.run(command, Processes.discarding(), Duration.ofMinutes(1), cleanup);
+        assertThat(result.exitCode()).as(() -> "output of " + words).hasValue(0);
+        return String.join("\n", result.lastLines());
+    }
+}

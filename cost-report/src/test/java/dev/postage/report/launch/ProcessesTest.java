@@ -1,0 +1,137 @@
+package dev.postage.report.launch;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.postage.report.broker.RunningBroker;
+import dev.postage.report.launch.programs.Obedient;
+import dev.postage.report.process.ProcessException;
+import dev.postage.report.process.ServiceProcess;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.assertj.core.api.InstanceOfAssertFactories;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+final class ProcessesTest {
+    private static final Duration LONG = Duration.ofMinutes(1);
+    private static final Duration SHORT = Duration.ofMillis(300);
+
+    private final Cleanup cleanup = new Cleanup();
+
+    @AfterEach
+    void endEverything() {
+        cleanup.close();
+    }
+
+    private ServiceProcess start(Duration limit, String... arguments) throws LaunchException, InterruptedException {
+        return Processes.service("the broker", TestPrograms.command(Obedient.class, arguments), limit, cleanup);
+    }
+
+    @Test
+    void takesOrdersUntilItIsStopped() throws Exception {
+        ServiceProcess service = start(LONG, "ready amqp://127.0.0.1:1/");
+        assertThat(service.greeting()).isEqualTo("amqp://127.0.0.1:1/");
+        service.request("fill queue 10", "fill a queue", LONG);
+        service.request("delete queue", "delete a queue", LONG);
+        assertThat(service.failure()).isEmpty();
+        service.close();
+        assertThat(service.failure().orElseThrow())
+                .hasMessageStartingWith("the broker ended with exit code 0")
+                .extracting(ProcessException::lastLines, InstanceOfAssertFactories.list(String.class))
+                .endsWith("stopped as asked");
+    }
+
+    /** A broker may have to be downloaded through a proxy. */
+    @Test
+    void getsWhatLeadsToTheNetworkAndToCaches() throws Exception {
+        Map<String, String> environment =
+                Map.of("http_proxy", "http://127.0.0.1:1", "NO_PROXY", "a", "XDG_CACHE_HOME", "/c", "SECRET", "b");
+        JavaHome java = JavaHome.choose(Optional.empty(), Map.of());
+        Program program = new Program(
+                List.of("-cp", TestPrograms.classes().toString(), Obedient.class.getName(), "environment"),
+                Path.of(""));
+        ServiceProcess service = new PlainJvm(java, environment, Path.of("/tmp"))
+                .client("the feeder", program, RunningBroker.at("unused"), cleanup);
+        assertThat(service.greeting().split(" "))
+                .contains("http_proxy", "NO_PROXY", "XDG_CACHE_HOME")
+                .doesNotContain("SECRET");
+    }
+
+    @Test
+    void saysWhyItCouldNotStart() {
+        assertThatThrownBy(() -> start(LONG, "refuse"))
+                .isInstanceOf(LaunchException.class)
+                .hasMessage("the broker could not get ready: the password is wrong: correct the address");
+    }
+
+    @Test
+    void saysThatItDiedBeforeItWasReady() {
+        assertThatThrownBy(() -> start(LONG, "die"))
+                .isInstanceOf(LaunchException.class)
+                .hasMessageStartingWith("the broker ended with exit code 7 while it was asked to get ready")
+                .extracting(
+                        failure -> ((LaunchException) failure).lastLines(),
+                        InstanceOfAssertFactories.list(String.class))
+                .containsExactly("something about a port");
+    }
+
+    @Test
+    void givesUpOnOneThatIsNotReadyInTime() {
+        assertThatThrownBy(() -> start(SHORT, "sleep"))
+                .isInstanceOf(LaunchException.class)
+                .hasMessageStartingWith("the broker did not get ready within 0.3 s");
+        assertThat(ProcessHandle.current().descendants().filter(ProcessesTest::isObedient))
+                .isEmpty();
+    }
+
+    private static boolean isObedient(ProcessHandle process) {
+        return process.info()
+                .commandLine()
+                .filter(line -> line.contains("Obedient"))
+                .isPresent();
+    }
+
+    @Test
+    void saysThatAnOrderWasRefused() throws Exception {
+        ServiceProcess service = start(LONG, "ready");
+        assertThatThrownBy(() -> service.request("refuse", "fill a queue", LONG))
+                .isInstanceOf(ProcessException.class)
+                .hasMessage("the broker could not fill a queue: the queue is taken: choose another name");
+    }
+
+    @Test
+    void saysThatItDiedWhileItHadAnOrder() throws Exception {
+        ServiceProcess service = start(LONG, "ready");
+        assertThatThrownBy(() -> service.request("die", "fill a queue", LONG))
+                .isInstanceOf(ProcessException.class)
+                .hasMessageStartingWith("the broker ended with exit code 9 while it was asked to fill a queue");
+    }
+
+    @Test
+    void givesUpOnAnOrderThatIsNotAnswered() throws Exception {
+        ServiceProcess service = start(LONG, "ready");
+        assertThatThrownBy(() -> service.request("ignore", "fill a queue", SHORT))
+                .isInstanceOf(ProcessException.class)
+                .hasMessageStartingWith("the broker did not fill a queue within 0.3 s");
+    }
+
+    @Test
+    void aLateAnswerIsNotTakenForThatOfALaterOrder() throws Exception {
+        ServiceProcess service = start(LONG, "ready");
+        assertThatThrownBy(() -> service.request("late", "fill a queue", SHORT)).isInstanceOf(ProcessException.class);
+        assertThatThrownBy(() -> service.request("refuse", "delete a queue", LONG))
+                .isInstanceOf(ProcessException.class)
+                .hasMessage("the broker could not delete a queue: the queue is taken: choose another name");
+    }
+
+    @Test
+    void closingTheCleanupStopsAService() throws Exception {
+        ServiceProcess service = start(LONG, "ready");
+        cleanup.close();
+        assertThat(service.failure().orElseThrow()).hasMessageStartingWith("the broker ended with exit code 0");
+    }
+}
