@@ -1,6 +1,6 @@
 package dev.postage.agent;
 
-import dev.postage.agent.boot.PostageCounters;
+import dev.postage.agent.boot.PostageAttachedAgents;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
@@ -98,7 +98,7 @@ final class AgentClassGuard implements ClassFileTransformer {
             // loaded before this transformer was there: what another agent has added can't be taken away any more
             return null;
         }
-        if (alone && PostageCounters.attachedAgents().length == 0) {
+        if (alone && PostageAttachedAgents.mainClasses().length == 0) {
             return null;
         }
         try (InputStream original = loader.getResourceAsStream(name.concat(CLASS))) {

@@ -56,13 +56,13 @@ final class AgentHooks extends PostageHooks {
     }
 
     @Override
-    protected byte[] hidden(ClassLoader loader, Class<?> lookupClass, String name, byte[] bytes) {
+    protected byte[] instrumentHidden(ClassLoader loader, Class<?> lookupClass, String name, byte[] bytes) {
         byte[] woven = transformer.woven(name.replace('.', '/'), Optional.ofNullable(loader), bytes, true);
         return woven == null ? bytes : woven;
     }
 
     @Override
-    protected void order(Object[] methods) {
+    protected void sortMethods(Object[] methods) {
         MethodOrder.sort(methods);
     }
 
@@ -113,7 +113,7 @@ final class AgentHooks extends PostageHooks {
     }
 
     @Override
-    protected boolean clonesByObject(Class<?> from) {
+    protected boolean usesObjectClone(Class<?> from) {
         Cloning known = clones.get(from.getName());
         if (known == null || known.type != from) {
             known = new Cloning(from, !overridesClone(from));

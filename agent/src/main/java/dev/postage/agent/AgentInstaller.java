@@ -1,9 +1,10 @@
 package dev.postage.agent;
 
 import dev.postage.agent.boot.PostageClock;
-import dev.postage.agent.boot.PostageCounters;
 import dev.postage.agent.boot.PostageDeliveries;
 import dev.postage.agent.boot.PostageInside;
+import dev.postage.agent.boot.PostageJdkHooks;
+import dev.postage.agent.boot.PostagePathTracker;
 import dev.postage.agent.boot.PostageTasks;
 import dev.postage.agent.boot.PostageThreads;
 import dev.postage.agent.boot.PostageTree;
@@ -46,7 +47,7 @@ final class AgentInstaller {
     static void start(AgentOptions options, Instrumentation instrumentation)
             throws ReflectiveOperationException, IOException {
         PostageTree.on = options.tree();
-        PostageTree.ofPoints = options.apart();
+        PostagePathTracker.startsAtPoints = options.apart();
         PostageTasks.follows = options.follows();
         PostageInside.on = !options.inside().isEmpty();
         PostageClock.on = options.timed();
@@ -86,7 +87,7 @@ final class AgentInstaller {
         PostageDeliveries.marked = !options.apart()
                 || options.expected() > 0
                 || !options.deliveries().isEmpty();
-        PostageCounters.ordered = options.pinned();
+        PostageJdkHooks.sortsMethods = options.pinned();
         PostageThreads.use(new AgentHooks(
                 instrumentation,
                 allocated,

@@ -18,6 +18,9 @@ final class BootClasses {
         "PostageThread",
         "PostageTreeNode",
         "PostageTree",
+        "PostagePathBudget",
+        "PostageOverflowPaths",
+        "PostagePathTracker",
         "PostageHooks",
         "PostageLock",
         "PostagePages",
@@ -45,14 +48,23 @@ final class BootClasses {
         "PostageCallMatch",
         "PostageCallMatcher",
         "PostageMethodCalls",
+        "PostageLayout",
         "PostageCounters",
+        "PostageAllocations",
+        "PostageJdkHooks",
+        "PostageAttachedAgents",
         "PostageLoaders"
+    };
+
+    /** Instrumented code may first call these on any thread and at any stack depth, where initializing a class can fail. */
+    private static final String[] INITIALIZED_EARLY = {
+        "PostageCounters", "PostageAllocations", "PostagePaths", "PostageJdkHooks", "PostageAttachedAgents"
     };
 
     private BootClasses() {}
 
     /** Defines the classes; to be called before any class that mentions them is linked. */
-    static void define(Instrumentation instrumentation) throws IOException, IllegalAccessException {
+    static void define(Instrumentation instrumentation) throws IOException, ReflectiveOperationException {
         open(instrumentation, Object.class, "java.lang");
         open(instrumentation, Object.class, "jdk.internal.misc");
         MethodHandles.Lookup lookup = MethodHandles.privateLookupIn(Object.class, MethodHandles.lookup());
@@ -63,6 +75,9 @@ final class BootClasses {
                 }
                 lookup.defineClass(in.readAllBytes());
             }
+        }
+        for (String name : INITIALIZED_EARLY) {
+            Class.forName("java.lang." + name, true, null);
         }
     }
 

@@ -147,7 +147,7 @@ public final class PostageDeliveries {
                 if (PostageClock.on) {
                     first();
                 }
-                PostageTree.deliveriesBegin();
+                PostagePathBudget.deliveriesBegin();
                 mark(1, 1);
             }
         }

@@ -20,7 +20,7 @@ public final class PostageExecution {
     /** The path that the thread was on, and how many methods beyond paths it was inside of. */
     PostageTreeNode path;
 
-    int outside;
+    int overflowDepth;
 
     public PostageExecution(Object point, PostageExecution around) {
         this.point = point;

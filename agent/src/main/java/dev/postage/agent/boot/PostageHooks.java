@@ -1,16 +1,16 @@
 package dev.postage.agent.boot;
 
-/** What the counters ask of the agent proper; rare events only, each entered with counting {@linkplain PostageCounters#mute muted}. */
+/** What the counters ask of the agent proper; rare events only, each entered with counting {@linkplain PostageThreads#mute muted}. */
 public abstract class PostageHooks {
     /**
      * Weaves a hidden class before the VM defines it.
      *
      * @return the woven bytes, or {@code bytes} itself when the class cannot be counted
      */
-    protected abstract byte[] hidden(ClassLoader loader, Class<?> lookupClass, String name, byte[] bytes);
+    protected abstract byte[] instrumentHidden(ClassLoader loader, Class<?> lookupClass, String name, byte[] bytes);
 
     /** Puts the methods of a class, an array the VM has just made, into an order of their own. */
-    protected abstract void order(Object[] methods);
+    protected abstract void sortMethods(Object[] methods);
 
     /**
      * Reads all threads' counters.
@@ -48,7 +48,7 @@ public abstract class PostageHooks {
     protected abstract void completes(PostageSuspendCall call, boolean thrown);
 
     /** Whether {@code clone()} called on an instance of the class, looked up from that class upwards, is {@code Object.clone}. */
-    protected abstract boolean clonesByObject(Class<?> from);
+    protected abstract boolean usesObjectClone(Class<?> from);
 
     /** Uses up identity hash codes until the next one follows a round number. */
     protected abstract void useUpNumbers();

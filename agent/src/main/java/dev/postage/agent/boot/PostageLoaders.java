@@ -12,6 +12,8 @@ public final class PostageLoaders {
     /** What woven code names. */
     private static final Class<?>[] COUNTERS = {
         PostageCounters.class,
+        PostageAllocations.class,
+        PostagePaths.class,
         PostageThreads.class,
         PostageThread.class,
         PostageDeliveries.class,

@@ -132,8 +132,11 @@ public final class PostagePages {
     /** Empty counters for a thread. */
     static PostageThread counters(Thread thread) {
         PostageThread state = new PostageThread(thread, new long[PostageTree.on ? 0 : slots.length][]);
-        state.agentBytes = PostageThreads.stateBytes + PostageCounters.arrayBytes(state.counts.length, 1);
-        state.tree = PostageTree.on ? new PostageTree(state) : null;
+        state.agentBytes = PostageThreads.stateBytes + PostageLayout.arrayBytes(state.counts.length, 1);
+        if (PostageTree.on) {
+            state.tree = new PostageTree(state);
+            state.paths = new PostagePathTracker(state.tree);
+        }
         return state;
     }
 
@@ -156,7 +159,7 @@ public final class PostagePages {
     @DontInline
     static long[] open(PostageThread state, int classNumber) {
         long[] page = new long[slots[classNumber]];
-        state.agentBytes += PostageCounters.arrayBytes(page.length, 11);
+        state.agentBytes += PostageLayout.arrayBytes(page.length, 11);
         Thread self = Thread.currentThread();
         try {
             PostageLock.TABLES.acquire();

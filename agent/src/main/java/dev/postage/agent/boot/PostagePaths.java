@@ -1,127 +1,72 @@
 package dev.postage.agent.boot;
 
+import jdk.internal.vm.annotation.DontInline;
+
 /**
- * What instrumented code calls where counters are kept by call path, through {@link PostageCounters}. A method gets its
- * counters when it is entered, and hands them over whenever something is to be counted or the thread's way has changed.
+ * What instrumented methods call on entry and exit when counting by call path. A method gets the counters of its path
+ * from {@link #enter} and passes them back to identify itself. Nothing here is inlined, because it would be compiled
+ * again with every instrumented method.
  */
-final class PostagePaths {
-    /** Takes what is counted while the agent works; nobody reads it. The first place stays 0 and tells it apart. */
-    private static long[] unread = new long[64];
+public final class PostagePaths {
+    /** Absorbs what muted threads count. Its first element stays 0, which no path of a method has as its index. */
+    private static long[] discarded = new long[64];
 
     private PostagePaths() {}
 
-    static long[] enter(PostageThread state, int classNumber, int method, int slots) {
-        PostageTree tree = state.tree;
-        if (tree == null) {
-            return unread(slots);
+    /**
+     * Moves the current thread to the path of a method that is being entered.
+     *
+     * @param method the method's first slot in the page of its class
+     * @param slots how many slots the method needs
+     * @return the counters of that path, with the method's slots starting at index 1
+     */
+    @DontInline
+    public static long[] enter(int classNumber, int method, int slots) {
+        PostagePathTracker paths = PostageThreads.current().paths;
+        if (paths == null) {
+            return discarded(slots);
         }
-        PostageTreeNode callee = tree.current.recent;
+        PostageTreeNode callee = paths.current.recent;
         if (callee == null || callee.method != method || callee.classNumber != classNumber) {
-            callee = tree.called(classNumber, method, slots);
+            callee = paths.callee(classNumber, method, slots);
         }
-        tree.current = callee;
+        paths.current = callee;
         return callee.counts;
     }
 
-    private static long[] unread(int slots) {
-        long[] counts = unread;
+    private static long[] discarded(int slots) {
+        long[] counts = discarded;
         if (slots >= counts.length) {
             counts = new long[slots * 2];
-            unread = counts;
+            discarded = counts;
         }
         return counts;
     }
 
-    /** The method with these counters ends, by return or by exception. */
-    static void leave(long[] counts) {
+    /** Called when the method with these counters returns or throws. */
+    @DontInline
+    public static void leave(long[] counts) {
         if (counts[0] == 0) {
             return;
         }
-        PostageTree tree = PostageThreads.current().tree;
-        if (tree == null) {
+        PostagePathTracker paths = PostageThreads.current().paths;
+        if (paths == null) {
             return;
         }
-        PostageTreeNode callee = tree.current;
+        PostageTreeNode callee = paths.current;
         if (callee.counts == counts && counts[0] > 0) {
-            tree.current = callee.caller;
+            paths.current = callee.caller;
         } else {
-            tree.returned(counts);
+            paths.returned(counts);
         }
     }
 
-    /** The method with these counters has caught an exception and goes on. */
-    static void caught(long[] counts) {
-        PostageTree tree = counts[0] == 0 ? null : PostageThreads.current().tree;
-        if (tree != null && tree.current.counts != counts) {
-            tree.caught(counts);
-        }
-    }
-
-    /** Counts one object or array whose class only the run knows, for the method and for the class below it. */
-    static void instance(Object made, long[] counts, int slot) {
-        if (made == null || counts[0] == 0) {
-            return;
-        }
-        PostageTree tree = PostageThreads.current().tree;
-        if (tree == null) {
-            return;
-        }
-        PostageType type = PostageTypes.of(made);
-        long bytes = type.bytesOf(made);
-        counts[slot]++;
-        counts[slot + 1] += bytes;
-        long[] below = tree.made(counts, type.number);
-        below[1]++;
-        below[2] += bytes;
-    }
-
-    /** Counts a new array made by reflection with all the arrays in it. */
-    static void instances(Object made, long[] counts, int slot) {
-        instance(made, counts, slot);
-        if (made instanceof Object[] parts) {
-            for (int i = 0; i < parts.length; i++) {
-                instances(parts[i], counts, slot);
-            }
-        }
-    }
-
-    /** Counts one object or array whose class is known. */
-    static void object(Object made, long[] counts, int slot) {
-        if (made != null) {
-            counts[slot]++;
-            counts[slot + 1] += PostageCounters.size(made);
-        }
-    }
-
-    /** The same unless it is one that was there before. */
-    static void objectUnless(Object made, Object given, long[] counts, int slot) {
-        if (made != given) {
-            object(made, counts, slot);
-        }
-    }
-
-    /** Counts a new array of several dimensions with all the arrays in it. */
-    static void arrays(Object made, long[] counts, int slot) {
-        object(made, counts, slot);
-        if (made instanceof Object[] parts) {
-            for (int i = 0; i < parts.length; i++) {
-                arrays(parts[i], counts, slot);
-            }
-        }
-    }
-
-    /** Counts what a call of {@code clone} is about to allocate, unless a class of the program overrides it and counts itself. */
-    static void cloning(Object original, Class<?> from, long[] counts, int slot) {
-        if (PostageCounters.clones(original, from)) {
-            instance(original, counts, slot);
-        }
-    }
-
-    /** The same for code that has no constants for classes. */
-    static void cloning(Object original, String from, long[] counts, int slot) {
-        Class<?> found = PostageCounters.classOf(original, from);
-        if (found != null) {
-            cloning(original, found, counts, slot);
+    /** Called when the method with these counters has caught an exception. */
+    @DontInline
+    public static void caught(long[] counts) {
+        PostagePathTracker paths = counts[0] == 0 ? null : PostageThreads.current().paths;
+        if (paths != null && paths.current.counts != counts) {
+            paths.caught(counts);
         }
     }
 }

@@ -17,6 +17,9 @@ public final class PostageThread {
     /** Counters by call path, where they are kept so; else null, as it is where the agent works. */
     public PostageTree tree;
 
+    /** The thread's position in that tree; null if there is no tree. */
+    public PostagePathTracker paths;
+
     /** Bytes that {@code ThreadMXBean} had attributed to the thread before counting began. */
     public long allocatedBefore;
 

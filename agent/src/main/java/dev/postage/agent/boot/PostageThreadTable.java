@@ -70,7 +70,7 @@ final class PostageThreadTable {
 
     private static void put(PostageThread state) {
         if (PostagePages.fit(state.proper())) {
-            state.proper().agentBytes += PostageCounters.arrayBytes(state.proper().counts.length, 1);
+            state.proper().agentBytes += PostageLayout.arrayBytes(state.proper().counts.length, 1);
         }
         long id = idOf(state.thread);
         if (id == 0) {
@@ -93,15 +93,15 @@ final class PostageThreadTable {
             System.arraycopy(used, 0, numbers, 0, used.length);
             table = larger;
             used = numbers;
-            paying.agentBytes += PostageCounters.arrayBytes(larger.length, 1);
-            paying.agentBytes += PostageCounters.arrayBytes(larger.length, 10);
+            paying.agentBytes += PostageLayout.arrayBytes(larger.length, 1);
+            paying.agentBytes += PostageLayout.arrayBytes(larger.length, 10);
         }
         if (table[chunk] == null && spare != null) {
             table[chunk] = spare;
             spare = null;
         } else if (table[chunk] == null) {
             table[chunk] = new PostageThread[CHUNK];
-            paying.agentBytes += PostageCounters.arrayBytes(CHUNK, 1);
+            paying.agentBytes += PostageLayout.arrayBytes(CHUNK, 1);
         }
         return table[chunk];
     }

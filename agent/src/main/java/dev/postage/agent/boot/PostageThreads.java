@@ -43,7 +43,7 @@ public final class PostageThreads {
     public static void begin(Thread[] threads, long[] allocated) {
         PostageThreadTable.clear();
         PostageEndedThreads.clear();
-        PostageTree.begin();
+        PostagePathBudget.reset();
         PostageThread own = null;
         for (int i = 0; i < threads.length; i++) {
             PostageThread state = PostagePages.counters(threads[i]);

@@ -1,228 +1,92 @@
 package dev.postage.agent.boot;
 
 /**
- * The call paths of one thread, each with its counters. Only that thread writes them; marks read them from outside without
- * locks, which is exact for threads that are at rest.
+ * A call tree with counters in each node: that of one thread, or the sum of several. Only one thread writes to it.
+ * Snapshots read it without locking, which is exact as long as that thread is idle.
  *
- * <p>Paths have a longest length, and all threads together a greatest number of them. What is called beyond is counted by
- * method alone, below a path of its own, so that sums stay what they are. So is what runs outside of delivery points, where
- * these are told apart.
+ * @see PostagePathTracker
  */
 public final class PostageTree {
-    /** Stands for a class at the begin of the paths that are not told apart. */
+    /** The class number of the node whose children are the {@linkplain PostageOverflowPaths overflow paths}. */
     public static final int LIMIT_REACHED = -1;
 
-    /** How many methods a path may have; recursion goes deeper, and would cost memory for each step. */
-    static final int LONGEST = 3_000;
-
-    /** How many paths all threads may have: with marks and names each takes some 500 bytes of the heap in the end. */
-    private static final int MOST = 1_000_000;
-
-    /** How many more there may be once deliveries have begun: a large program's start must not use up what they need. */
-    private static final int MORE_FOR_DELIVERIES = 200_000;
-
-    /** Whether counters are kept by call path; to be set before anything is counted. */
+    /** Whether threads count by call path; to be set before anything is counted. */
     public static boolean on;
-
-    /** Whether paths begin with delivery points; to be set before anything is counted. */
-    public static boolean ofPoints;
 
     /** Size of a {@link PostageTreeNode} in bytes, without its counters. */
     public static long nodeBytes;
 
-    /** Size of a {@link PostageTree} in bytes, without what it refers to. */
+    /** Size in bytes of the {@link #parts} that each thread needs. */
     public static long treeBytes;
 
-    private static int made;
-    private static int most = MOST;
-    private static boolean delivering;
-
-    /** Each path behind the one it goes on from; longer than there are paths. */
+    /** The nodes, each after its parent; the root is the first. Only the first {@link #number} elements are used. */
     public PostageTreeNode[] nodes = new PostageTreeNode[32];
 
-    /** How many paths there are. */
+    /** The number of nodes. */
     public volatile int number;
 
-    /** How many of them count for the greatest number. */
+    /** How many of the nodes were taken from the {@link PostagePathBudget}. */
     private int reserved;
 
-    /** The path that the thread is on. */
-    PostageTreeNode current;
-
-    /** Pays for what is allocated; null when the agent does, at work. */
+    /** The thread whose agent overhead includes this tree's memory; null for a sum. */
     private final PostageThread owner;
-
-    /** Where methods are counted that were called beyond the limits; null before there are any. */
-    private PostageTreeNode beyond;
-
-    /** The same methods by their hash codes, with free places between them: there are thousands, called in any order. */
-    private PostageTreeNode[] outsiders = new PostageTreeNode[0];
-
-    private int outsiderNumber;
-
-    /** How many of them the thread is inside of; one more outside of delivery points, where these begin paths. */
-    private int outside;
-
-    /** The lowest that this can be. */
-    private int leastOutside;
-
-    /** Whether paths have been told apart again since deliveries began. */
-    private boolean resumed;
-
-    /** The path from which the first of them was called. */
-    private PostageTreeNode inside;
 
     PostageTree(PostageThread owner) {
         this.owner = owner;
-        pay(treeBytes + PostageCounters.arrayBytes(nodes.length, 1));
-        current = add(null, 0, 0, 0);
-        if (ofPoints && owner != null) {
-            inside = current;
-            leastOutside = 1;
-            outside = 1;
-        }
+        chargeToAgent(treeBytes + PostageLayout.arrayBytes(nodes.length, 1));
+        add(null, 0, 0, 0);
     }
 
-    /** The thread enters a delivery point and is inside of no other. */
-    public void beginsPoint(PostageExecution point) {
-        point.path = current;
-        point.outside = outside;
-        current = nodes[0];
-        leastOutside = 0;
-        outside = 0;
-    }
-
-    /** It leaves it. */
-    public void endsPoint(PostageExecution point) {
-        current = point.path;
-        inside = nodes[0];
-        leastOutside = 1;
-        outside = point.outside;
-    }
-
-    /** Forgets how many paths there are: those so far are none of the program's. */
-    static void begin() {
-        change(-made);
-    }
-
-    /** The first delivery begins. */
-    static void deliveriesBegin() {
-        most = MOST + MORE_FOR_DELIVERIES;
-        delivering = true;
-    }
-
-    /** An empty sum of trees. */
+    /** Returns an empty tree to which others can be added. */
     public static PostageTree sum() {
         return new PostageTree(null);
     }
 
-    /** The path on which the method is that the current one calls, for the first time or after another one. */
-    PostageTreeNode called(int classNumber, int method, int slots) {
-        if (outside > 0 && !resumes()) {
-            return calledOutside(classNumber, method, slots);
+    /** Returns a sample of each object that a thread needs for counting by path, other than nodes and arrays. */
+    public static Object[] parts() {
+        PostageTree tree = sum();
+        return new Object[] {tree, new PostagePathTracker(tree), new PostageOverflowPaths(tree)};
+    }
+
+    /** Returns the index of a node in the {@link #nodes} of its tree. */
+    public static int numberOf(PostageTreeNode path) {
+        long number = path.counts[0];
+        return (int) (number < 0 ? -number : number);
+    }
+
+    /** Adds the tree of a thread that has ended. If memory runs out, no counter has changed. */
+    public void add(PostageTree ended) {
+        int before = number;
+        PostageTreeNode[] targets = new PostageTreeNode[ended.number];
+        targets[0] = nodes[0];
+        for (int i = 1; i < targets.length; i++) {
+            PostageTreeNode path = ended.nodes[i];
+            PostageTreeNode caller = targets[numberOf(path.caller)];
+            targets[i] = path(caller, path.classNumber, path.method, path.counts.length - 1);
         }
-        PostageTreeNode callee = find(current, classNumber, method);
-        if (callee == null) {
-            if (current.depth >= LONGEST || !reserve()) {
-                return calledOutside(classNumber, method, slots);
-            }
-            callee = add(current, classNumber, method, slots);
+        for (int i = 1; i < targets.length; i++) {
+            add(ended.nodes[i].counts, targets[i].counts);
         }
-        current.recent = callee;
-        return callee;
+        PostagePathBudget.change(number - before - ended.reserved);
+    }
+
+    private static void add(long[] more, long[] counts) {
+        for (int k = 1; k < more.length; k++) {
+            counts[k] += more[k];
+        }
+    }
+
+    /** Returns the child of a node for a method, adding it if necessary. Ignores the budget, so it is for sums only. */
+    public PostageTreeNode path(PostageTreeNode from, int classNumber, int method, int slots) {
+        PostageTreeNode existing = find(from, classNumber, method);
+        return existing == null ? add(from, classNumber, method, slots) : existing;
     }
 
     /**
-     * A thread whose start was beyond the limits may never leave the methods that it was inside of when deliveries began, so
-     * what they call from then on begins paths of its own.
+     * Returns the child of a node for a method, or null. The search starts at the most recent child, because methods
+     * tend to be called in the same order as before.
      */
-    private boolean resumes() {
-        if (!delivering || resumed || ofPoints) {
-            return false;
-        }
-        resumed = true;
-        outside = 0;
-        current = nodes[0];
-        return true;
-    }
-
-    private PostageTreeNode calledOutside(int classNumber, int method, int slots) {
-        PostageTreeNode callee = outsider(classNumber, method);
-        if (callee == null) {
-            callee = addOutsider(classNumber, method, slots);
-        }
-        if (outside == 0) {
-            inside = current;
-        }
-        outside++;
-        return callee;
-    }
-
-    /**
-     * The counters of a class whose objects a method makes: a path of its own, on which nothing runs.
-     *
-     * @param counts the method's
-     */
-    long[] made(long[] counts, int classNumber) {
-        PostageTreeNode maker = current.counts == counts ? current : counts[0] < 0 ? null : at(counts);
-        if (maker == null || counts[0] < 0) {
-            return madeOutside(classNumber).counts;
-        }
-        PostageTreeNode below = find(maker, classNumber, 0);
-        if (below == null) {
-            below = reserve() ? add(maker, classNumber, 0, 2) : madeOutside(classNumber);
-        }
-        return below.counts;
-    }
-
-    private PostageTreeNode madeOutside(int classNumber) {
-        PostageTreeNode below = outsider(classNumber, 0);
-        return below == null ? addOutsider(classNumber, 0, 2) : below;
-    }
-
-    private PostageTreeNode addOutsider(int classNumber, int method, int slots) {
-        if (beyond == null) {
-            beyond = add(nodes[0], LIMIT_REACHED, 0, 0);
-        }
-        PostageTreeNode callee = add(beyond, classNumber, method, slots);
-        callee.counts[0] = -callee.counts[0];
-        keepOutsider(callee);
-        return callee;
-    }
-
-    private PostageTreeNode outsider(int classNumber, int method) {
-        if (outsiders.length == 0) {
-            return null;
-        }
-        int place = place(outsiders, classNumber, method);
-        return outsiders[place];
-    }
-
-    private void keepOutsider(PostageTreeNode callee) {
-        if (++outsiderNumber * 2 > outsiders.length) {
-            PostageTreeNode[] larger = new PostageTreeNode[outsiders.length == 0 ? 1024 : outsiders.length * 2];
-            pay(PostageCounters.arrayBytes(larger.length, 1));
-            for (int i = 0; i < outsiders.length; i++) {
-                if (outsiders[i] != null) {
-                    larger[place(larger, outsiders[i].classNumber, outsiders[i].method)] = outsiders[i];
-                }
-            }
-            outsiders = larger;
-        }
-        outsiders[place(outsiders, callee.classNumber, callee.method)] = callee;
-    }
-
-    /** Where the method is, or the free place for it; the length is a power of two. */
-    private static int place(PostageTreeNode[] table, int classNumber, int method) {
-        int place = (classNumber * 0x9E3779B9 + method * 31) >>> 7 & table.length - 1;
-        while (table[place] != null && (table[place].method != method || table[place].classNumber != classNumber)) {
-            place = place + 1 & table.length - 1;
-        }
-        return place;
-    }
-
-    /** Among what a path has called; the search begins with the last one, behind which stands what was called next before. */
-    private static PostageTreeNode find(PostageTreeNode caller, int classNumber, int method) {
+    static PostageTreeNode find(PostageTreeNode caller, int classNumber, int method) {
         PostageTreeNode last = caller.recent;
         if (last == null) {
             return null;
@@ -237,18 +101,35 @@ public final class PostageTree {
         return null;
     }
 
-    private PostageTreeNode add(PostageTreeNode caller, int classNumber, int method, int slots) {
-        int place = number;
-        if (place == nodes.length) {
-            PostageTreeNode[] larger = new PostageTreeNode[place * 2];
-            System.arraycopy(nodes, 0, larger, 0, place);
-            pay(PostageCounters.arrayBytes(larger.length, 1));
+    /**
+     * Returns the node with these counters, which must not be those of an overflow path. The result is null if they
+     * belong to another tree, as they do in a method that was entered before counting began.
+     */
+    PostageTreeNode nodeOf(long[] counts) {
+        PostageTreeNode found = counts[0] < number ? nodes[(int) counts[0]] : null;
+        return found != null && found.counts == counts ? found : null;
+    }
+
+    /** Takes one node from the budget; returns false if that is used up. */
+    boolean reserve() {
+        boolean granted = PostagePathBudget.change(1);
+        reserved += granted ? 1 : 0;
+        return granted;
+    }
+
+    /** Adds a child to a node, or the root if {@code caller} is null. */
+    PostageTreeNode add(PostageTreeNode caller, int classNumber, int method, int slots) {
+        int index = number;
+        if (index == nodes.length) {
+            PostageTreeNode[] larger = new PostageTreeNode[index * 2];
+            System.arraycopy(nodes, 0, larger, 0, index);
+            chargeToAgent(PostageLayout.arrayBytes(larger.length, 1));
             nodes = larger;
         }
         PostageTreeNode callee = new PostageTreeNode(caller, classNumber, method, new long[slots + 1]);
-        pay(nodeBytes + PostageCounters.arrayBytes(slots + 1, 11));
-        // from here on nothing is called, for which there might be no room on the stack
-        callee.counts[0] = place;
+        chargeToAgent(nodeBytes + PostageLayout.arrayBytes(slots + 1, 11));
+        // no calls from here on: a stack overflow would leave the node half linked
+        callee.counts[0] = index;
         callee.next = callee;
         if (caller != null) {
             if (caller.recent != null) {
@@ -257,99 +138,15 @@ public final class PostageTree {
             }
             caller.recent = callee;
         }
-        nodes[place] = callee;
-        number = place + 1;
+        nodes[index] = callee;
+        number = index + 1;
         return callee;
     }
 
-    private void pay(long bytes) {
+    /** Records memory that was allocated for this tree, so that it is not attributed to the program. */
+    void chargeToAgent(long bytes) {
         if (owner != null) {
             owner.agentBytes += bytes;
         }
-    }
-
-    private boolean reserve() {
-        boolean room = change(1);
-        reserved += room ? 1 : 0;
-        return room;
-    }
-
-    /** Changes the number of paths of all threads, unless there would be too many. */
-    private static boolean change(int paths) {
-        Thread self = Thread.currentThread();
-        try {
-            PostageLock.TABLES.acquire();
-            boolean room = paths <= 0 || made + paths <= most;
-            made += room ? paths : 0;
-            return room;
-        } finally {
-            if (PostageLock.TABLES.holder == self) {
-                PostageLock.TABLES.holder = null;
-            }
-        }
-    }
-
-    /** A method has ended that is not the one the thread seemed to be in: others have ended without telling. */
-    void returned(long[] counts) {
-        if (counts[0] < 0) {
-            if (outside > leastOutside && --outside == 0) {
-                current = inside;
-            }
-            return;
-        }
-        PostageTreeNode ended = at(counts);
-        if (ended != null) {
-            outside = leastOutside;
-            current = ended.caller;
-        }
-    }
-
-    /** A method goes on after an exception: whatever it had called has ended. */
-    void caught(long[] counts) {
-        PostageTreeNode left = counts[0] < 0 ? null : at(counts);
-        if (left != null) {
-            outside = leastOutside;
-            current = left;
-        }
-    }
-
-    /** The path with these counters; null when it is of another tree, as where a method was entered before counting began. */
-    private PostageTreeNode at(long[] counts) {
-        PostageTreeNode found = counts[0] < number ? nodes[(int) counts[0]] : null;
-        return found != null && found.counts == counts ? found : null;
-    }
-
-    /** Adds the paths of a thread that has ended: all of them, or nothing to any count when memory is at its end. */
-    public void add(PostageTree ended) {
-        int before = number;
-        PostageTreeNode[] places = new PostageTreeNode[ended.number];
-        places[0] = nodes[0];
-        for (int i = 1; i < places.length; i++) {
-            PostageTreeNode path = ended.nodes[i];
-            PostageTreeNode caller = places[numberOf(path.caller)];
-            places[i] = path(caller, path.classNumber, path.method, path.counts.length - 1);
-        }
-        for (int i = 1; i < places.length; i++) {
-            add(ended.nodes[i].counts, places[i].counts);
-        }
-        change(number - before - ended.reserved);
-    }
-
-    /** The path that goes on from one of this tree with a method, made where there is none; for sums. */
-    public PostageTreeNode path(PostageTreeNode from, int classNumber, int method, int slots) {
-        PostageTreeNode there = find(from, classNumber, method);
-        return there == null ? add(from, classNumber, method, slots) : there;
-    }
-
-    private static void add(long[] more, long[] counts) {
-        for (int k = 1; k < more.length; k++) {
-            counts[k] += more[k];
-        }
-    }
-
-    /** The place of a path among the {@link #nodes} of its tree. */
-    public static int numberOf(PostageTreeNode path) {
-        long number = path.counts[0];
-        return (int) (number < 0 ? -number : number);
     }
 }

@@ -25,6 +25,6 @@ final class PostageType {
 
     /** The size of an object of this class. */
     long bytesOf(Object made) {
-        return bytes == 0 ? PostageCounters.size(made) : bytes;
+        return bytes == 0 ? PostageLayout.size(made) : bytes;
     }
 }

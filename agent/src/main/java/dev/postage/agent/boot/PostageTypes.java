@@ -8,9 +8,12 @@ import jdk.internal.misc.Unsafe;
  * thread a page of two slots: objects and bytes. Classes are found by where the VM keeps them, which every object says: their
  * identity hash codes would be missing from those that the program's objects get.
  */
-final class PostageTypes {
+public final class PostageTypes {
     private static final Unsafe UNSAFE = Unsafe.getUnsafe();
     private static final int MIX = 0x9E3779B9;
+
+    /** Whether {@code Reference.get} is instrumented, as it is in JDK updates where a native method does its work. */
+    public static boolean referenceGetIsCounted;
 
     /** An open hash table, its length a power of two, at most half full. Entries are only ever added to it. */
     private static PostageType[] table = new PostageType[512];
@@ -38,8 +41,8 @@ final class PostageTypes {
     }
 
     /** An array's first element tells how long headers are: the class is behind 8 bytes, or in the upper 22 bits of them. */
-    static int hash(Object made) {
-        boolean compact = PostageCounters.arrayBase[8] < 16;
+static int hash(Object made) {
+boolean compact = PostageLayout.arrayBase[8] < 16;
         int place = compact ? UNSAFE.getInt(made, 4L) >>> 10 : UNSAFE.getInt(made, 8L);
         int hash = place * MIX;
         return hash ^ hash >>> 15;
@@ -58,7 +61,7 @@ final class PostageTypes {
 
     /** In some updates of the JDK the method that reads a reference is counted like any other. */
     private static boolean is(PostageType known, Class<?> type) {
-        if (!PostageCounters.referencesCount) {
+        if (!PostageTypes.referenceGetIsCounted) {
             return known.type.get() == type;
         }
         PostageThreads.silence();

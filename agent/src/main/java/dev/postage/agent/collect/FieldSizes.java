@@ -1,6 +1,6 @@
 package dev.postage.agent.collect;
 
-import dev.postage.agent.boot.PostageCounters;
+import dev.postage.agent.boot.PostageLayout;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 
@@ -14,16 +14,15 @@ final class FieldSizes {
     /** Size in bytes. */
     static long of(Class<?> type) {
         // the length of an array is the first thing behind its headers
-        long end = PostageCounters.arrayBase[INTS] - (long) Integer.BYTES;
+        long end = PostageLayout.arrayBase[INTS] - (long) Integer.BYTES;
         for (Class<?> declaring = type; declaring != null; declaring = declaring.getSuperclass()) {
             for (Field field : declaring.getDeclaredFields()) {
                 if (!Modifier.isStatic(field.getModifiers())) {
-                    end = Math.max(
-                            end, PostageCounters.fieldOffset(declaring, field.getName()) + bytes(field.getType()));
+                    end = Math.max(end, PostageLayout.fieldOffset(declaring, field.getName()) + bytes(field.getType()));
                 }
             }
         }
-        return (end + PostageCounters.alignment - 1) & -PostageCounters.alignment;
+        return (end + PostageLayout.alignment - 1) & -PostageLayout.alignment;
     }
 
     private static int bytes(Class<?> field) {
@@ -36,6 +35,6 @@ final class FieldSizes {
         if (field == short.class || field == char.class) {
             return Short.BYTES;
         }
-        return field.isPrimitive() ? 1 : 1 << PostageCounters.arrayShift[REFERENCES];
+        return field.isPrimitive() ? 1 : 1 << PostageLayout.arrayShift[REFERENCES];
     }
 }

@@ -1,6 +1,6 @@
 package dev.postage.agent.collect;
 
-import dev.postage.agent.boot.PostageCounters;
+import dev.postage.agent.boot.PostageLayout;
 import dev.postage.agent.boot.PostageTasks;
 import java.lang.instrument.Instrumentation;
 import java.lang.management.ManagementFactory;
@@ -38,9 +38,9 @@ public final class Fingerprint {
     SortedMap<String, String> read() {
         SortedMap<String, String> entries = new TreeMap<>(properties);
         entries.put("agent.version", version());
-        entries.put("object.alignment", String.valueOf(PostageCounters.alignment));
-        entries.put("array.header", String.valueOf(PostageCounters.arrayBase[8]));
-        entries.put("reference.size", String.valueOf(1 << PostageCounters.arrayShift[1]));
+        entries.put("object.alignment", String.valueOf(PostageLayout.alignment));
+        entries.put("array.header", String.valueOf(PostageLayout.arrayBase[8]));
+        entries.put("reference.size", String.valueOf(1 << PostageLayout.arrayShift[1]));
         entries.put("pinned", pinned);
         entries.put("unit.counted", unit);
         if (PostageTasks.pending() > 0) {

@@ -61,7 +61,7 @@ public final class InvocationCosts {
         }
         PostageExecution execution = new PostageExecution(point, state.execution);
         if (state.tree != null && state.execution == null) {
-            state.tree.beginsPoint(execution);
+            state.paths.beginsPoint(execution);
         }
         if (isInside(state, point)) {
             state.execution = execution;
@@ -99,7 +99,7 @@ public final class InvocationCosts {
     public void leaves(PostageThread state, boolean thrown) {
         PostageExecution execution = state.execution;
         if (state.tree != null && execution.around == null) {
-            state.tree.endsPoint(execution);
+            state.paths.endsPoint(execution);
         }
         if (execution.counted != null) {
             long[] cost = counted(state);

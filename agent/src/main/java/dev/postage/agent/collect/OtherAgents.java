@@ -1,6 +1,6 @@
 package dev.postage.agent.collect;
 
-import dev.postage.agent.boot.PostageCounters;
+import dev.postage.agent.boot.PostageAttachedAgents;
 import java.io.File;
 import java.lang.instrument.Instrumentation;
 import java.net.URISyntaxException;
@@ -86,7 +86,7 @@ public final class OtherAgents {
     }
 
     private void attached(Instrumentation vm) {
-        Set<String> names = new HashSet<>(List.of(PostageCounters.attachedAgents()));
+        Set<String> names = new HashSet<>(List.of(PostageAttachedAgents.mainClasses()));
         if (names.isEmpty()) {
             return;
         }

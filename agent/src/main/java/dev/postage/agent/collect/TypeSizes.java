@@ -1,6 +1,6 @@
 package dev.postage.agent.collect;
 
-import dev.postage.agent.boot.PostageCounters;
+import dev.postage.agent.boot.PostageLayout;
 import dev.postage.agent.sites.SiteRegistry;
 import java.lang.instrument.Instrumentation;
 import java.util.HashMap;
@@ -58,7 +58,7 @@ final class TypeSizes {
 
     private static long size(Instrumentation vm, Class<?> type) throws InstantiationException {
         try {
-            return vm.getObjectSize(PostageCounters.instance(type));
+            return vm.getObjectSize(PostageLayout.blankInstance(type));
         } catch (LinkageError failed) {
             // its initialiser made some and failed then
             return FieldSizes.of(type);

@@ -1,8 +1,9 @@
 package dev.postage.agent.collect;
 
-import dev.postage.agent.boot.PostageCounters;
+import dev.postage.agent.boot.PostageLayout;
 import dev.postage.agent.boot.PostageThreads;
 import dev.postage.agent.boot.PostageTree;
+import dev.postage.agent.boot.PostageTypes;
 import java.lang.instrument.Instrumentation;
 import java.lang.ref.Reference;
 import java.lang.reflect.Array;
@@ -17,12 +18,13 @@ public final class VmLayout {
 
     /** Fills in what the counters need: every figure is the VM's answer about an object made for the question. */
     public static void measure(Instrumentation vm) {
-        PostageCounters.referencesCount = referencesCount();
-        PostageCounters.alignment = alignment(vm);
+        PostageTypes.referenceGetIsCounted = referencesCount();
+        PostageLayout.alignment = alignment(vm);
         PostageThreads.stateBytes = vm.getObjectSize(PostageThreads.current());
-        PostageTree tree = PostageTree.sum();
-        PostageTree.treeBytes = vm.getObjectSize(tree);
-        PostageTree.nodeBytes = vm.getObjectSize(tree.nodes[0]);
+        for (Object part : PostageTree.parts()) {
+            PostageTree.treeBytes += vm.getObjectSize(part);
+        }
+        PostageTree.nodeBytes = vm.getObjectSize(PostageTree.sum().nodes[0]);
         measure(vm, 1, Object.class);
         measure(vm, 4, boolean.class);
         measure(vm, 5, char.class);
@@ -53,9 +55,9 @@ public final class VmLayout {
         long large = size(vm, element, LARGE) - size(vm, element, 0);
         int shift = Long.SIZE - 1 - Long.numberOfLeadingZeros(large / LARGE);
         int fits = firstLarger(vm, element, 0) - 1;
-        PostageCounters.arrayShift[type] = shift;
+        PostageLayout.arrayShift[type] = shift;
         // the longest array that has the size of the empty one fills it to the end
-        PostageCounters.arrayBase[type] = (int) size(vm, element, 0) - (fits << shift);
+        PostageLayout.arrayBase[type] = (int) size(vm, element, 0) - (fits << shift);
     }
 
     private static int firstLarger(Instrumentation vm, Class<?> element, int length) {

@@ -12,6 +12,7 @@ import net.bytebuddy.jar.asm.Opcodes;
  */
 public final class AgentLaunchVisitor extends ClassVisitor {
     private static final String STARTER = "sun/instrument/InstrumentationImpl";
+    private static final String ATTACHED_AGENTS = "dev/postage/agent/boot/PostageAttachedAgents";
     private static final String START = "loadClassAndStartAgent";
     private static final String SHOW = "transform";
     private static final String MODULE = ")Ljava/lang/Module;";
@@ -74,7 +75,7 @@ public final class AgentLaunchVisitor extends ClassVisitor {
             mv.visitCode();
             mv.visitVarInsn(Opcodes.ALOAD, 1); // class
             mv.visitVarInsn(Opcodes.ALOAD, 2); // class, method
-            CounterCalls.call(mv, "agentStarts", "(Ljava/lang/String;Ljava/lang/String;)V"); // (empty)
+            CounterCalls.call(mv, ATTACHED_AGENTS, "agentStarts", "(Ljava/lang/String;Ljava/lang/String;)V"); // (empty)
         }
 
         @Override

@@ -27,8 +27,8 @@ final class CallPathEmitter {
     void enter() {
         mv.visitLdcInsn(CounterCalls.CLASS_NUMBER); // class
         CounterCalls.push(mv, plan.sites().methodStart()); // class, method
-        CounterCalls.push(mv, slots); // class, method, slots
-        CounterCalls.call(mv, "enter", "(III)[J"); // counters
+CounterCalls.push(mv, slots); // class, method, slots
+CounterCalls.call(mv, CounterCalls.PATHS, "enter", "(III)[J"); // counters
         mv.visitVarInsn(Opcodes.ASTORE, plan.pageLocal()); // (empty)
     }
 
@@ -68,18 +68,7 @@ final class CallPathEmitter {
 
     private void tell(String what) {
         mv.visitVarInsn(Opcodes.ALOAD, plan.pageLocal()); // counters
-        CounterCalls.call(mv, what, "([J)V"); // (empty)
-    }
-
-    /** Calls a helper with what it needs to find the counters. */
-    static void call(MethodVisitor mv, MethodPlan plan, String name, String before, int slot) {
-        if (plan.byPath()) {
-            mv.visitVarInsn(Opcodes.ALOAD, plan.pageLocal()); // ..., counters
-        } else {
-            mv.visitLdcInsn(CounterCalls.CLASS_NUMBER); // ..., class
-        }
-        CounterCalls.push(mv, slot); // ..., counters or class, slot
-        CounterCalls.call(mv, name, "(" + before + (plan.byPath() ? "[J" : "I") + "I)V");
+        CounterCalls.call(mv, CounterCalls.PATHS, what, "([J)V"); // (empty)
     }
 
     /** The first pass: finds handlers, and how many slots a method needs at most. */

@@ -13,6 +13,8 @@ final class CounterCalls {
     /** Keeps out what runs because there is an agent. */
     static final String FOR_AGENT = "dev/postage/agent/boot/PostageAgentOverhead";
 
+    static final String ALLOCATIONS = "dev/postage/agent/boot/PostageAllocations";
+    static final String PATHS = "dev/postage/agent/boot/PostagePaths";
     private static final String DELIVERIES = "dev/postage/agent/boot/PostageDeliveries";
     private static final String INSIDE = "dev/postage/agent/boot/PostageInside";
 
@@ -53,7 +55,7 @@ final class CounterCalls {
      */
     static void openPage(MethodVisitor mv, int pageLocal, boolean inlined) {
         mv.visitLdcInsn(CLASS_NUMBER); // class
-        call(mv, inlined ? "pageInlined" : "page", "(I)[J"); // page
+        call(mv, COUNTERS, inlined ? "pageInlined" : "page", "(I)[J"); // page
         mv.visitVarInsn(Opcodes.ASTORE, pageLocal); // (empty)
     }
 
@@ -96,20 +98,20 @@ final class CounterCalls {
         mv.visitVarInsn(Opcodes.ALOAD, pageLocal); // array, length, page
         push(mv, slot); // array, length, page, slot
         push(mv, type); // array, length, page, slot, type
-        call(mv, "array", "(I[JII)V"); // array
+        call(mv, ALLOCATIONS, "array", "(I[JII)V"); // array
     }
 
     /** Stack: ..., made -> ..., made; {@code helper} is {@code object} or {@code arrays}. */
     static void made(MethodVisitor mv, MethodPlan plan, String helper, int slot) {
         mv.visitInsn(Opcodes.DUP); // made, made
-        CallPathEmitter.call(mv, plan, helper, "Ljava/lang/Object;", slot); // made
+        allocation(mv, plan, helper, "Ljava/lang/Object;", slot); // made
     }
 
     /** Stack: ..., made -> ..., made; {@code given} is a local that may hold the same. */
     static void madeUnless(MethodVisitor mv, MethodPlan plan, int given, int slot) {
         mv.visitInsn(Opcodes.DUP); // made, made
         mv.visitVarInsn(Opcodes.ALOAD, given); // made, made, given
-        CallPathEmitter.call(mv, plan, "objectUnless", "Ljava/lang/Object;Ljava/lang/Object;", slot); // made
+        allocation(mv, plan, "objectUnless", "Ljava/lang/Object;Ljava/lang/Object;", slot); // made
     }
 
     /** Stack: ..., original, from -> ..., original; {@code from} is a class, its name or null. */
@@ -117,7 +119,7 @@ final class CounterCalls {
         mv.visitInsn(Opcodes.SWAP); // from, original
         mv.visitInsn(Opcodes.DUP_X1); // original, from, original
         mv.visitInsn(Opcodes.SWAP); // original, original, from
-        CallPathEmitter.call(mv, plan, "cloning", "Ljava/lang/Object;" + fromType, slot); // original
+        allocation(mv, plan, "cloning", "Ljava/lang/Object;" + fromType, slot); // original
     }
 
     /** Stack: ..., member -> ..., member. */
@@ -125,7 +127,7 @@ final class CounterCalls {
         mv.visitInsn(Opcodes.DUP); // member, member
         mv.visitVarInsn(Opcodes.ALOAD, pageLocal); // member, member, page
         push(mv, slot); // member, member, page, slot
-        call(mv, "linking", "(Ljava/lang/Object;[JI)V"); // member
+        call(mv, COUNTERS, "linking", "(Ljava/lang/Object;[JI)V"); // member
     }
 
     /** Stack: unchanged; a delivery point is entered, {@code method} being its first slot in the page of the class. */
@@ -187,7 +189,18 @@ final class CounterCalls {
         mv.visitMethodInsn(Opcodes.INVOKESTATIC, muting, "unmutes", "()V", false);
     }
 
-    static void call(MethodVisitor mv, String name, String descriptor) {
-        mv.visitMethodInsn(Opcodes.INVOKESTATIC, COUNTERS, name, descriptor, false);
+    /** Calls a method of {@code PostageAllocations} whose leading arguments are on the stack already. */
+    private static void allocation(MethodVisitor mv, MethodPlan plan, String name, String leading, int slot) {
+        if (plan.byPath()) {
+            mv.visitVarInsn(Opcodes.ALOAD, plan.pageLocal()); // ..., counters
+        } else {
+            mv.visitLdcInsn(CLASS_NUMBER); // ..., class
+        }
+        push(mv, slot); // ..., counters or class, slot
+        call(mv, ALLOCATIONS, name, "(" + leading + (plan.byPath() ? "[J" : "I") + "I)V");
+    }
+
+    static void call(MethodVisitor mv, String owner, String name, String descriptor) {
+        mv.visitMethodInsn(Opcodes.INVOKESTATIC, owner, name, descriptor, false);
     }
 }

@@ -52,7 +52,7 @@ final class IntrinsicCall {
     /** Stack: ..., builder -> ..., builder; a compiler that cannot tell who else knows the builder keeps all its calls. */
     static void before(MethodVisitor mv, int opcode, String owner, String name) {
         if (opcode == Opcodes.INVOKEVIRTUAL && name.equals("toString") && isBuilder(owner)) {
-            known(mv);
+            escape(mv);
         }
     }
 
@@ -70,7 +70,7 @@ final class IntrinsicCall {
         } else if (mayAllocate(owner, name)) {
             CounterCalls.madeUnless(mv, plan, GIVEN, plan.sites().measured(ARRAY));
         } else if (opcode == Opcodes.INVOKESTATIC && boxes(owner, name, descriptor)) {
-            known(mv);
+            escape(mv);
         } else if (name.equals("isCompileConstant") && owner.equals("java/lang/invoke/MethodHandleImpl")) {
             mv.visitInsn(Opcodes.POP); // (empty)
             mv.visitInsn(Opcodes.ICONST_0); // false
@@ -81,8 +81,8 @@ final class IntrinsicCall {
         return name.equals("valueOf") && BOXES.contains(owner) && !descriptor.startsWith("(Ljava");
     }
 
-    private static void known(MethodVisitor mv) {
+    private static void escape(MethodVisitor mv) {
         mv.visitInsn(Opcodes.DUP); // object, object
-        CounterCalls.call(mv, "known", "(Ljava/lang/Object;)V"); // object
+        CounterCalls.call(mv, CounterCalls.ALLOCATIONS, "escape", "(Ljava/lang/Object;)V"); // object
     }
 }

@@ -7,6 +7,7 @@ import net.bytebuddy.jar.asm.Type;
 
 /** The few methods in which the agent does more than count, nearly all of the JDK. */
 final class JdkHooks {
+    private static final String HOOKS = "dev/postage/agent/boot/PostageJdkHooks";
     private static final String LOADERS = "dev/postage/agent/boot/PostageLoaders";
 
     private static final String DEFINE_HIDDEN =
@@ -36,7 +37,11 @@ final class JdkHooks {
         mv.visitVarInsn(Opcodes.ALOAD, 3); // loader, lookup class, name
         mv.visitVarInsn(Opcodes.ALOAD, 4); // loader, lookup class, name, bytes
         mv.visitVarInsn(Opcodes.ILOAD, 7); // loader, lookup class, name, bytes, flags
-        CounterCalls.call(mv, "hidden", "(Ljava/lang/ClassLoader;Ljava/lang/Class;Ljava/lang/String;[BI)[B"); // bytes
+        CounterCalls.call(
+                mv,
+                HOOKS,
+                "instrumentHidden",
+                "(Ljava/lang/ClassLoader;Ljava/lang/Class;Ljava/lang/String;[BI)[B"); // bytes
         mv.visitVarInsn(Opcodes.ASTORE, 4); // (empty)
     }
 
@@ -50,7 +55,7 @@ final class JdkHooks {
     /** Stack: unchanged; the array in the method's second parameter is ordered. */
     static void orderMethods(MethodVisitor mv) {
         mv.visitVarInsn(Opcodes.ALOAD, 1); // methods
-        CounterCalls.call(mv, "order", "([Ljava/lang/Object;)V"); // (empty)
+        CounterCalls.call(mv, HOOKS, "sortMethods", "([Ljava/lang/Object;)V"); // (empty)
     }
 
     /** Whether the method is the one by which the VM asks a loader for a class, if its class is one of loaders. */
@@ -122,13 +127,18 @@ final class JdkHooks {
             size += parameter.getSize();
         }
         mv.visitVarInsn(Opcodes.LLOAD, size); // size
-        CounterCalls.call(mv, "stackSize", "(J)J"); // size
+        CounterCalls.call(mv, HOOKS, "stackSize", "(J)J"); // size
         mv.visitVarInsn(Opcodes.LSTORE, size); // (empty)
     }
 
     /** Whether the method is the one the VM calls as a thread's last. */
     static boolean endsThread(String className, String name, String descriptor) {
         return className.equals("java/lang/Thread") && name.equals("exit") && descriptor.equals("()V");
+    }
+
+    /** Stack: unchanged; collects the counters of the current thread, which is ending. */
+    static void threadEnds(MethodVisitor mv) {
+        CounterCalls.call(mv, HOOKS, "threadEnds", "()V");
     }
 
     /** Whether the method is the one a carrier calls for a virtual thread that has ended, from JDK 21 on. */
@@ -139,6 +149,6 @@ final class JdkHooks {
     /** Stack: unchanged; the counters of the thread, which is {@code this}, are taken over. */
     static void takeOverCounters(MethodVisitor mv) {
         mv.visitVarInsn(Opcodes.ALOAD, 0); // thread
-        CounterCalls.call(mv, "referencesCleared", "(Ljava/lang/Thread;)V"); // (empty)
+        CounterCalls.call(mv, HOOKS, "referencesCleared", "(Ljava/lang/Thread;)V"); // (empty)
     }
 }

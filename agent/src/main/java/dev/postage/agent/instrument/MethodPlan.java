@@ -285,7 +285,7 @@ final class MethodPlan {
     /** Emits the end of a thread, also where an exception leaves its last method, as when the heap is full. */
     void threadEnds(MethodVisitor mv) {
         if (JdkHooks.endsThread(context.className(), name, descriptor)) {
-            CounterCalls.call(mv, "threadEnds", "()V");
+            JdkHooks.threadEnds(mv);
         }
     }
 }

@@ -1,0 +1,82 @@
+package dev.postage.agent.boot;
+
+/** Callbacks from the few JDK methods in which the agent does more than count. */
+public final class PostageJdkHooks {
+    /** The flag of the same name in {@code MethodHandleNatives.Constants}. */
+    private static final int HIDDEN_CLASS = 0x2;
+
+    /** Instrumented methods have larger frames, both interpreted and compiled; this is the largest factor. */
+    private static final int STACK_FACTOR = 4;
+
+    /** Whether reflection returns methods in a fixed order; to be set before counting begins. */
+    public static boolean sortsMethods;
+
+    private PostageJdkHooks() {}
+
+    /**
+     * Instruments a hidden class that is about to be defined. Classes from {@code Lookup.defineClass} come this way too,
+     * but the JVM passes those to the transformer, so instrumenting them here would count them twice.
+     */
+    public static byte[] instrumentHidden(
+            ClassLoader loader, Class<?> lookupClass, String name, byte[] bytes, int flags) {
+        if (PostageThreads.hooks == null || (flags & HIDDEN_CLASS) == 0) {
+            return bytes;
+        }
+        PostageThread state = PostageThreads.mute();
+        try {
+            return PostageThreads.hooks.instrumentHidden(loader, lookupClass, name, bytes);
+        } finally {
+            PostageThreads.unmute(state);
+        }
+    }
+
+    /** Sorts the methods of a class before reflection returns them, if {@link #sortsMethods} is set. */
+    public static void sortMethods(Object[] methods) {
+        if (!sortsMethods || methods.length < 2) {
+            return;
+        }
+        PostageThread state = PostageThreads.mute();
+        try {
+            PostageThreads.hooks.sortMethods(methods);
+        } finally {
+            PostageThreads.unmute(state);
+        }
+    }
+
+    /** Scales a new thread's requested stack size, in bytes, for instrumented code. Leaves 0, the JVM's default, as it is. */
+    public static long stackSize(long requested) {
+        return requested <= 0 || requested > Long.MAX_VALUE / STACK_FACTOR ? requested : requested * STACK_FACTOR;
+    }
+
+    /** Collects the current thread's counters. This is the last thing a platform thread does. */
+    public static void threadEnds() {
+        if (PostageThreads.hooks == null) {
+            return;
+        }
+        collect(PostageThreads.mute().proper());
+    }
+
+    /** Collects the counters of a virtual thread that has ended. Runs on its carrier thread. */
+    public static void referencesCleared(Thread thread) {
+        if (PostageThreads.hooks == null || thread == Thread.currentThread()) {
+            return;
+        }
+        PostageThread carrier = PostageThreads.mute();
+        try {
+            PostageThread ended = PostageThreads.of(thread);
+            if (ended != null) {
+                collect(ended);
+            }
+        } finally {
+            PostageThreads.unmute(carrier);
+        }
+    }
+
+    private static void collect(PostageThread state) {
+        try {
+            PostageThreads.hooks.ends(state);
+        } finally {
+            PostageThreads.forget(state);
+        }
+    }
+}

@@ -1,0 +1,144 @@
+package dev.postage.agent.boot;
+
+/**
+ * Tracks which node of its {@link PostageTree} a thread is in, as methods are entered and left. Used by that thread only.
+ *
+ * <p>A call is counted in the {@linkplain PostageOverflowPaths overflow paths} if its path would be too long or the
+ * {@linkplain PostagePathBudget budget} is used up, and so is everything it calls.
+ */
+public final class PostagePathTracker {
+    /** The most methods on one path. Recursion can go deeper, and would cost memory for every level. */
+    private static final int MAX_DEPTH = 3_000;
+
+    /**
+     * Whether paths start at tests and listeners, with everything else in the overflow paths; to be set before anything
+     * is counted.
+     */
+    public static boolean startsAtPoints;
+
+    /** The node of the method that is running. */
+    PostageTreeNode current;
+
+    private final PostageTree tree;
+    private final PostageOverflowPaths overflow;
+
+    /** How many overflow calls are on the stack, plus {@link #minOverflowDepth}. */
+    private int overflowDepth;
+
+    /** 1 while paths start at tests and listeners and the thread is in none; otherwise 0. */
+    private int minOverflowDepth;
+
+    /** The node from which the outermost overflow call was made. */
+    private PostageTreeNode overflowCaller;
+
+    /** Whether the thread has already had its {@linkplain #restartAtRoot restart}. */
+    private boolean restarted;
+
+    PostagePathTracker(PostageTree tree) {
+        this.tree = tree;
+        this.overflow = new PostageOverflowPaths(tree);
+        current = tree.nodes[0];
+        if (startsAtPoints) {
+            overflowCaller = current;
+            minOverflowDepth = 1;
+            overflowDepth = 1;
+        }
+    }
+
+    /** Called when the thread enters its outermost test or listener, whose paths start at the root. */
+    public void beginsPoint(PostageExecution point) {
+        point.path = current;
+        point.overflowDepth = overflowDepth;
+        current = tree.nodes[0];
+        minOverflowDepth = 0;
+        overflowDepth = 0;
+    }
+
+    /** Called when the thread leaves that test or listener. */
+    public void endsPoint(PostageExecution point) {
+        current = point.path;
+        overflowCaller = tree.nodes[0];
+        minOverflowDepth = 1;
+        overflowDepth = point.overflowDepth;
+    }
+
+    /** Returns the node for a method that the current one calls. This is the slow path of {@link PostagePaths#enter}. */
+    PostageTreeNode callee(int classNumber, int method, int slots) {
+        if (overflowDepth > 0 && !restartAtRoot()) {
+            return overflowCallee(classNumber, method, slots);
+        }
+        PostageTreeNode callee = PostageTree.find(current, classNumber, method);
+        if (callee == null) {
+            if (current.depth >= MAX_DEPTH || !tree.reserve()) {
+                return overflowCallee(classNumber, method, slots);
+            }
+            callee = tree.add(current, classNumber, method, slots);
+        }
+        current.recent = callee;
+        return callee;
+    }
+
+    /**
+     * A thread that exceeded the limits during startup may never return from the methods it was in when deliveries
+     * began. So, once, the calls that it makes from there start new paths at the root.
+     */
+    private boolean restartAtRoot() {
+        if (!PostagePathBudget.delivering || restarted || startsAtPoints) {
+            return false;
+        }
+        restarted = true;
+        overflowDepth = 0;
+        current = tree.nodes[0];
+        return true;
+    }
+
+    private PostageTreeNode overflowCallee(int classNumber, int method, int slots) {
+        PostageTreeNode callee = overflow.node(classNumber, method, slots);
+        if (overflowDepth == 0) {
+            overflowCaller = current;
+        }
+        overflowDepth++;
+        return callee;
+    }
+
+    /**
+     * Returns the counters for the objects of one type that a method allocates. They are a leaf below the method.
+     *
+     * @param counts the method's counters
+     */
+    long[] typeCounters(long[] counts, int typeNumber) {
+        PostageTreeNode method = current.counts == counts ? current : counts[0] < 0 ? null : tree.nodeOf(counts);
+        if (method == null || counts[0] < 0) {
+            return overflow.node(typeNumber, 0, 2).counts;
+        }
+        PostageTreeNode leaf = PostageTree.find(method, typeNumber, 0);
+        if (leaf == null) {
+            leaf = tree.reserve() ? tree.add(method, typeNumber, 0, 2) : overflow.node(typeNumber, 0, 2);
+        }
+        return leaf.counts;
+    }
+
+    /** Handles the end of an overflow call, or of a method whose callees were unwound without calling {@code leave}. */
+    void returned(long[] counts) {
+        if (counts[0] < 0) {
+            if (overflowDepth > minOverflowDepth && --overflowDepth == 0) {
+                current = overflowCaller;
+            }
+            return;
+        }
+        PostageTreeNode ended = tree.nodeOf(counts);
+        if (ended != null) {
+            overflowDepth = minOverflowDepth;
+            current = ended.caller;
+        }
+    }
+
+    /** Moves back to a method that has caught an exception, since everything it called has ended. */
+    void caught(long[] counts) {
+        PostageTreeNode catcher = counts[0] < 0 ? null : tree.nodeOf(counts);
+        if (catcher != null) {
+            overflowDepth = minOverflowDepth;
+            current = catcher;
+        }
+    }
+}
