@@ -245,7 +245,7 @@
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>
           <execution>
-            <!-- libraries whose classes are woven and linked in a child JVM and never used -->
+            <!-- libraries whose classes are instrumented and linked in a child JVM and never used -->
             <id>libraries</id>
             <phase>generate-test-resources</phase>
             <goals>
@@ -440,6 +440,64 @@
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-dependency-plugin</artifactId>
             <executions>
+              <execution>
+                <!-- libraries that the agent supports and no other test needs, for LibrariesTest -->
+                <id>supported-libraries</id>
+                <phase>generate-test-resources</phase>
+                <goals>
+                  <goal>copy</goal>
+                </goals>
+                <configuration>
+                  <outputDirectory>${project.build.directory}/supported-libraries</outputDirectory>
+                  <artifactItems>
+                    <artifactItem>
+                      <groupId>org.springframework.amqp</groupId>
+                      <artifactId>spring-rabbit</artifactId>
+                      <version>4.2.0</version>
+                    </artifactItem>
+                    <artifactItem>
+                      <groupId>org.springframework.kafka</groupId>
+                      <artifactId>spring-kafka</artifactId>
+                      <version>3.3.10</version>
+                    </artifactItem>
+                    <artifactItem>
+                      <groupId>org.springframework</groupId>
+                      <artifactId>spring-jms</artifactId>
+                      <version>7.1.0</version>
+                    </artifactItem>
+                    <artifactItem>
+                      <groupId>io.awspring.cloud</groupId>
+                      <artifactId>spring-cloud-aws-sqs</artifactId>
+                      <version>3.4.0</version>
+                    </artifactItem>
+                    <artifactItem>
+                      <groupId>org.springframework.boot</groupId>
+                      <artifactId>spring-boot-autoconfigure</artifactId>
+                      <version>3.5.16</version>
+                    </artifactItem>
+                    <artifactItem>
+                      <groupId>org.springframework.boot</groupId>
+                      <artifactId>spring-boot-loader</artifactId>
+                      <version>3.5.16</version>
+                    </artifactItem>
+                    <artifactItem>
+                      <groupId>org.eclipse.microprofile.reactive.messaging</groupId>
+                      <artifactId>microprofile-reactive-messaging-api</artifactId>
+                      <version>3.0</version>
+                    </artifactItem>
+                    <artifactItem>
+                      <groupId>org.junit-pioneer</groupId>
+                      <artifactId>junit-pioneer</artifactId>
+                      <version>2.3.0</version>
+                    </artifactItem>
+                    <artifactItem>
+                      <groupId>org.testng</groupId>
+                      <artifactId>testng</artifactId>
+                      <version>7.11.0</version>
+                    </artifactItem>
+                  </artifactItems>
+                </configuration>
+              </execution>
               <execution>
                 <id>spock</id>
                 <phase>generate-test-resources</phase>

@@ -11,6 +11,7 @@ import dev.postage.agent.collect.InvocationCosts;
 import dev.postage.agent.collect.SnapshotRecorder;
 import dev.postage.agent.contact.ContactTracker;
 import dev.postage.agent.determinism.MethodOrder;
+import dev.postage.agent.library.Libraries;
 import java.lang.instrument.Instrumentation;
 import java.lang.reflect.Method;
 import java.time.Duration;
@@ -32,7 +33,7 @@ final class AgentHooks extends PostageHooks {
     private final RuntimeTypeRegistry types;
     private final Optional<ContactTracker> contacts;
     private final Thread main = Thread.currentThread();
-    private final HeapReserve forTheEnd = new HeapReserve();
+    private final HeapReserve exitReserve = new HeapReserve();
     /** By name: by class would give the class an identity hash code, and the program's objects other ones. */
     private volatile Map<String, Cloning> clones = new HashMap<>();
 
@@ -57,8 +58,8 @@ final class AgentHooks extends PostageHooks {
 
     @Override
     protected byte[] instrumentHidden(ClassLoader loader, Class<?> lookupClass, String name, byte[] bytes) {
-        byte[] woven = transformer.woven(name.replace('.', '/'), Optional.ofNullable(loader), bytes, true);
-        return woven == null ? bytes : woven;
+        byte[] instrumented = transformer.instrument(name.replace('.', '/'), Optional.ofNullable(loader), bytes, true);
+        return instrumented == null ? bytes : instrumented;
     }
 
     @Override
@@ -113,6 +114,21 @@ final class AgentHooks extends PostageHooks {
     }
 
     @Override
+    protected boolean isSuspendMarker(Object result) {
+        return Libraries.COROUTINES.isSuspendMarker(result);
+    }
+
+    @Override
+    protected boolean isFailure(Object result) {
+        return Libraries.COROUTINES.isFailure(result);
+    }
+
+    @Override
+    protected boolean isTestFrameworkClass(Class<?> type) {
+        return Libraries.LAMBDA_TESTS.isFrameworkClass(type);
+    }
+
+    @Override
     protected boolean usesObjectClone(Class<?> from) {
         Cloning known = clones.get(from.getName());
         if (known == null || known.type != from) {
@@ -139,8 +155,8 @@ final class AgentHooks extends PostageHooks {
     }
 
     @Override
-    protected void useUpNumbers() {
-        IdentityHashCodes.useUp();
+    protected void alignIdentityHashCodes() {
+        IdentityHashCodes.skipToRoundNumber();
     }
 
     @Override
@@ -190,7 +206,7 @@ final class AgentHooks extends PostageHooks {
         } finally {
             if (state.thread == main) {
                 // the VM makes another thread to end itself on, and where it cannot, it ends at once without a word
-                forTheEnd.release();
+                exitReserve.release();
             }
         }
     }

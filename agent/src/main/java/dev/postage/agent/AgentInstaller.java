@@ -24,6 +24,7 @@ import dev.postage.agent.instrument.ClassInstrumenter;
 import dev.postage.agent.instrument.CountingUnit;
 import dev.postage.agent.instrument.DeliveryPoints;
 import dev.postage.agent.instrument.TestMethods;
+import dev.postage.agent.library.LibraryCheck;
 import dev.postage.agent.sites.SiteRegistry;
 import java.io.IOException;
 import java.lang.instrument.Instrumentation;
@@ -58,22 +59,30 @@ final class AgentInstaller {
         SnapshotRecorder marks = new SnapshotRecorder(allocated, options.treeOfDeliveries());
         InvocationCosts points = new InvocationCosts(instrumentation, registry, coverage);
         CountingUnit unit = CountingUnitDetector.of(options);
-        ClassInstrumenter weaver = new ClassInstrumenter(
+        ClassInstrumenter instrumenter = new ClassInstrumenter(
                 new DeliveryPoints(
                         options.deliveries(), options.inside(), new TestMethods(options.apart(), options.tests())),
                 unit,
                 options.tree(),
                 options.timed(),
                 options.tracksContacts());
-        ConstantPatcher pinner = options.pinned() ? ConstantPatcher.on() : ConstantPatcher.off();
-        InstrumentedClassCache kept = kept(options, unit);
+        ConstantPatcher patcher = options.pinned() ? ConstantPatcher.on() : ConstantPatcher.off();
+        InstrumentedClassCache cache = openCache(options, unit);
+        LibraryCheck libraries = new LibraryCheck(options.pinned());
         CountingTransformer transformer = new CountingTransformer(
-                new ClassFilter(options.excluded()), pinner, weaver, kept, registry, coverage, options.metrics());
+                new ClassFilter(options.excluded()),
+                patcher,
+                instrumenter,
+                cache,
+                registry,
+                coverage,
+                options.metrics(),
+                libraries);
         ExitWriter exit = new ExitWriter(
                 instrumentation,
                 options.out(),
                 options.threads(),
-                new Fingerprint(instrumentation, pinned(pinner, options), unit.word()),
+                new Fingerprint(instrumentation, pinned(patcher, options), unit.word(), libraries),
                 registry,
                 coverage,
                 marks,
@@ -100,18 +109,18 @@ final class AgentInstaller {
         if (options.pinned()) {
             ContentionClasses.initialise();
         }
-        weaveLoaded(instrumentation, transformer, coverage);
-        LambdaForms.generateAgain(instrumentation);
-        FindOpsLambdas.makeAgain();
-        atExit(new ShutdownHook(exit, kept));
+        instrumentLoadedClasses(instrumentation, transformer, coverage);
+        LambdaForms.regenerate(instrumentation);
+        FindOpsLambdas.recreate();
+        atExit(new ShutdownHook(exit, cache, libraries));
         for (int i = 0; i < options.metrics().size(); i++) {
             options.metrics().get(i).start();
         }
-        PostageThreads.tryOut();
+        PostageThreads.warmUp();
         Thread[] threads = threads();
         if (options.pinned()) {
             FreshSeeds.applyIfAsked();
-            IdentityHashCodes.useUp();
+            IdentityHashCodes.skipToRoundNumber();
         }
         if (options.timed()) {
             PostageClock.begin();
@@ -121,27 +130,27 @@ final class AgentInstaller {
     }
 
     /** What is fixed, as words separated by commas. */
-    private static String pinned(ConstantPatcher pinner, AgentOptions options) {
-        return options.timed() ? pinner.names().concat(",").concat(TIMED) : pinner.names();
+    private static String pinned(ConstantPatcher patcher, AgentOptions options) {
+        return options.timed() ? patcher.names().concat(",").concat(TIMED) : patcher.names();
     }
 
     /**
      * Weaves what is loaded. The VM does not show a class to an agent that is at work on another one, so the weaver is
      * first tried out, which loads most of what it needs, and what it has loaded all the same is woven in a second round.
      */
-    private static void weaveLoaded(
+    private static void instrumentLoadedClasses(
             Instrumentation instrumentation, CountingTransformer transformer, CoverageLog coverage)
             throws ReflectiveOperationException, IOException {
         if (OtherAgents.javaAgentIn(VM.getRuntimeArguments())) {
             AgentClassGuard.loadAll();
         }
-        transformer.tryOut();
+        transformer.warmUp();
         for (Class<?> type : instrumentation.getAllLoadedClasses()) {
             if (type.isHidden()) {
                 coverage.hiddenBefore();
             }
         }
-        OtherAgentLoaders.show(instrumentation.getAllLoadedClasses());
+        OtherAgentLoaders.resolveCounters(instrumentation.getAllLoadedClasses());
         instrumentation.addTransformer(transformer, true);
         for (int round = 0; round < 2; round++) {
             List<Class<?>> loaded = new ArrayList<>();
@@ -154,31 +163,31 @@ final class AgentInstaller {
         }
     }
 
-    private static InstrumentedClassCache kept(AgentOptions options, CountingUnit unit) {
-        InstrumentedClassCache kept = InstrumentedClassCache.NONE;
-        if (options.woven().isPresent()) {
-            Path file = options.woven().get();
+    private static InstrumentedClassCache openCache(AgentOptions options, CountingUnit unit) {
+        InstrumentedClassCache cache = InstrumentedClassCache.NONE;
+        if (options.cacheFile().isPresent()) {
+            Path file = options.cacheFile().get();
             try {
-                kept = InstrumentedClassCache.at(file, owner(options, unit));
+                cache = InstrumentedClassCache.at(file, cacheKey(options, unit));
             } catch (IOException e) {
                 notUsed(file, e);
             }
         }
-        if (options.jdk().isPresent() && !options.weavesJdk()) {
-            Path file = options.jdk().get();
+        if (options.jdkCacheFile().isPresent() && !options.mayDeliverInJdk()) {
+            Path file = options.jdkCacheFile().get();
             try {
-                kept = kept.behind(file, options.jdkWeaving(unit));
+                cache = cache.withJdkCache(file, options.jdkCacheKey(unit));
             } catch (IOException e) {
                 notUsed(file, e);
             }
         }
-        return kept;
+        return cache;
     }
 
     /** A JVM that Postage starts has a file of its own measurement; any other may have one of another agent. */
-    private static String owner(AgentOptions options, CountingUnit unit) throws IOException {
-        String weaving = options.weaving(unit);
-        return options.pinned() ? weaving : weaving.concat(", by agent ").concat(AgentClassGuard.stamp());
+    private static String cacheKey(AgentOptions options, CountingUnit unit) throws IOException {
+        String key = options.cacheKey(unit);
+        return options.pinned() ? key : key.concat(", by agent ").concat(AgentClassGuard.stamp());
     }
 
     /** A file that cannot be used costs time, not numbers: what is in it is woven again. */

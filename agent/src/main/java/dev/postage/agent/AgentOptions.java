@@ -23,10 +23,10 @@ import java.util.regex.Pattern;
  * @param threads name patterns of the threads written to the file; empty for all
  * @param excluded class name patterns that are not counted
  * @param pinned whether what moves counts from run to run is fixed
- * @param woven where woven classes are kept; empty when each JVM weaves them anew
+ * @param cacheFile where woven classes are kept; empty when each JVM weaves them anew
  * @param unit what instruction counts count; empty for what this VM allows
  * @param tree whether counts are kept by call path too
- * @param jdk where classes of the JDK are kept that were woven beforehand, for no delivery point; empty when there are none
+ * @param jdkCacheFile where classes of the JDK are kept that were woven beforehand, for no delivery point; empty when there are none
  * @param follows whether tasks count too that the methods of {@code inside} hand to other threads
  * @param timed whether time follows the work; only in a JVM whose {@code java.base} is Postage's
  * @param apart whether the costs of delivery points are told apart, and tests are delivery points
@@ -46,8 +46,8 @@ record AgentOptions(
         boolean pinned,
         Optional<CountingUnit> unit,
         boolean tree,
-        Optional<Path> woven,
-        Optional<Path> jdk,
+        Optional<Path> cacheFile,
+        Optional<Path> jdkCacheFile,
         boolean follows,
         boolean timed,
         boolean apart,
@@ -101,8 +101,8 @@ record AgentOptions(
     }
 
     /** What decides how a class is woven. The texts of records would be made by method handles. */
-    String weaving(CountingUnit counted) {
-        StringBuilder text = new StringBuilder(jdkWeaving(counted));
+    String cacheKey(CountingUnit counted) {
+        StringBuilder text = new StringBuilder(jdkCacheKey(counted));
         for (DeliveryPoint delivery : deliveries) {
             text.append(", ").append(delivery.text());
         }
@@ -119,7 +119,7 @@ record AgentOptions(
     }
 
     /** What decides how a class without a delivery point is woven. */
-    String jdkWeaving(CountingUnit counted) {
+    String jdkCacheKey(CountingUnit counted) {
         return (pinned ? "pinned, " : "not pinned, ")
                 .concat(tree ? "by call path, " : "")
                 .concat(timed ? "time by work, " : "")
@@ -132,7 +132,7 @@ record AgentOptions(
     }
 
     /** Whether classes of the JDK are woven in a way of their own: one may hold a delivery point. */
-    boolean weavesJdk() {
+    boolean mayDeliverInJdk() {
         for (DeliveryPoint delivery : deliveries) {
             if (delivery.mayBeInJdk()) {
                 return true;
@@ -168,8 +168,8 @@ record AgentOptions(
         private boolean tree;
         private boolean treeOfDeliveries;
         private Optional<CountingUnit> unit = Optional.empty();
-        private Optional<Path> woven = Optional.empty();
-        private Optional<Path> jdk = Optional.empty();
+        private Optional<Path> cacheFile = Optional.empty();
+        private Optional<Path> jdkCacheFile = Optional.empty();
         private boolean follows;
         private boolean timed;
         private boolean realDate;
@@ -193,11 +193,11 @@ record AgentOptions(
                 case "pin" -> pinned = choice(key, value, "on", "off");
                 case "tree" -> tree(value);
                 case "unit" -> unit = Optional.of(unit(value));
-                case "woven" -> woven = Optional.of(path(key, value));
+                case "woven" -> cacheFile = Optional.of(path(key, value));
                 case "clock" -> timed = choice(key, value, "work", "real");
                 case "date" -> realDate = choice(key, value, "real", "auto");
                 case "contacts" -> contacts = Optional.of(path(key, value));
-                case "jdk" -> jdk = Optional.of(path(key, value));
+                case "jdk" -> jdkCacheFile = Optional.of(path(key, value));
                 default -> throw new IllegalArgumentException("option '" + key + "' is unknown: " + VALID);
             }
         }
@@ -284,8 +284,8 @@ record AgentOptions(
                     pinned,
                     unit,
                     tree,
-                    woven,
-                    jdk,
+                    cacheFile,
+                    jdkCacheFile,
                     follows,
                     timed,
                     // a JVM that is measured by itself is told what to count

@@ -14,6 +14,7 @@ import dev.postage.agent.instrument.ClassMetrics;
 import dev.postage.agent.instrument.ExtraMetric;
 import dev.postage.agent.instrument.InstrumentationException;
 import dev.postage.agent.instrument.InstrumentedClass;
+import dev.postage.agent.library.LibraryCheck;
 import dev.postage.agent.sites.SiteRegistry;
 import java.io.IOException;
 import java.io.InputStream;
@@ -34,28 +35,31 @@ final class CountingTransformer implements ClassFileTransformer {
     };
 
     private final ClassFilter filter;
-    private final ConstantPatcher pinner;
-    private final ClassInstrumenter weaver;
-    private final InstrumentedClassCache kept;
+    private final ConstantPatcher patcher;
+    private final ClassInstrumenter instrumenter;
+    private final InstrumentedClassCache cache;
     private final SiteRegistry registry;
     private final CoverageLog coverage;
     private final List<ExtraMetric> metrics;
+    private final LibraryCheck libraries;
 
     CountingTransformer(
             ClassFilter filter,
-            ConstantPatcher pinner,
-            ClassInstrumenter weaver,
-            InstrumentedClassCache kept,
+            ConstantPatcher patcher,
+            ClassInstrumenter instrumenter,
+            InstrumentedClassCache cache,
             SiteRegistry registry,
             CoverageLog coverage,
-            List<ExtraMetric> metrics) {
+            List<ExtraMetric> metrics,
+            LibraryCheck libraries) {
         this.filter = filter;
-        this.pinner = pinner;
-        this.weaver = weaver;
-        this.kept = kept;
+        this.patcher = patcher;
+        this.instrumenter = instrumenter;
+        this.cache = cache;
         this.registry = registry;
         this.coverage = coverage;
         this.metrics = metrics;
+        this.libraries = libraries;
     }
 
     @Override
@@ -68,17 +72,17 @@ final class CountingTransformer implements ClassFileTransformer {
             byte[] classFile) {
         PostageThread state = PostageThreads.mute();
         try {
-            return woven(className, Optional.ofNullable(loader), classFile);
+            return instrument(className, Optional.ofNullable(loader), classFile);
         } finally {
             PostageThreads.unmute(state);
         }
     }
 
     /** A class may be defined without its name being said. */
-    private byte[] woven(String className, Optional<ClassLoader> loader, byte[] classFile) {
+    private byte[] instrument(String className, Optional<ClassLoader> loader, byte[] classFile) {
         try {
             String name = className == null ? ClassFileHeader.name(classFile) : className;
-            return woven(name, loader, classFile, false);
+            return instrument(name, loader, classFile, false);
         } catch (InstrumentationException e) {
             coverage.failed("(a class defined without a name)", e.getMessage());
             return null;
@@ -90,7 +94,7 @@ final class CountingTransformer implements ClassFileTransformer {
      *
      * @throws IOException when the class file cannot be read from the agent's jar
      */
-    void tryOut() throws IOException, ClassNotFoundException {
+    void warmUp() throws IOException, ClassNotFoundException {
         for (String cache : BOXES) {
             Class.forName(cache, false, null);
         }
@@ -98,7 +102,7 @@ final class CountingTransformer implements ClassFileTransformer {
             if (in == null) {
                 throw new IOException("CountingTransformer.class is missing from the agent's jar");
             }
-            weaver.weave(in.readAllBytes());
+            instrumenter.instrument(in.readAllBytes());
         }
     }
 
@@ -116,7 +120,7 @@ final class CountingTransformer implements ClassFileTransformer {
     }
 
     /** The woven class, or null when it keeps its bytes. */
-    byte[] woven(String className, Optional<ClassLoader> loader, byte[] classFile, boolean hidden) {
+    byte[] instrument(String className, Optional<ClassLoader> loader, byte[] classFile, boolean hidden) {
         if (hidden) {
             coverage.hiddenSeen();
         }
@@ -130,11 +134,12 @@ final class CountingTransformer implements ClassFileTransformer {
                     : uncounted(className, classFile);
         }
         try {
-            InstrumentedClass woven = woven(className, classFile);
-            int number = registry.add(woven.sites(), loader);
-            PostagePages.reserve(number, woven.extent().slots());
-            coverage.counted(name, woven.extent().methods(), hidden, woven.tooLarge());
-            return woven.numbered(number);
+            InstrumentedClass instrumented = fromCacheOrInstrument(className, classFile);
+            libraries.inspect(className, classFile);
+            int number = registry.add(instrumented.sites(), loader);
+            PostagePages.reserve(number, instrumented.extent().slots());
+            coverage.counted(name, instrumented.extent().methods(), hidden, instrumented.tooLarge());
+            return instrumented.withClassNumber(number);
         } catch (InstrumentationException e) {
             coverage.failed(name, e.getMessage());
             return null;
@@ -145,16 +150,16 @@ final class CountingTransformer implements ClassFileTransformer {
         }
     }
 
-    private InstrumentedClass woven(String className, byte[] classFile) {
+    private InstrumentedClass fromCacheOrInstrument(String className, byte[] classFile) {
         ClassMetrics extra = ClassMetrics.of(metrics, className, classFile);
         byte[] key = extra.cacheKey(classFile);
-        InstrumentedClass woven = kept.find(key).orElse(null);
-        if (woven == null) {
-            woven = weaver.weave(pinner.pinned(className, classFile), extra);
-            kept.woven(key, woven);
+        InstrumentedClass instrumented = cache.find(key).orElse(null);
+        if (instrumented == null) {
+            instrumented = instrumenter.instrument(patcher.patch(className, classFile), extra);
+            cache.put(key, instrumented);
         }
-        extra.instrumented(woven.sites());
-        return woven;
+        extra.instrumented(instrumented.sites());
+        return instrumented;
     }
 
     /** A metric has to know about an excluded class in order to report that it could not count there. */
@@ -171,11 +176,11 @@ final class CountingTransformer implements ClassFileTransformer {
     /** The class with what is fixed in it and no more, or null when that is nothing. */
     private byte[] uncounted(String className, byte[] classFile) {
         try {
-            byte[] pinned = pinner.pinned(className, classFile);
+            byte[] patched = patcher.patch(className, classFile);
             if (filter.excludedByUser(className)) {
-                pinned = weaver.timed(pinned);
+                patched = instrumenter.withoutCounting(patched);
             }
-            return pinned == classFile ? null : pinned;
+            return patched == classFile ? null : patched;
         } catch (RuntimeException | LinkageError e) {
             return null;
         }

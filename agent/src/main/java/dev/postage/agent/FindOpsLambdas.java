@@ -27,7 +27,7 @@ final class FindOpsLambdas {
     }
 
     /** Replaces the lambdas, unless they are still to be made; hidden classes must be woven by now. */
-    static void makeAgain() throws ReflectiveOperationException {
+    static void recreate() throws ReflectiveOperationException {
         Class<?> sink = Class.forName(SINK, false, null);
         if (UNSAFE.shouldBeInitialized(sink)) {
             return;

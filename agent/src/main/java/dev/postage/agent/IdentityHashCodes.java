@@ -12,7 +12,7 @@ final class IdentityHashCodes {
     private IdentityHashCodes() {}
 
     /** Uses up numbers until the next one follows a round one; nothing where they are not in sequence. */
-    static void useUp() {
+    static void skipToRoundNumber() {
         int number = next();
         if (next() != number + 1) {
             return;

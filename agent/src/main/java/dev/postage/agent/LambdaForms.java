@@ -35,7 +35,7 @@ final class LambdaForms {
     private LambdaForms() throws ClassNotFoundException {}
 
     /** Generates the code of every form in the caches anew; hidden classes must be woven by now. */
-    static void generateAgain(Instrumentation instrumentation) throws ReflectiveOperationException {
+    static void regenerate(Instrumentation instrumentation) throws ReflectiveOperationException {
         BootClasses.open(instrumentation, Object.class, "java.lang.invoke");
         LambdaForms found = new LambdaForms();
         for (Class<?> type : instrumentation.getAllLoadedClasses()) {

@@ -15,21 +15,21 @@ final class OtherAgentLoaders {
 
     private OtherAgentLoaders() {}
 
-    static void show(Class<?>[] loaded) {
-        Set<ClassLoader> shown = Collections.newSetFromMap(new IdentityHashMap<>());
+    static void resolveCounters(Class<?>[] loaded) {
+        Set<ClassLoader> done = Collections.newSetFromMap(new IdentityHashMap<>());
         for (Class<?> type : loaded) {
             ClassLoader loader = type.getClassLoader();
-            if (loader != null && brought(loader) && shown.add(loader)) {
-                show(loader);
+            if (loader != null && isOfOtherAgent(loader) && done.add(loader)) {
+                resolveCounters(loader);
             }
         }
     }
 
-    private static boolean brought(ClassLoader loader) {
+    private static boolean isOfOtherAgent(ClassLoader loader) {
         return loader != OWN && !loader.getClass().getName().startsWith(OF_THE_JDK);
     }
 
-    private static void show(ClassLoader loader) {
+    private static void resolveCounters(ClassLoader loader) {
         for (String name : BootClasses.NAMES) {
             try {
                 Class.forName("java.lang." + name, false, loader);

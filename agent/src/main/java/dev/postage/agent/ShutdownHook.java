@@ -5,10 +5,11 @@ import dev.postage.agent.boot.PostageThread;
 import dev.postage.agent.boot.PostageThreads;
 import dev.postage.agent.cache.InstrumentedClassCache;
 import dev.postage.agent.collect.ExitWriter;
+import dev.postage.agent.library.LibraryCheck;
 import java.io.IOException;
 
 /** What the agent does when the JVM ends: first the counts, then what makes the next JVM start sooner. */
-record ShutdownHook(ExitWriter counts, InstrumentedClassCache kept) implements Runnable {
+record ShutdownHook(ExitWriter counts, InstrumentedClassCache cache, LibraryCheck libraries) implements Runnable {
 
     @Override
     public void run() {
@@ -17,7 +18,10 @@ record ShutdownHook(ExitWriter counts, InstrumentedClassCache kept) implements R
         counts.run();
         PostageThread state = PostageThreads.mute();
         try {
-            kept.save();
+            for (String warning : libraries.warnings()) {
+                System.err.println("postage agent, warning: " + warning);
+            }
+            cache.save();
         } catch (IOException e) {
             System.err.println("postage agent, note: the woven classes could not be kept: " + e.getMessage());
         } finally {

@@ -25,7 +25,7 @@ final class PostageAttachingThreads {
             PostageThread[] larger = new PostageThread[place * 2];
             System.arraycopy(states, 0, larger, 0, place);
             states = larger;
-            state.proper().agentBytes += PostageLayout.arrayBytes(larger.length, 1);
+            state.primary().agentBytes += PostageLayout.arrayBytes(larger.length, 1);
         }
         states[place] = state;
     }

@@ -114,7 +114,7 @@ public final class PostageClock {
     /** The present time of the current thread, in nanoseconds since the origin. */
     static long look() {
         PostageThread counting = PostageThreads.current();
-        PostageThread state = counting.proper();
+        PostageThread state = counting.primary();
         if (!state.delivers) {
             shared |= !PostageDate.starts();
             state.seen = real();

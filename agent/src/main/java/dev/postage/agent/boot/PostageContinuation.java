@@ -3,7 +3,7 @@ package dev.postage.agent.boot;
 import java.lang.ref.WeakReference;
 
 /**
- * What is known about one Kotlin continuation, and the table of all such entries. Continuations are held weakly, because most
+ * What is known about one continuation, and the table of all such entries. Continuations are held weakly, because most
  * are dropped without ever being resumed. Weak references run instrumented code, so callers must be muted.
  */
 final class PostageContinuation extends WeakReference<Object> {

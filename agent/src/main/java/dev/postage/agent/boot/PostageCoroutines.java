@@ -1,7 +1,7 @@
 package dev.postage.agent.boot;
 
 /**
- * Follows Kotlin coroutines across suspensions. A continuation belongs to the code that created it: whenever it is resumed, on
+ * Follows coroutines across suspensions. A continuation belongs to the code that created it: whenever it is resumed, on
  * any thread, that thread counts as if it were back in that code.
  */
 public final class PostageCoroutines {
@@ -15,7 +15,7 @@ public final class PostageCoroutines {
         if (!calls && !PostageInside.on) {
             return;
         }
-        PostageThread state = PostageThreads.current().proper();
+        PostageThread state = PostageThreads.current().primary();
         PostageSuspendCall call = currentCall(state);
         boolean inside = state.insideDepth > (state.slice == null ? 0 : state.slice.borrowedDepth);
         if (!inside && call == null) {
@@ -37,10 +37,10 @@ public final class PostageCoroutines {
             return;
         }
         PostageContinuation entry = deliver(continuation, result);
-        PostageThread state = PostageThreads.current().proper();
+        PostageThread state = PostageThreads.current().primary();
         PostageCoroutineSlice slice = new PostageCoroutineSlice(state, entry == null ? null : pending(entry.call));
         reenter(state, slice.call);
-        if (slice.call != null && slice.call.classNumber == PostageSuspendCall.KOTEST && slice.call.body == null) {
+        if (slice.call != null && slice.call.classNumber == PostageSuspendCall.LAMBDA_TEST && slice.call.body == null) {
             slice.call.body = userClassName(continuation);
         }
         state.slice = slice;
@@ -61,7 +61,7 @@ public final class PostageCoroutines {
         if (!calls && !PostageInside.on) {
             return;
         }
-        PostageThread state = PostageThreads.current().proper();
+        PostageThread state = PostageThreads.current().primary();
         PostageCoroutineSlice slice = state.slice;
         if (slice != null) {
             PostageInside.setDepth(state, slice.insideDepth);
@@ -86,7 +86,7 @@ public final class PostageCoroutines {
      */
     public static void callBegins(Object completion, Object self, int classNumber, int method, boolean delivery) {
         calls = true;
-        PostageThread state = PostageThreads.current().proper();
+        PostageThread state = PostageThreads.current().primary();
         PostageSuspendCall around = pending(currentCall(state));
         if (completion == null || isCallOf(around, classNumber, method)) {
             state.slice = new PostageCoroutineSlice(state, around);
@@ -98,33 +98,33 @@ public final class PostageCoroutines {
                 completion);
     }
 
-    /** Kotest fetches the body of this test case in order to call it. */
-    public static void kotestSelects(Object testCase) {
-        PostageThreads.current().proper().kotestCase = testCase;
+    /** A test engine fetches the lambda that is the body of this test case, in order to call it. */
+    public static void lambdaTestSelected(Object testCase) {
+        PostageThreads.current().primary().lambdaTestCase = testCase;
     }
 
-    /** Kotest calls that body; {@link #callReturns} or {@link #kotestThrows} follows. */
-    public static void kotestBegins(Object completion) {
+    /** The engine calls that body; {@link #callReturns} or {@link #lambdaTestThrows} follows. */
+    public static void lambdaTestBegins(Object completion) {
         calls = true;
-        PostageThread state = PostageThreads.current().proper();
-        Object testCase = state.kotestCase;
-        state.kotestCase = null;
+        PostageThread state = PostageThreads.current().primary();
+        Object testCase = state.lambdaTestCase;
+        state.lambdaTestCase = null;
         // nothing is around it: a nested test is no part of its container
-        begin(state, new PostageSuspendCall(null, PostageSuspendCall.KOTEST, 0, false, testCase), completion);
+        begin(state, new PostageSuspendCall(null, PostageSuspendCall.LAMBDA_TEST, 0, false, testCase), completion);
     }
 
     /** An exception leaves the method that calls test bodies, though not necessarily from that call. */
-    public static void kotestThrows() {
-        PostageCoroutineSlice slice = PostageThreads.current().proper().slice;
-        if (slice != null && slice.completion != null && slice.call.classNumber == PostageSuspendCall.KOTEST) {
+    public static void lambdaTestThrows() {
+        PostageCoroutineSlice slice = PostageThreads.current().primary().slice;
+        if (slice != null && slice.completion != null && slice.call.classNumber == PostageSuspendCall.LAMBDA_TEST) {
             callThrows();
         }
     }
 
-    /** A nested test is registered, which makes the running Kotest test a container. */
-    public static void kotestNests() {
-        PostageSuspendCall call = currentCall(PostageThreads.current().proper());
-        if (call != null && call.classNumber == PostageSuspendCall.KOTEST) {
+    /** A nested test is registered, which makes the running lambda test a container. */
+    public static void lambdaTestNests() {
+        PostageSuspendCall call = currentCall(PostageThreads.current().primary());
+        if (call != null && call.classNumber == PostageSuspendCall.LAMBDA_TEST) {
             call.container = true;
         }
     }
@@ -142,7 +142,7 @@ public final class PostageCoroutines {
 
     /** That function returns its result, or the marker that it has suspended. */
     public static void callReturns(Object result) {
-        callEnds(isNamed(result, "CoroutineSingletons"), false);
+        callEnds(isSuspendMarker(result), false);
     }
 
     /** That function throws. */
@@ -151,7 +151,7 @@ public final class PostageCoroutines {
     }
 
     private static void callEnds(boolean suspended, boolean thrown) {
-        PostageThread state = PostageThreads.current().proper();
+        PostageThread state = PostageThreads.current().primary();
         PostageCoroutineSlice slice = state.slice;
         leave(state, slice);
         if (slice.completion != null && !suspended) {
@@ -185,7 +185,7 @@ public final class PostageCoroutines {
         PostageSuspendCall awaited = entry == null ? null : entry.awaited;
         if (awaited != null) {
             entry.awaited = null;
-            boolean thrown = isNamed(result, "kotlin.Result$Failure");
+            boolean thrown = isFailure(result);
             for (PostageSuspendCall call = awaited; call != null; call = call.tailCaller) {
                 complete(call, thrown);
             }
@@ -254,22 +254,30 @@ public final class PostageCoroutines {
         return false;
     }
 
-    /** The name of the object's class, or null if that is one of Kotest's. */
+    /** The name of the object's class, or null if that is the test framework's. */
     private static String userClassName(Object object) {
         PostageThread muted = PostageThreads.mute();
         try {
-            String name = object.getClass().getName();
-            return name.startsWith("io.kotest.") ? null : name;
+            Class<?> type = object.getClass();
+            return PostageThreads.hooks.isTestFrameworkClass(type) ? null : type.getName();
         } finally {
             PostageThreads.unmute(muted);
         }
     }
 
-    /** Kotlin's classes are not visible from here, and may have been relocated. */
-    private static boolean isNamed(Object object, String classNameSuffix) {
+    private static boolean isSuspendMarker(Object result) {
         PostageThread muted = PostageThreads.mute();
         try {
-            return object != null && object.getClass().getName().endsWith(classNameSuffix);
+            return result != null && PostageThreads.hooks.isSuspendMarker(result);
+        } finally {
+            PostageThreads.unmute(muted);
+        }
+    }
+
+    private static boolean isFailure(Object result) {
+        PostageThread muted = PostageThreads.mute();
+        try {
+            return result != null && PostageThreads.hooks.isFailure(result);
         } finally {
             PostageThreads.unmute(muted);
         }

@@ -117,7 +117,7 @@ public final class PostageDate {
         // elapsed time moves on as it does when the fixed date is read
         PostageClock.look();
         long nowMs = System.currentTimeMillis();
-        if (PostageThreads.current().proper().delivers) {
+        if (PostageThreads.current().primary().delivers) {
             lastReadMs = nowMs;
         }
         return nowMs;
@@ -125,7 +125,7 @@ public final class PostageDate {
 
     /** The current thread's fixed date, in nanoseconds since 1970. */
     private static long fixedDate() {
-        PostageThread state = PostageThreads.current().proper();
+        PostageThread state = PostageThreads.current().primary();
         if (state.asksPassing) {
             return START + PostageClock.real();
         }
@@ -176,11 +176,11 @@ public final class PostageDate {
 
     /** The current thread is about to read the date for a timer, which serves all threads. */
     public static void asksPassing() {
-        PostageThreads.current().proper().asksPassing = true;
+        PostageThreads.current().primary().asksPassing = true;
     }
 
     /** It has read that date. */
     public static void asked() {
-        PostageThreads.current().proper().asksPassing = false;
+        PostageThreads.current().primary().asksPassing = false;
     }
 }

@@ -157,7 +157,7 @@ public final class PostageDeliveries {
     private static void first() {
         PostageThread state = PostageThreads.mute();
         try {
-            PostageThreads.hooks.useUpNumbers();
+            PostageThreads.hooks.alignIdentityHashCodes();
         } finally {
             PostageThreads.unmute(state);
         }

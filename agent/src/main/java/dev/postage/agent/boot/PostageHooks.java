@@ -47,11 +47,20 @@ public abstract class PostageHooks {
      */
     protected abstract void completes(PostageSuspendCall call, boolean thrown);
 
+    /** Whether a suspend function's return value means that it has suspended. */
+    protected abstract boolean isSuspendMarker(Object result);
+
+    /** Whether the result that is passed to a continuation stands for an exception. */
+    protected abstract boolean isFailure(Object result);
+
+    /** Whether the class belongs to the framework that runs lambda tests. */
+    protected abstract boolean isTestFrameworkClass(Class<?> type);
+
     /** Whether {@code clone()} called on an instance of the class, looked up from that class upwards, is {@code Object.clone}. */
     protected abstract boolean usesObjectClone(Class<?> from);
 
     /** Uses up identity hash codes until the next one follows a round number. */
-    protected abstract void useUpNumbers();
+    protected abstract void alignIdentityHashCodes();
 
     /** The milliseconds of a {@code java.time.Duration}, 0 for null. */
     protected abstract long millis(Object duration);

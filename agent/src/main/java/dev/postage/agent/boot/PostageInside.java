@@ -12,13 +12,13 @@ public final class PostageInside {
 
     /** One of the methods begins. Recursion is below the first call. */
     public static void begins() {
-        PostageThread state = PostageThreads.current().proper();
+        PostageThread state = PostageThreads.current().primary();
         setDepth(state, state.insideDepth + 1);
     }
 
     /** It ends, by return or by exception. */
     public static void ends() {
-        PostageThread state = PostageThreads.current().proper();
+        PostageThread state = PostageThreads.current().primary();
         // 0 for a thread that was inside already when counting began
         if (state.insideDepth > 0) {
             setDepth(state, state.insideDepth - 1);
@@ -43,7 +43,7 @@ public final class PostageInside {
         if (!on) {
             return state;
         }
-        PostageThread apart = state.scrap == null ? PostagePages.scrap(state) : state.scrap;
+        PostageThread apart = state.scratch == null ? PostagePages.scratch(state) : state.scratch;
         apart.silences = 1;
         apart.silenced = true;
         return apart;

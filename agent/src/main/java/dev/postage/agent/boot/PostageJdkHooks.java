@@ -53,7 +53,7 @@ public final class PostageJdkHooks {
         if (PostageThreads.hooks == null) {
             return;
         }
-        collect(PostageThreads.mute().proper());
+        collect(PostageThreads.mute().primary());
     }
 
     /** Collects the counters of a virtual thread that has ended. Runs on its carrier thread. */

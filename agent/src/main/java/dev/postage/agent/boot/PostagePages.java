@@ -11,7 +11,7 @@ public final class PostagePages {
     private static int[] slots = new int[1024];
 
     /** Pages for what is counted while the agent works, of all threads: nobody reads them. */
-    private static long[][] scrapCounts = new long[1024][];
+    private static long[][] scratchCounts = new long[1024][];
 
     private PostagePages() {}
 
@@ -34,7 +34,7 @@ public final class PostagePages {
 
     /** Threads that come later begin with the larger room; each that is there gets it by itself, so that none waits long. */
     private static void widen(int[] larger) {
-        scrapCounts = widened(scrapCounts, larger.length);
+        scratchCounts = widened(scratchCounts, larger.length);
         slots = larger;
         PostageThread[] all = PostageThreads.all(true);
         for (int i = 0; i < all.length; i++) {
@@ -60,8 +60,8 @@ public final class PostagePages {
         if (narrow) {
             state.counts = widened(state.counts, slots.length);
         }
-        if (state.scrap != null) {
-            state.scrap.counts = scrapCounts;
+        if (state.scratch != null) {
+            state.scratch.counts = scratchCounts;
         }
         return narrow;
     }
@@ -141,13 +141,13 @@ public final class PostagePages {
     }
 
     /** The place for the agent's work on a thread. */
-    static PostageThread scrap(PostageThread state) {
+    static PostageThread scratch(PostageThread state) {
         Thread self = Thread.currentThread();
         try {
             PostageLock.TABLES.acquire();
-            state.scrap = new PostageThread(state, scrapCounts);
+            state.scratch = new PostageThread(state, scratchCounts);
             state.agentBytes += PostageThreads.stateBytes;
-            return state.scrap;
+            return state.scratch;
         } finally {
             if (PostageLock.TABLES.holder == self) {
                 PostageLock.TABLES.holder = null;

@@ -1,12 +1,12 @@
 package dev.postage.agent.boot;
 
 /**
- * One call of a delivery point or test that is a Kotlin suspend function. It lasts until the function has its result, and may
+ * One call of a delivery point or test that is a suspend function. It lasts until the function has its result, and may
  * run on several threads in the meantime.
  */
 public final class PostageSuspendCall {
-    /** The class number of a Kotest test, which is no method; its {@link #self} is Kotest's {@code TestCase}. */
-    public static final int KOTEST = -1;
+    /** The class number of a test that is a lambda rather than a method; its {@link #self} is the framework's test case. */
+    public static final int LAMBDA_TEST = -1;
 
     /** The call that this one is nested in, or null. */
     final PostageSuspendCall around;
@@ -28,10 +28,10 @@ public final class PostageSuspendCall {
     /** Whether the function has returned its result or thrown. */
     volatile boolean completed;
 
-    /** Whether this is a Kotest test that has registered nested tests. It is not reported, because it runs Kotest's engine. */
+    /** Whether this is a lambda test that has registered nested tests. It is not reported, because it runs the test engine. */
     volatile boolean container;
 
-    /** For a Kotest test, the class name of the user's lambda once that has started; otherwise null. */
+    /** For a lambda test, the class name of the user's lambda once that has started; otherwise null. */
     public volatile String body;
 
     /** Where the agent adds up the cost of this call; null if it does not. */

@@ -77,7 +77,7 @@ public final class PostageTasks {
         if (!PostageInside.on) {
             return;
         }
-        PostageThread state = PostageThreads.current().proper();
+        PostageThread state = PostageThreads.current().primary();
         if (task == state.handedTask) {
             // the executor runs it on the caller's thread, where it is counted and may hand over tasks of its own
             reset(state);
@@ -101,7 +101,7 @@ public final class PostageTasks {
         if (!follows) {
             return;
         }
-        PostageThread state = PostageThreads.current().proper();
+        PostageThread state = PostageThreads.current().primary();
         if (state.taskDepth > 0 && --state.taskDepth == 0) {
             PostageInside.ends();
         }
@@ -124,7 +124,7 @@ public final class PostageTasks {
         if (!PostageInside.on) {
             return null;
         }
-        PostageThread state = PostageThreads.current().proper();
+        PostageThread state = PostageThreads.current().primary();
         return state.insideDepth == 0 ? null : state;
     }
 

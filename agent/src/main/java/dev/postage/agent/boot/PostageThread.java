@@ -101,8 +101,8 @@ public final class PostageThread {
     /** The innermost slice of a coroutine that the thread is running, or null. */
     PostageCoroutineSlice slice;
 
-    /** The Kotest test case whose body the thread is about to call, or null. */
-    Object kotestCase;
+    /** The test case whose body the thread is about to call, or null. */
+    Object lambdaTestCase;
 
     /** The state of the {@code calls} metrics, as a linked list; null until one of them needs it. */
     PostageMethodCalls methodCalls;
@@ -114,7 +114,7 @@ public final class PostageThread {
     boolean silenced;
 
     /** Where this thread counts while the agent works on it; itself when this is such a place. */
-    PostageThread scrap;
+    PostageThread scratch;
 
     /** The thread that has ended after this one. */
     PostageThread next;
@@ -131,11 +131,11 @@ public final class PostageThread {
         this.thread = owner.thread;
         this.owner = owner;
         this.counts = counts;
-        this.scrap = this;
+        this.scratch = this;
     }
 
     /** The thread's proper counters, be this the place for the agent's work or not. */
-    PostageThread proper() {
+    PostageThread primary() {
         return owner == null ? this : owner;
     }
 

@@ -45,7 +45,7 @@ public final class PostageThreadSeeds {
 
     /** The hash code for the thread-local variable that the current thread makes: where it is found, and past how many others. */
     public static int hashCode(int given) {
-        PostageThread state = PostageThreads.current().proper();
+        PostageThread state = PostageThreads.current().primary();
         if (main == null) {
             return given;
         }
@@ -55,13 +55,13 @@ public final class PostageThreadSeeds {
 
     /** Where the random numbers of the current thread begin. */
     public static long seed(long given) {
-        PostageThread state = PostageThreads.current().proper();
+        PostageThread state = PostageThreads.current().primary();
         return state.thread == main || main == null || freshSeeds ? given : numberOf(state) * SEED;
     }
 
     /** By which it finds its place among others that do the same; never 0. */
     public static int probe(int given) {
-        PostageThread state = PostageThreads.current().proper();
+        PostageThread state = PostageThreads.current().primary();
         return state.thread == main || main == null ? given : numberOf(state) * STEP | 1;
     }
 

@@ -69,8 +69,8 @@ final class PostageThreadTable {
     }
 
     private static void put(PostageThread state) {
-        if (PostagePages.fit(state.proper())) {
-            state.proper().agentBytes += PostageLayout.arrayBytes(state.proper().counts.length, 1);
+        if (PostagePages.fit(state.primary())) {
+            state.primary().agentBytes += PostageLayout.arrayBytes(state.primary().counts.length, 1);
         }
         long id = idOf(state.thread);
         if (id == 0) {
@@ -78,7 +78,7 @@ final class PostageThreadTable {
             return;
         }
         PostageAttachingThreads.remove(state.thread);
-        PostageThread[] chunk = room((int) (id / CHUNK), state.proper());
+        PostageThread[] chunk = room((int) (id / CHUNK), state.primary());
         if (chunk[index(id)] == null) {
             used[(int) (id / CHUNK)]++;
         }
@@ -156,7 +156,7 @@ final class PostageThreadTable {
         for (int i = 0; i < table.length; i++) {
             for (int k = 0; used[i] > 0 && k < CHUNK; k++) {
                 PostageThread state = table[i][k];
-                if (state != null && (withEnded || !state.proper().ended)) {
+                if (state != null && (withEnded || !state.primary().ended)) {
                     number = append(state, into, number);
                 }
             }
@@ -167,7 +167,7 @@ final class PostageThreadTable {
     /** Appends the counters to the first ones of the array. */
     static int append(PostageThread state, PostageThread[] to, int number) {
         if (number < to.length) {
-            to[number] = state.proper();
+            to[number] = state.primary();
         }
         return number + 1;
     }

@@ -25,7 +25,7 @@ public final class PostageThreads {
      * Does once what takes the lock of the tables, to be called before counting begins. The VM links an instruction when it is
      * first run, and may stop a thread there: also where it is about to give the lock back.
      */
-    public static void tryOut() {
+    public static void warmUp() {
         PostageThread own = current();
         if (!PostageTree.on) {
             PostageTypes.count(own);
@@ -67,8 +67,8 @@ public final class PostageThreads {
      */
     public static PostageThread mute() {
         PostageThread state = current();
-        install(state.scrap == null ? PostagePages.scrap(state) : state.scrap);
-        if (hooks != null && state.scrap != state) {
+        install(state.scratch == null ? PostagePages.scratch(state) : state.scratch);
+        if (hooks != null && state.scratch != state) {
             state.agentBytes -= hooks.allocated();
         }
         return state;
@@ -81,7 +81,7 @@ public final class PostageThreads {
     static void silence() {
         PostageThread state = current();
         if (state.owner == null) {
-            state = state.scrap == null ? PostagePages.scrap(state) : state.scrap;
+            state = state.scratch == null ? PostagePages.scratch(state) : state.scratch;
             state.silences = 0;
             state.silenced = true;
             install(state);
@@ -100,7 +100,7 @@ public final class PostageThreads {
 
     /** Ends what {@link #mute} began; calls may nest. */
     public static void unmute(PostageThread state) {
-        if (hooks != null && state.scrap != state) {
+        if (hooks != null && state.scratch != state) {
             state.agentBytes += hooks.allocated();
         }
         install(state);
@@ -122,7 +122,7 @@ public final class PostageThreads {
     /** The counters of a thread that may have ended; null when it has counted nothing or is forgotten. */
     static PostageThread of(Thread thread) {
         PostageThread state = PostageThreadTable.find(thread);
-        return state == null ? null : state.proper();
+        return state == null ? null : state.primary();
     }
 
     /** Every thread that has counted and is in no sum of ended threads yet, each once; for who has {@link PostageEndedThreads#SUM}. */

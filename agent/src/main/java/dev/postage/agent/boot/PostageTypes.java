@@ -41,8 +41,8 @@ public final class PostageTypes {
     }
 
     /** An array's first element tells how long headers are: the class is behind 8 bytes, or in the upper 22 bits of them. */
-static int hash(Object made) {
-boolean compact = PostageLayout.arrayBase[8] < 16;
+    static int hash(Object made) {
+        boolean compact = PostageLayout.arrayBase[8] < 16;
         int place = compact ? UNSAFE.getInt(made, 4L) >>> 10 : UNSAFE.getInt(made, 8L);
         int hash = place * MIX;
         return hash ^ hash >>> 15;

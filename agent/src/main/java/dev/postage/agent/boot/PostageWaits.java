@@ -15,7 +15,7 @@ public final class PostageWaits {
 
     /** The current thread is about to wait for so many nanoseconds at most; 0 or less where nothing but an event ends it. */
     public static void begins(long nanoseconds) {
-        PostageThread state = PostageThreads.current().proper();
+        PostageThread state = PostageThreads.current().primary();
         if (state.delivers || PostageDate.starts()) {
             state.waitLimit = nanoseconds;
             state.waitFrom = PostageClock.now();
@@ -45,7 +45,7 @@ public final class PostageWaits {
 
     /** The wait is over. */
     public static void ends() {
-        PostageThread state = PostageThreads.current().proper();
+        PostageThread state = PostageThreads.current().primary();
         if (state.waitSince == 0) {
             return;
         }

@@ -76,16 +76,16 @@ final class CacheOutput {
     }
 
     /** Writes a class; what is in the buffer goes out when there is much of it. */
-    void woven(InstrumentedClass woven) throws IOException {
-        bytes(woven.classFile());
-        number(woven.numberOffset());
-        number(woven.extent().slots());
-        number(woven.extent().methods());
-        number(woven.tooLarge().size());
-        for (String method : woven.tooLarge()) {
+    void instrumentedClass(InstrumentedClass instrumented) throws IOException {
+        bytes(instrumented.classFile());
+        number(instrumented.numberOffset());
+        number(instrumented.extent().slots());
+        number(instrumented.extent().methods());
+        number(instrumented.tooLarge().size());
+        for (String method : instrumented.tooLarge()) {
             text(method);
         }
-        sites(woven.sites().sites());
+        sites(instrumented.sites().sites());
         if (filled >= BUFFER) {
             flush();
         }

@@ -13,7 +13,7 @@ final class ClassKey {
     private static final int MEMBER_HEAD = 6;
 
     private final byte[] file;
-    private int place = CONSTANTS;
+    private int position = CONSTANTS;
 
     private ClassKey(byte[] file) {
         this.file = file;
@@ -31,14 +31,14 @@ final class ClassKey {
             member();
         }
         int methods = unsigned2();
-        long hash = hash(0, place);
+        long hash = hash(0, position);
         long sum = 0;
         for (; methods > 0; methods--) {
-            int start = place;
+            int start = position;
             member();
-            sum += hash(start, place);
+            sum += hash(start, position);
         }
-        return (hash ^ sum) * PRIME + hash(place, file.length);
+        return (hash ^ sum) * PRIME + hash(position, file.length);
     }
 
     private void constants() {
@@ -68,11 +68,11 @@ final class ClassKey {
 
     /** What is no class file ends here: all the rest is hashed in one piece then. */
     private void skip(int bytes) {
-        place = bytes < 0 || bytes > file.length - place ? file.length : place + bytes;
+        position = bytes < 0 || bytes > file.length - position ? file.length : position + bytes;
     }
 
     private int unsigned1() {
-        return place < file.length ? file[place++] & 0xFF : 0;
+        return position < file.length ? file[position++] & 0xFF : 0;
     }
 
     private int unsigned2() {

@@ -27,11 +27,11 @@ final class FileClassCache implements InstrumentedClassCache, CacheLookup {
         this.offsets = new int[places];
     }
 
-    static FileClassCache read(Path path, String owner) throws IOException {
+    static FileClassCache read(Path path, String cacheKey) throws IOException {
         try (FileInputStream in = new FileInputStream(path.toFile())) {
             byte[] file = new byte[(int) Math.min(LARGEST, path.toFile().length())];
             int length = readInPieces(in, file);
-            return read(length == file.length ? file : Arrays.copyOf(file, length), owner);
+            return read(length == file.length ? file : Arrays.copyOf(file, length), cacheKey);
         }
     }
 
@@ -48,15 +48,15 @@ final class FileClassCache implements InstrumentedClassCache, CacheLookup {
         return length;
     }
 
-    private static FileClassCache read(byte[] file, String owner) throws IOException {
+    private static FileClassCache read(byte[] file, String cacheKey) throws IOException {
         CacheInput head = new CacheInput(file, 0);
         if (head.key() != CacheFormat.MAGIC) {
             throw new IOException("it holds no woven classes");
         }
         int last = checked(file) - Integer.BYTES;
         String found = head.text();
-        if (!found.equals(owner)) {
-            throw new IOException("its classes were woven for '" + found + "', expected '" + owner + "'");
+        if (!found.equals(cacheKey)) {
+            throw new IOException("its classes were woven for '" + found + "', expected '" + cacheKey + "'");
         }
         int number = new CacheInput(file, Math.max(0, last)).number();
         long index = last - (long) number * CacheFormat.INDEX_ENTRY;
@@ -81,7 +81,7 @@ final class FileClassCache implements InstrumentedClassCache, CacheLookup {
     }
 
     private static FileClassCache indexed(byte[] file, int number, int index) throws IOException {
-        FileClassCache kept = new FileClassCache(file, Integer.highestOneBit(Math.max(1, number)) * 4);
+        FileClassCache cache = new FileClassCache(file, Integer.highestOneBit(Math.max(1, number)) * 4);
         CacheInput in = new CacheInput(file, index);
         for (int i = 0; i < number; i++) {
             long key = in.key();
@@ -89,11 +89,11 @@ final class FileClassCache implements InstrumentedClassCache, CacheLookup {
             if (offset <= 0 || offset >= index) {
                 throw new IOException("it is damaged: a class is said to begin at " + offset + " of " + index);
             }
-            int place = kept.place(key);
-            kept.keys[place] = key;
-            kept.offsets[place] = offset;
+            int place = cache.place(key);
+            cache.keys[place] = key;
+            cache.offsets[place] = offset;
         }
-        return kept;
+        return cache;
     }
 
     /** Where the key is, or the free place where it belongs. */
@@ -115,13 +115,13 @@ final class FileClassCache implements InstrumentedClassCache, CacheLookup {
     public Optional<InstrumentedClass> find(long key) {
         int offset = offsets[place(key)];
         try {
-            return offset == 0 ? Optional.empty() : Optional.of(woven(offset));
+            return offset == 0 ? Optional.empty() : Optional.of(readClass(offset));
         } catch (IOException e) {
             return Optional.empty();
         }
     }
 
-    private InstrumentedClass woven(int offset) throws IOException {
+    private InstrumentedClass readClass(int offset) throws IOException {
         CacheInput in = new CacheInput(file, offset);
         byte[] classFile = in.bytes();
         int numberOffset = in.number();
@@ -137,7 +137,7 @@ final class FileClassCache implements InstrumentedClassCache, CacheLookup {
     }
 
     @Override
-    public void woven(byte[] classFile, InstrumentedClass woven) {
+    public void put(byte[] classFile, InstrumentedClass instrumented) {
         // the file stays as it is, so that every JVM that reads it finds the same
     }
 

@@ -19,7 +19,7 @@ public interface InstrumentedClassCache {
         }
 
         @Override
-        public void woven(byte[] classFile, InstrumentedClass woven) {
+        public void put(byte[] classFile, InstrumentedClass instrumented) {
             // nothing is kept
         }
 
@@ -33,28 +33,28 @@ public interface InstrumentedClassCache {
      * What the file holds; or, when there is no such file, a record of everything that is woven from now on, to be
      * saved there. Such a record takes what it can from the {@linkplain #EARLIER earlier} file, if that can be used.
      *
-     * @param owner what besides a class file decides how it is woven; must be what the file was saved with
+     * @param cacheKey what besides a class file decides how it is woven; must be what the file was saved with
      * @throws IOException when the file cannot be read, or is another owner's or no complete one
      */
-    static InstrumentedClassCache at(Path file, String owner) throws IOException {
-        return Files.exists(file) ? FileClassCache.read(file, owner) : new RecordingClassCache(file, owner);
+    static InstrumentedClassCache at(Path file, String cacheKey) throws IOException {
+        return Files.exists(file) ? FileClassCache.read(file, cacheKey) : new RecordingClassCache(file, cacheKey);
     }
 
     /**
      * These, and behind them the classes of the JDK that a file holds, which stays as it is.
      *
-     * @param owner as above
+     * @param cacheKey as above
      * @throws IOException when there is no such file, or it cannot be used
      */
-    default InstrumentedClassCache behind(Path jdk, String owner) throws IOException {
-        return new LayeredClassCache(this, FileClassCache.read(jdk, owner));
+    default InstrumentedClassCache withJdkCache(Path jdk, String cacheKey) throws IOException {
+        return new LayeredClassCache(this, FileClassCache.read(jdk, cacheKey));
     }
 
     /** The woven form of the class, which the caller owns. */
     Optional<InstrumentedClass> find(byte[] classFile);
 
     /** The class has been woven. */
-    void woven(byte[] classFile, InstrumentedClass woven);
+    void put(byte[] classFile, InstrumentedClass instrumented);
 
     /**
      * Saves what has been recorded: the file is then complete, or not there.

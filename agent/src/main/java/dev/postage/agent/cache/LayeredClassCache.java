@@ -21,12 +21,12 @@ final class LayeredClassCache implements InstrumentedClassCache {
         if (found.isPresent()) {
             return found;
         }
-        return program instanceof CacheLookup kept ? kept.find(key) : program.find(classFile);
+        return program instanceof CacheLookup cache ? cache.find(key) : program.find(classFile);
     }
 
     @Override
-    public void woven(byte[] classFile, InstrumentedClass woven) {
-        program.woven(classFile, woven);
+    public void put(byte[] classFile, InstrumentedClass instrumented) {
+        program.put(classFile, instrumented);
     }
 
     @Override

@@ -16,23 +16,23 @@ import java.util.Optional;
  */
 final class RecordingClassCache implements InstrumentedClassCache, CacheLookup {
     private final Path file;
-    private final String owner;
+    private final String cacheKey;
     private final Optional<FileClassCache> earlier;
     private final List<Item> items = new ArrayList<>();
 
-    RecordingClassCache(Path file, String owner) {
+    RecordingClassCache(Path file, String cacheKey) {
         this.file = file;
-        this.owner = owner;
-        this.earlier = earlier(file.resolveSibling(file.getFileName() + InstrumentedClassCache.EARLIER), owner);
+        this.cacheKey = cacheKey;
+        this.earlier = earlier(file.resolveSibling(file.getFileName() + InstrumentedClassCache.EARLIER), cacheKey);
     }
 
     /** None costs time only: whoever puts the file there has seen that it is whole. */
-    private static Optional<FileClassCache> earlier(Path file, String owner) {
+    private static Optional<FileClassCache> earlier(Path file, String cacheKey) {
         if (!Files.exists(file)) {
             return Optional.empty();
         }
         try {
-            return Optional.of(FileClassCache.read(file, owner));
+            return Optional.of(FileClassCache.read(file, cacheKey));
         } catch (IOException e) {
             return Optional.empty();
         }
@@ -56,8 +56,8 @@ final class RecordingClassCache implements InstrumentedClassCache, CacheLookup {
     }
 
     @Override
-    public void woven(byte[] classFile, InstrumentedClass woven) {
-        add(new Item(ClassKey.of(classFile), woven));
+    public void put(byte[] classFile, InstrumentedClass instrumented) {
+        add(new Item(ClassKey.of(classFile), instrumented));
     }
 
     private synchronized void add(Item item) {
@@ -84,11 +84,11 @@ final class RecordingClassCache implements InstrumentedClassCache, CacheLookup {
 
     private void write(List<Item> recorded, CacheOutput out) throws IOException {
         out.key(CacheFormat.MAGIC);
-        out.text(owner);
+        out.text(cacheKey);
         int[] offsets = new int[recorded.size()];
         for (int i = 0; i < offsets.length; i++) {
             offsets[i] = out.size();
-            out.woven(recorded.get(i).woven);
+            out.instrumentedClass(recorded.get(i).instrumented);
         }
         for (int i = 0; i < offsets.length; i++) {
             out.key(recorded.get(i).key);
@@ -98,5 +98,5 @@ final class RecordingClassCache implements InstrumentedClassCache, CacheLookup {
         out.checksum();
     }
 
-    private record Item(long key, InstrumentedClass woven) {}
+    private record Item(long key, InstrumentedClass instrumented) {}
 }

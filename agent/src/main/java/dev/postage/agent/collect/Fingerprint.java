@@ -2,6 +2,7 @@ package dev.postage.agent.collect;
 
 import dev.postage.agent.boot.PostageLayout;
 import dev.postage.agent.boot.PostageTasks;
+import dev.postage.agent.library.LibraryCheck;
 import java.lang.instrument.Instrumentation;
 import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
@@ -16,6 +17,7 @@ public final class Fingerprint {
     private final Instrumentation vm;
     private final String pinned;
     private final String unit;
+    private final LibraryCheck libraries;
     private final CompilerSettings execution;
     private final SortedMap<String, String> properties = new TreeMap<>();
 
@@ -25,10 +27,11 @@ public final class Fingerprint {
      * @param pinned what is fixed in this JVM
      * @param unit what instructions are counted
      */
-    public Fingerprint(Instrumentation vm, String pinned, String unit) {
+    public Fingerprint(Instrumentation vm, String pinned, String unit, LibraryCheck libraries) {
         this.vm = vm;
         this.pinned = pinned;
         this.unit = unit;
+        this.libraries = libraries;
         this.execution = new CompilerSettings(System.getProperty("java.vm.info", ""));
         for (String property : PROPERTIES) {
             properties.put(property, System.getProperty(property, "unknown"));
@@ -45,6 +48,9 @@ public final class Fingerprint {
         entries.put("unit.counted", unit);
         if (PostageTasks.pending() > 0) {
             entries.put("program.pendingTasks", String.valueOf(PostageTasks.pending()));
+        }
+        if (!libraries.warnings().isEmpty()) {
+            entries.put("program.libraryWarnings", String.join(" ", libraries.warnings()));
         }
         execution.describe(entries);
         arguments(entries);

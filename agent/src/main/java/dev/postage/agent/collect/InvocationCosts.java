@@ -6,6 +6,8 @@ import dev.postage.agent.boot.PostageSuspendCall;
 import dev.postage.agent.boot.PostageThread;
 import dev.postage.agent.counts.MethodName;
 import dev.postage.agent.counts.PointCounts;
+import dev.postage.agent.library.LambdaTest;
+import dev.postage.agent.library.Libraries;
 import dev.postage.agent.sites.ClassSites;
 import dev.postage.agent.sites.MethodSite;
 import dev.postage.agent.sites.SiteRegistry;
@@ -14,6 +16,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /**
@@ -140,24 +143,24 @@ public final class InvocationCosts {
         return sums.of(CallTreeSnapshot.pages(state.tree));
     }
 
-    /** Null for a Kotest test that is counted as an annotated method instead. */
+    /** Null for a lambda test that is counted as an annotated method instead. */
     private InvocationStatistics point(int classNumber, int method, Object self, PostageSuspendCall call) {
-        if (classNumber != PostageSuspendCall.KOTEST) {
+        if (classNumber != PostageSuspendCall.LAMBDA_TEST) {
             return point(
                     classNumber, method, self == null ? "" : self.getClass().getName());
         }
         if (call.cost instanceof SuspendedInvocation run) {
             return run.point();
         }
-        KotestCase test = new KotestCase(self);
-        return test.callsAnnotatedMethod() ? null : kotestPoint(test.spec(), test.path());
+        Optional<LambdaTest> test = Libraries.LAMBDA_TESTS.describe(self);
+        return test.isEmpty() ? null : lambdaTestPoint(test.get());
     }
 
-    private synchronized InvocationStatistics kotestPoint(String spec, String path) {
-        String key = spec + "#kotest " + path;
+    private synchronized InvocationStatistics lambdaTestPoint(LambdaTest test) {
+        String key = test.className() + "#lambda " + test.path();
         if (!points.containsKey(key)) {
-            MethodName body = new MethodName(spec, "invokeSuspend", "(Ljava/lang/Object;)Ljava/lang/Object;");
-            points.put(key, new InvocationStatistics(spec, body, path, sums.width()));
+            MethodName body = new MethodName(test.className(), test.method(), test.descriptor());
+            points.put(key, new InvocationStatistics(test.className(), body, test.path(), sums.width()));
         }
         return points.get(key);
     }

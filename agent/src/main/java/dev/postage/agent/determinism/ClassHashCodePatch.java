@@ -11,7 +11,7 @@ import net.bytebuddy.jar.asm.Opcodes;
  * is not woven: like the native one in its place it takes no instruction.
  */
 final class ClassHashCodePatch extends ClassVisitor {
-    static final String NAME_OF_PIN = "class-hash";
+    static final String FINGERPRINT_NAME = "class-hash";
     static final String CLASS = "java/lang/Class";
 
     /** Computes it; put beside the class. */

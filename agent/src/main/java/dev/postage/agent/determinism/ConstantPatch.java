@@ -18,7 +18,7 @@ record ConstantPatch(String name, String className, String method, List<Source> 
     }
 
     /** Whether it concerns this class. */
-    boolean concerns(String internalName) {
+    boolean appliesTo(String internalName) {
         int dollar = internalName.indexOf('$');
         String outermost = dollar < 0 ? internalName : internalName.substring(0, dollar);
         return className.startsWith(ANY)
@@ -27,7 +27,7 @@ record ConstantPatch(String name, String className, String method, List<Source> 
     }
 
     /** Whether it concerns this method of a class it concerns. */
-    boolean concernsMethod(String methodName) {
+    boolean appliesToMethod(String methodName) {
         return method.equals(ANY) || method.equals(methodName);
     }
 

@@ -8,10 +8,10 @@ import net.bytebuddy.jar.asm.ClassWriter;
 
 /** Puts the constants into classes, before they are woven. Stateless; safe for use by several threads. */
 public final class ConstantPatcher {
-    private final List<ConstantPatch> pins;
+    private final List<ConstantPatch> patches;
 
-    private ConstantPatcher(List<ConstantPatch> pins) {
-        this.pins = List.copyOf(pins);
+    private ConstantPatcher(List<ConstantPatch> patches) {
+        this.patches = List.copyOf(patches);
     }
 
     /** Fixes everything that is known. */
@@ -27,15 +27,15 @@ public final class ConstantPatcher {
     /** What is fixed, as words separated by commas; {@code nothing} when it is off. */
     public String names() {
         TreeSet<String> names = new TreeSet<>();
-        if (!pins.isEmpty()) {
-            names.add(MethodOrder.NAME_OF_PIN);
+        if (!patches.isEmpty()) {
+            names.add(MethodOrder.FINGERPRINT_NAME);
             if (ClassHashCodePatch.present()) {
-                names.add(ClassHashCodePatch.NAME_OF_PIN);
-                names.add(ContentionClasses.NAME_OF_PIN);
+                names.add(ClassHashCodePatch.FINGERPRINT_NAME);
+                names.add(ContentionClasses.FINGERPRINT_NAME);
             }
         }
-        for (ConstantPatch pin : pins) {
-            names.add(pin.name());
+        for (ConstantPatch patch : patches) {
+            names.add(patch.name());
         }
         return names.isEmpty() ? "nothing" : String.join(",", names);
     }
@@ -47,20 +47,20 @@ public final class ConstantPatcher {
      * @return the same array when nothing in the class is to be fixed
      * @throws IllegalArgumentException when the class file cannot be read, such as a version newer than the reader knows
      */
-    public byte[] pinned(String className, byte[] classFile) {
-        List<ConstantPatch> concerning = new ArrayList<>();
-        for (ConstantPatch pin : pins) {
-            if (pin.concerns(className)) {
-                concerning.add(pin);
+    public byte[] patch(String className, byte[] classFile) {
+        List<ConstantPatch> applicable = new ArrayList<>();
+        for (ConstantPatch patch : patches) {
+            if (patch.appliesTo(className)) {
+                applicable.add(patch);
             }
         }
-        if (concerning.isEmpty()) {
+        if (applicable.isEmpty()) {
             return classFile;
         }
         ClassReader reader = new ClassReader(classFile);
         ClassWriter writer = new ClassWriter(reader, 0);
-        PatchingClassVisitor pinned = new PatchingClassVisitor(writer, concerning);
-        reader.accept(pinned, 0);
-        return pinned.replacements() == 0 ? classFile : writer.toByteArray();
+        PatchingClassVisitor patched = new PatchingClassVisitor(writer, applicable);
+        reader.accept(patched, 0);
+        return patched.replacements() == 0 ? classFile : writer.toByteArray();
     }
 }

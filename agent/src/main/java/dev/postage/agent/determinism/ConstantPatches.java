@@ -1,6 +1,9 @@
 package dev.postage.agent.determinism;
 
 import dev.postage.agent.determinism.ConstantPatch.Source;
+import dev.postage.agent.library.ClockSeed;
+import dev.postage.agent.library.Libraries;
+import java.util.ArrayList;
 import java.util.List;
 
 /** Every place that is fixed. */
@@ -19,19 +22,25 @@ final class ConstantPatches {
     private static final List<Source> SALTS =
             List.of(new Source(IMMUTABLE, "SALT32L", "J", 0L), new Source(IMMUTABLE, "REVERSE", "Z", 0));
 
-    static final List<ConstantPatch> ALL = List.of(
+    private static final List<ConstantPatch> IN_JDK = List.of(
             new ConstantPatch("immutable-collections", IMMUTABLE, ConstantPatch.ANY, SALTS),
             new ConstantPatch("random", "java/util/Random", "<init>", CLOCKS),
             new ConstantPatch("random", "java/util/concurrent/ThreadLocalRandom", "<clinit>", CLOCKS),
             new ConstantPatch("random", "jdk/internal/util/random/RandomSupport", "initialSeed", CLOCKS),
             // random bytes read ahead are thrown away after 100 ms
             new ConstantPatch(
-                    "secure-random-buffer", "sun/security/provider/NativePRNG$RandomIO", ConstantPatch.ANY, CLOCKS),
-            new ConstantPatch("jackson-symbols", "*/core/sym/ByteQuadsCanonicalizer", "createRoot", CLOCKS),
-            new ConstantPatch("jackson-symbols", "*/core/sym/CharsToNameCanonicalizer", "createRoot", CLOCKS),
-            new ConstantPatch("guava-hash", "*/common/hash/Hashing", "<clinit>", List.of(MILLISECONDS)),
-            // not its other clock: where there is no source of random bits, names of files follow from it
-            new ConstantPatch("lucene-hash", "*/lucene/util/StringHelper", "<clinit>", List.of(MILLISECONDS)));
+                    "secure-random-buffer", "sun/security/provider/NativePRNG$RandomIO", ConstantPatch.ANY, CLOCKS));
+
+    static final List<ConstantPatch> ALL = all();
 
     private ConstantPatches() {}
+
+    private static List<ConstantPatch> all() {
+        List<ConstantPatch> all = new ArrayList<>(IN_JDK);
+        for (ClockSeed seed : Libraries.clockSeeds()) {
+            List<Source> clocks = seed.fixesNanoTime() ? CLOCKS : List.of(MILLISECONDS);
+            all.add(new ConstantPatch(seed.name(), seed.className(), seed.method(), clocks));
+        }
+        return List.copyOf(all);
+    }
 }

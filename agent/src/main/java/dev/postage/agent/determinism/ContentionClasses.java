@@ -8,7 +8,7 @@ import java.util.List;
  * be as well.
  */
 public final class ContentionClasses {
-    static final String NAME_OF_PIN = "waiting";
+    static final String FINGERPRINT_NAME = "waiting";
 
     private static final String PACKAGE = "java.util.concurrent.";
 

@@ -23,7 +23,7 @@ public final class JavaBasePatch {
     private static final String SUFFIX = ".class";
 
     private final Path modules = FileSystems.getFileSystem(URI.create("jrt:/")).getPath("modules", "java.base");
-    private final ConstantPatcher pinner = ConstantPatcher.on();
+    private final ConstantPatcher patcher = ConstantPatcher.on();
     private final Path folder;
 
     /** @param folder exists; of this name, and so is its path, each run that is to be compared */
@@ -37,10 +37,10 @@ public final class JavaBasePatch {
      * @throws IOException when a class cannot be read or written
      */
     public void write() throws IOException {
-        for (ConstantPatch pin : ConstantPatches.ALL) {
-            Path place = modules.resolve(pin.className() + SUFFIX).getParent();
-            if (!pin.className().startsWith(ConstantPatch.ANY) && Files.isDirectory(place)) {
-                write(pin, place);
+        for (ConstantPatch patch : ConstantPatches.ALL) {
+            Path directory = modules.resolve(patch.className() + SUFFIX).getParent();
+            if (!patch.className().startsWith(ConstantPatch.ANY) && Files.isDirectory(directory)) {
+                write(patch, directory);
             }
         }
         rewrite(FinalizerStartPatch.STARTER, FinalizerStartPatch::new);
@@ -65,15 +65,15 @@ public final class JavaBasePatch {
         }
     }
 
-    private void write(ConstantPatch pin, Path place) throws IOException {
-        for (Path file : list(place)) {
+    private void write(ConstantPatch patch, Path directory) throws IOException {
+        for (Path file : list(directory)) {
             String path = modules.relativize(file).toString();
             String name = path.substring(0, Math.max(0, path.length() - SUFFIX.length()));
-            if (path.endsWith(SUFFIX) && pin.concerns(name)) {
+            if (path.endsWith(SUFFIX) && patch.appliesTo(name)) {
                 byte[] original = Files.readAllBytes(file);
-                byte[] pinned = pinner.pinned(name, original);
-                if (pinned != original) {
-                    write(file, pinned);
+                byte[] patched = patcher.patch(name, original);
+                if (patched != original) {
+                    write(file, patched);
                 }
             }
         }
@@ -85,8 +85,8 @@ public final class JavaBasePatch {
         Files.write(target, classFile);
     }
 
-    private static List<Path> list(Path place) throws IOException {
-        try (Stream<Path> files = Files.list(place)) {
+    private static List<Path> list(Path directory) throws IOException {
+        try (Stream<Path> files = Files.list(directory)) {
             return files.sorted().toList();
         }
     }

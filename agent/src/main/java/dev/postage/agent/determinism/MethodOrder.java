@@ -10,7 +10,7 @@ import jdk.internal.misc.Unsafe;
  * their names, and those depend on what its compiler threads have allocated meanwhile.
  */
 public final class MethodOrder implements Comparator<Object> {
-    static final String NAME_OF_PIN = "method-order";
+    static final String FINGERPRINT_NAME = "method-order";
 
     private static final MethodOrder ORDER = new MethodOrder();
     private static final Unsafe UNSAFE = Unsafe.getUnsafe();

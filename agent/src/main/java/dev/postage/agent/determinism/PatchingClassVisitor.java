@@ -8,12 +8,12 @@ import net.bytebuddy.jar.asm.Opcodes;
 
 /** Puts the constants into the methods of one class. */
 final class PatchingClassVisitor extends ClassVisitor {
-    private final List<ConstantPatch> pins;
+    private final List<ConstantPatch> patches;
     private int replacements;
 
-    PatchingClassVisitor(ClassVisitor next, List<ConstantPatch> pins) {
+    PatchingClassVisitor(ClassVisitor next, List<ConstantPatch> patches) {
         super(Opcodes.ASM9, next);
-        this.pins = List.copyOf(pins);
+        this.patches = List.copyOf(patches);
     }
 
     @Override
@@ -21,9 +21,9 @@ final class PatchingClassVisitor extends ClassVisitor {
             int access, String name, String descriptor, String signature, String[] exceptions) {
         MethodVisitor next = cv.visitMethod(access, name, descriptor, signature, exceptions);
         List<ConstantPatch.Source> sources = new ArrayList<>();
-        for (ConstantPatch pin : pins) {
-            if (pin.concernsMethod(name)) {
-                sources.addAll(pin.sources());
+        for (ConstantPatch patch : patches) {
+            if (patch.appliesToMethod(name)) {
+                sources.addAll(patch.sources());
             }
         }
         return sources.isEmpty() ? next : new PatchingMethodVisitor(next, sources, this);

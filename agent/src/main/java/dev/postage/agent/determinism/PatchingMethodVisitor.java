@@ -8,12 +8,12 @@ import net.bytebuddy.jar.asm.Opcodes;
 /** Writes a constant where one of the sources stood: one instruction for one. */
 final class PatchingMethodVisitor extends MethodVisitor {
     private final List<ConstantPatch.Source> sources;
-    private final PatchingClassVisitor pinned;
+    private final PatchingClassVisitor patched;
 
-    PatchingMethodVisitor(MethodVisitor next, List<ConstantPatch.Source> sources, PatchingClassVisitor pinned) {
+    PatchingMethodVisitor(MethodVisitor next, List<ConstantPatch.Source> sources, PatchingClassVisitor patched) {
         super(Opcodes.ASM9, next);
         this.sources = sources;
-        this.pinned = pinned;
+        this.patched = patched;
     }
 
     @Override
@@ -40,7 +40,7 @@ final class PatchingMethodVisitor extends MethodVisitor {
     private Optional<Object> constant(String owner, String name, String descriptor) {
         for (ConstantPatch.Source source : sources) {
             if (source.is(owner, name, descriptor)) {
-                pinned.replaced();
+                patched.replaced();
                 return Optional.of(source.constant());
             }
         }

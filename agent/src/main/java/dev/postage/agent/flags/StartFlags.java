@@ -1,5 +1,6 @@
 package dev.postage.agent.flags;
 
+import dev.postage.agent.library.Libraries;
 import java.util.List;
 
 /**
@@ -7,14 +8,13 @@ import java.util.List;
  * with a clock that follows the work: numbers recorded without it have the races in them.
  */
 public final class StartFlags {
-    private static final List<Flag> FLAGS = List.of(new Flag(
-            "-Dspring.backgroundpreinitializer.ignore=true",
-            "Spring Boot loads converters, validation and Jackson on a thread beside main, and main loads them too"));
 
     private StartFlags() {}
 
     /** All of them; a program's own follow them and win. */
     public static List<Flag> all() {
-        return FLAGS;
+        return Libraries.startProperties().stream()
+                .map(property -> new Flag("-D" + property.name() + "=" + property.value(), property.reason()))
+                .toList();
     }
 }

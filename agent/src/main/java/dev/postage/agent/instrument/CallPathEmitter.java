@@ -27,8 +27,8 @@ final class CallPathEmitter {
     void enter() {
         mv.visitLdcInsn(CounterCalls.CLASS_NUMBER); // class
         CounterCalls.push(mv, plan.sites().methodStart()); // class, method
-CounterCalls.push(mv, slots); // class, method, slots
-CounterCalls.call(mv, CounterCalls.PATHS, "enter", "(III)[J"); // counters
+        CounterCalls.push(mv, slots); // class, method, slots
+        CounterCalls.call(mv, CounterCalls.PATHS, "enter", "(III)[J"); // counters
         mv.visitVarInsn(Opcodes.ASTORE, plan.pageLocal()); // (empty)
     }
 
@@ -41,8 +41,8 @@ CounterCalls.call(mv, CounterCalls.PATHS, "enter", "(III)[J"); // counters
     }
 
     /** The label has been written; an exception may have led there. */
-    void at(int place) {
-        caught |= plan.byPath() && plan.facts().catches.contains(place);
+    void at(int offset) {
+        caught |= plan.byPath() && plan.facts().catches.contains(offset);
     }
 
     /** An exception is thrown, which tells by itself where it arrives. */

@@ -7,18 +7,18 @@ import net.bytebuddy.jar.asm.Opcodes;
 final class CallSiteEmitter {
     private final MethodVisitor mv;
     private final MethodPlan plan;
-    private final CatchAllHandler wayOut;
+    private final CatchAllHandler catchAll;
 
-    CallSiteEmitter(MethodVisitor mv, MethodPlan plan, CatchAllHandler wayOut) {
+    CallSiteEmitter(MethodVisitor mv, MethodPlan plan, CatchAllHandler catchAll) {
         this.mv = mv;
         this.plan = plan;
-        this.wayOut = wayOut;
+        this.catchAll = catchAll;
     }
 
     /** @param initialises whether this is the call that initialises {@code this} in a constructor */
     void emit(int opcode, String owner, String name, String descriptor, boolean isInterface, boolean initialises) {
         if (!initialises) {
-            wayOut.mayThrow();
+            catchAll.mayThrow();
         }
         if (UninstrumentedCallee.mayLinkObjectInit(opcode, owner, name, descriptor)) {
             CounterCalls.linking(mv, plan.pageLocal(), plan.slot());
@@ -31,9 +31,9 @@ final class CallSiteEmitter {
             IntrinsicCall.before(mv, opcode, owner, name);
         }
         if (initialises && plan.guarded()) {
-            wayOut.beforeInitialising(isObjectInit(opcode, owner, name));
+            catchAll.beforeInitialising(isObjectInit(opcode, owner, name));
             mv.visitMethodInsn(opcode, owner, name, descriptor, isInterface);
-            wayOut.afterInitialising();
+            catchAll.afterInitialising();
         } else {
             plan.clock().emit(mv, opcode, owner, name, descriptor, isInterface);
         }

@@ -19,7 +19,7 @@ final class CatchAllHandler {
     private final StackMapFrames frames;
     private final InstructionCounter count;
     private final CallPathEmitter paths;
-    private final KotestCalls kotest;
+    private final LambdaTestCalls lambdaTests;
     private final MethodMetrics metrics;
     private final Label start = new Label();
     private final Label initialisedStart = new Label();
@@ -34,14 +34,14 @@ final class CatchAllHandler {
             StackMapFrames frames,
             InstructionCounter count,
             CallPathEmitter paths,
-            KotestCalls kotest,
+            LambdaTestCalls lambdaTests,
             MethodMetrics metrics) {
         this.mv = mv;
         this.plan = plan;
         this.frames = frames;
         this.count = count;
         this.paths = paths;
-        this.kotest = kotest;
+        this.lambdaTests = lambdaTests;
         this.metrics = metrics;
         this.uninitialisedThis = plan.constructor();
     }
@@ -97,7 +97,7 @@ final class CatchAllHandler {
             frames.emitHandler(mv, thisUninitialised);
         }
         metrics.onExit(true);
-        kotest.methodThrows();
+        lambdaTests.methodThrows();
         count.flush();
         paths.leave();
         plan.threadEnds(mv);

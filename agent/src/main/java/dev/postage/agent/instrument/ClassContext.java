@@ -1,5 +1,6 @@
 package dev.postage.agent.instrument;
 
+import dev.postage.agent.library.Libraries;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
@@ -96,9 +97,9 @@ final class ClassContext {
         annotations = more;
     }
 
-    /** Whether the class itself has the annotation. */
-    boolean annotated(String descriptor) {
-        return annotations.contains(descriptor);
+    /** The descriptors of the annotations of the class itself. */
+    Set<String> annotations() {
+        return annotations;
     }
 
     /** Some method is one that a compiler may replace. */
@@ -134,7 +135,7 @@ final class ClassContext {
     /** The name that a method has in its source code. */
     String sourceName(String method) {
         if (sourceNames == null) {
-            sourceNames = SourceNames.of(reader);
+            sourceNames = Libraries.sourceNames(reader);
         }
         return sourceNames.getOrDefault(method, method);
     }
@@ -144,9 +145,9 @@ final class ClassContext {
         return deliveries.matchInside(this, access, name, descriptor, facts);
     }
 
-    /** Whether the class is the state machine of a Kotlin suspend function or lambda. */
+    /** Whether the class is the state machine of a suspend function or lambda. */
     boolean isContinuation() {
-        return CoroutineCalls.isContinuation(superName);
+        return Libraries.COROUTINES.isContinuation(superName);
     }
 
     /** Whether the class is the one named, or directly extends or implements it. */

@@ -27,6 +27,7 @@ public final class ClassFilter {
             "determinism",
             "instrument",
             "cache",
+            "library",
             "metrics",
             "sites",
             "collect",
@@ -91,7 +92,7 @@ public final class ClassFilter {
      * Whether the method keeps its body: the interpreter runs it by a routine of its own, so that no bytecode of it is
      * executed in any mode (HotSpot's {@code AbstractInterpreter::MethodKind}), or its callers are charged.
      */
-    static boolean leavesBody(String className, String name, String descriptor, MethodFacts facts) {
+    static boolean skipsBody(String className, String name, String descriptor, MethodFacts facts) {
         return switch (className) {
             // runs on uninitialised objects; its one instruction is charged to the caller
             case "java/lang/Object" -> name.equals("<init>");

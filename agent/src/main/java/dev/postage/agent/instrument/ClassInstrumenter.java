@@ -42,16 +42,16 @@ public final class ClassInstrumenter {
      *
      * @throws InstrumentationException when the class file cannot be read or the class has no room
      */
-    public InstrumentedClass weave(byte[] classFile) {
-        return weave(classFile, ClassMetrics.NONE);
+    public InstrumentedClass instrument(byte[] classFile) {
+        return instrument(classFile, ClassMetrics.NONE);
     }
 
     /** The same for a class that also counts extra metrics. */
-    public InstrumentedClass weave(byte[] classFile, ClassMetrics metrics) {
+    public InstrumentedClass instrument(byte[] classFile, ClassMetrics metrics) {
         ClassFileHeader.require(classFile);
         try {
             OffsetReader reader = new OffsetReader(classFile);
-            return weave(reader, timed ? ClockCalls.of(reader.getClassName()) : ClockCalls.REAL, metrics);
+            return instrument(reader, timed ? ClockCalls.of(reader.getClassName()) : ClockCalls.REAL, metrics);
         } catch (ClassTooLargeException e) {
             throw new InstrumentationException("woven it would exceed the 65535 constants a class may have", e);
         } catch (InstrumentationException e) {
@@ -61,12 +61,12 @@ public final class ClassInstrumenter {
         }
     }
 
-    private InstrumentedClass weave(OffsetReader reader, ClockCalls clock, ClassMetrics metrics) {
+    private InstrumentedClass instrument(OffsetReader reader, ClockCalls clock, ClassMetrics metrics) {
         Set<String> left = new HashSet<>();
         List<String> tooLarge = new ArrayList<>();
         while (true) {
             try {
-                return weave(reader, clock, metrics, left, tooLarge);
+                return instrument(reader, clock, metrics, left, tooLarge);
             } catch (MethodTooLargeException e) {
                 if (!left.add(e.getMethodName() + e.getDescriptor())) {
                     throw e;
@@ -76,7 +76,7 @@ public final class ClassInstrumenter {
         }
     }
 
-    private InstrumentedClass weave(
+    private InstrumentedClass instrument(
             OffsetReader reader, ClockCalls clock, ClassMetrics metrics, Set<String> left, List<String> tooLarge) {
         ClassScanner scan = new ClassScanner(deliveries, unit, byPath, clock, reader);
         // frames cost time, and whether there are any is known but for one version
@@ -98,7 +98,7 @@ public final class ClassInstrumenter {
      * @return the same array if there is nothing to change
      * @throws IllegalArgumentException when the class file cannot be read, such as a version newer than the reader knows
      */
-    public byte[] timed(byte[] classFile) {
+    public byte[] withoutCounting(byte[] classFile) {
         if (!tracksContacts) {
             return classFile;
         }
@@ -166,7 +166,7 @@ public final class ClassInstrumenter {
                     timed ? new ClockMethodVisitor(written, scan.context().clock()) : written;
             MethodFacts facts = scan.facts().get(bodies++);
             if ((!left.isEmpty() && left.contains(name + descriptor))
-                    || ClassFilter.leavesBody(scan.context().className(), name, descriptor, facts)) {
+                    || ClassFilter.skipsBody(scan.context().className(), name, descriptor, facts)) {
                 return next;
             }
             if (facts.full()) {

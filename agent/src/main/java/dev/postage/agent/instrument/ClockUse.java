@@ -1,5 +1,7 @@
 package dev.postage.agent.instrument;
 
+import dev.postage.agent.library.Libraries;
+
 /** What a class wants to know the time for, and so which time it is told where time follows the work. */
 enum ClockUse {
     /** The program, for whatever it does. */
@@ -42,14 +44,6 @@ enum ClockUse {
         "com/sun/security/"
     };
 
-    /** Wherever a program has put them. */
-    private static final String[] TIMERS = {
-        "/netty/util/concurrent/", "/netty/util/HashedWheelTimer", "/netty/handler/timeout/"
-    };
-
-    /** Notes when a run of tests begins and ends, which would make every test look as if it read the date. */
-    private static final String TEST_SUMMARY = "org/junit/platform/launcher/listeners/";
-
     private final String nanoseconds;
     private final String millis;
 
@@ -76,15 +70,10 @@ enum ClockUse {
             }
             return startsWith(className, REAL_DATES) ? INTERNAL : PASSING;
         }
-        if (className.startsWith(TEST_SUMMARY)) {
+        if (Libraries.isTestReporter(className)) {
             return INTERNAL;
         }
-        for (String timer : TIMERS) {
-            if (className.contains(timer)) {
-                return TIMER;
-            }
-        }
-        return WORK;
+        return Libraries.isTimer(className) ? TIMER : WORK;
     }
 
     /** Whether it is a class of the JDK or the test runner, rather than of the program. */

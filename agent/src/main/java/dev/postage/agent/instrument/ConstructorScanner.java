@@ -12,7 +12,7 @@ final class ConstructorScanner {
     private final String thisName;
     private final String superName;
     private final OffsetSet labels = new OffsetSet();
-    private final OffsetSet labelsBehind = new OffsetSet();
+    private final OffsetSet labelsAfter = new OffsetSet();
     private final OffsetSet targetsAhead = new OffsetSet();
     private final List<int[]> handlers = new ArrayList<>();
     private int created;
@@ -24,19 +24,19 @@ final class ConstructorScanner {
         this.superName = superName;
     }
 
-    void label(int place) {
-        labels.add(place);
+    void label(int offset) {
+        labels.add(offset);
         if (calls > 0) {
-            labelsBehind.add(place);
-            unclear |= targetsAhead.contains(place);
+            labelsAfter.add(offset);
+            unclear |= targetsAhead.contains(offset);
         }
     }
 
-    void jump(int place) {
-        if (labels.contains(place)) {
-            unclear |= calls > 0 && !labelsBehind.contains(place);
+    void jump(int offset) {
+        if (labels.contains(offset)) {
+            unclear |= calls > 0 && !labelsAfter.contains(offset);
         } else if (calls == 0) {
-            targetsAhead.add(place);
+            targetsAhead.add(offset);
         }
     }
 
@@ -60,10 +60,10 @@ final class ConstructorScanner {
     /** Whether it can be told; to be asked when all has been visited. */
     boolean clear(boolean thisOverwritten) {
         for (int[] handler : handlers) {
-            boolean covers = !labelsBehind.contains(handler[0]);
-            boolean coversBehind = labelsBehind.contains(handler[1]);
-            boolean behind = labelsBehind.contains(handler[2]);
-            unclear |= (covers && behind) || (coversBehind && !behind);
+            boolean covers = !labelsAfter.contains(handler[0]);
+            boolean coversAfter = labelsAfter.contains(handler[1]);
+            boolean handlerAfter = labelsAfter.contains(handler[2]);
+            unclear |= (covers && handlerAfter) || (coversAfter && !handlerAfter);
         }
         return calls == 1 && !unclear && !thisOverwritten;
     }

@@ -1,6 +1,7 @@
 package dev.postage.agent.instrument;
 
 import dev.postage.agent.contact.ContactEvent;
+import dev.postage.agent.library.Libraries;
 import java.util.ArrayList;
 import java.util.List;
 import net.bytebuddy.jar.asm.ClassVisitor;
@@ -17,9 +18,6 @@ final class ContactCalls extends MethodVisitor {
 
     /** Subject, number and event, or a mask in the place of the event. */
     private static final int STACK = 3;
-
-    /** Reads the times of the program's own jar, as the JDK's class loaders do. */
-    private static final String FAT_JAR_LOADER = "org/springframework/boot/loader/";
 
     private static final int NONE = -1;
 
@@ -98,7 +96,7 @@ final class ContactCalls extends MethodVisitor {
         } else if (!use.ofJdk() && drawsRandom(owner, name, descriptor)) {
             mv.visitLdcInsn(className); // class name
             call("drawsRandom", "(Ljava/lang/String;)V"); // (empty)
-        } else if (!use.ofJdk() && !className.startsWith(FAT_JAR_LOADER)) {
+        } else if (!use.ofJdk() && !Libraries.isJarLoader(className)) {
             int event = calledByProgram(owner, name);
             if (event != NONE) {
                 reportAlone(event);

@@ -4,37 +4,13 @@ import net.bytebuddy.jar.asm.MethodVisitor;
 import net.bytebuddy.jar.asm.Opcodes;
 import net.bytebuddy.jar.asm.Type;
 
-/** Recognises what the Kotlin compiler generates for suspend functions, and emits the calls that follow them. */
+/** Emits the calls that follow suspend functions and their continuations across suspensions. */
 final class CoroutineCalls {
     private static final String COROUTINES = "dev/postage/agent/boot/PostageCoroutines";
     private static final String OBJECT = "(Ljava/lang/Object;)V";
     private static final String TWO_OBJECTS = "(Ljava/lang/Object;Ljava/lang/Object;)V";
 
     private CoroutineCalls() {}
-
-    /**
-     * Whether a class with this superclass is the state machine of a suspend function or lambda. Those of {@code sequence} have
-     * other superclasses: their code is called by whoever iterates, like that of any iterator.
-     */
-    static boolean isContinuation(String superName) {
-        return superName != null
-                && (superName.endsWith("kotlin/coroutines/jvm/internal/ContinuationImpl")
-                        || superName.endsWith("kotlin/coroutines/jvm/internal/SuspendLambda"));
-    }
-
-    /** Whether this method of a state machine runs its code up to the next suspension. */
-    static boolean isBody(String name, String descriptor) {
-        return name.equals("invokeSuspend") && descriptor.equals("(Ljava/lang/Object;)Ljava/lang/Object;");
-    }
-
-    /** Whether the method may implement {@code Continuation.resumeWith}. */
-    static boolean takesResult(int access, String name, String descriptor) {
-        return (access & Opcodes.ACC_STATIC) == 0 && name.equals("resumeWith") && descriptor.equals(OBJECT);
-    }
-
-    static boolean isSuspendFunction(String descriptor) {
-        return descriptor.endsWith("kotlin/coroutines/Continuation;)Ljava/lang/Object;");
-    }
 
     /** Stack: unchanged; {@code this} has been constructed. */
     static void created(MethodVisitor mv) {

@@ -32,7 +32,7 @@ final class CounterCalls {
     private CounterCalls() {}
 
     /** Writes the frame a method begins with, one value on the stack. */
-    interface BeginFrames {
+    interface EntryFrame {
         void emit(MethodVisitor mv, String onStack);
     }
 

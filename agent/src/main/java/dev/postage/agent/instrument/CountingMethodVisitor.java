@@ -23,11 +23,11 @@ final class CountingMethodVisitor extends MethodVisitor {
     private final AllocationLabels creations = new AllocationLabels();
     private final InstructionCounter count;
     private final CallPathEmitter paths;
-    private final CatchAllHandler wayOut;
+    private final CatchAllHandler catchAll;
     private final CallSiteEmitter call;
-    private final KotestCalls kotest;
+    private final LambdaTestCalls lambdaTests;
     private final MethodMetrics metrics;
-    private int place = -1;
+    private int labelOffset = -1;
     private boolean afterThis;
 
     CountingMethodVisitor(MethodVisitor next, MethodPlan plan, ClassMetrics ofClass) {
@@ -38,9 +38,9 @@ final class CountingMethodVisitor extends MethodVisitor {
         this.count = new InstructionCounter(next, plan);
         this.metrics = ofClass.ofMethod(next, plan);
         this.paths = new CallPathEmitter(next, plan, metrics.slots());
-        this.kotest = new KotestCalls(next, plan);
-        this.wayOut = new CatchAllHandler(next, plan, frames, count, paths, kotest, metrics);
-        this.call = new CallSiteEmitter(next, plan, wayOut);
+        this.lambdaTests = new LambdaTestCalls(next, plan);
+        this.catchAll = new CatchAllHandler(next, plan, frames, count, paths, lambdaTests, metrics);
+        this.call = new CallSiteEmitter(next, plan, catchAll);
     }
 
     @Override
@@ -48,7 +48,7 @@ final class CountingMethodVisitor extends MethodVisitor {
         mv.visitCode();
         plan.prologue(mv, frames);
         plan.begins(mv);
-        kotest.methodBegins();
+        lambdaTests.methodBegins();
         if (plan.byPath()) {
             paths.enter();
         } else {
@@ -58,7 +58,7 @@ final class CountingMethodVisitor extends MethodVisitor {
             count.zero();
         }
         metrics.onEntry();
-        wayOut.begin();
+        catchAll.begin();
     }
 
     // ---- counting
@@ -66,13 +66,13 @@ final class CountingMethodVisitor extends MethodVisitor {
     private void count(int instructions) {
         count.add(instructions);
         afterThis = false;
-        place = -1;
+        labelOffset = -1;
     }
 
     private void countAndSettle(int instructions) {
         count(instructions);
         settle();
-        wayOut.mayThrow();
+        catchAll.mayThrow();
     }
 
     private void settle() {
@@ -98,7 +98,7 @@ final class CountingMethodVisitor extends MethodVisitor {
         }
         mv.visitLabel(label);
         paths.at(offset);
-        place = offset;
+        labelOffset = offset;
         afterThis = false;
         if (!plan.framed()) {
             count.loopHead(offset, frames);
@@ -112,8 +112,8 @@ final class CountingMethodVisitor extends MethodVisitor {
         }
         frames.shift(numLocal, local, numStack, stack, creations);
         frames.emit(mv);
-        if (place >= 0) {
-            count.loopHead(place, frames);
+        if (labelOffset >= 0) {
+            count.loopHead(labelOffset, frames);
         }
     }
 
@@ -128,7 +128,7 @@ final class CountingMethodVisitor extends MethodVisitor {
         } else if (ThrowingInstructions.plain(opcode)) {
             count(1);
             count.settle();
-            wayOut.mayThrow();
+            catchAll.mayThrow();
             if (opcode == Opcodes.ATHROW) {
                 paths.thrown();
             }
@@ -170,7 +170,7 @@ final class CountingMethodVisitor extends MethodVisitor {
 
     @Override
     public void visitTypeInsn(int opcode, String type) {
-        int offset = place;
+        int offset = labelOffset;
         countAndSettle(1);
         if (opcode == Opcodes.NEW) {
             superCall.created();
@@ -207,11 +207,11 @@ final class CountingMethodVisitor extends MethodVisitor {
         boolean initialises = superCall.initialised(opcode, owner, name);
         count(1 + UninstrumentedCallee.instructions(opcode, owner, name, descriptor));
         settle();
-        kotest.before(owner, name);
+        lambdaTests.before(owner, name);
         metrics.beforeCall(opcode, owner, name, descriptor, initialises);
         call.emit(opcode, owner, name, descriptor, isInterface, initialises);
         metrics.afterCall(opcode, owner, name, descriptor, initialises);
-        kotest.after(owner);
+        lambdaTests.after(owner);
     }
 
     @Override
@@ -252,20 +252,20 @@ final class CountingMethodVisitor extends MethodVisitor {
 
     @Override
     public void visitLocalVariable(String name, String type, String signature, Label from, Label to, int index) {
-        wayOut.end();
+        catchAll.end();
         mv.visitLocalVariable(name, type, signature, from, to, index);
     }
 
     @Override
     public AnnotationVisitor visitLocalVariableAnnotation(
             int typeRef, TypePath typePath, Label[] from, Label[] to, int[] index, String descriptor, boolean visible) {
-        wayOut.end();
+        catchAll.end();
         return mv.visitLocalVariableAnnotation(typeRef, typePath, from, to, index, descriptor, visible);
     }
 
     @Override
     public void visitMaxs(int maxStack, int maxLocals) {
-        wayOut.end();
+        catchAll.end();
         paths.end();
         mv.visitMaxs(plan.stack(maxStack), maxLocals + plan.inserted());
     }

@@ -1,16 +1,11 @@
 package dev.postage.agent.instrument;
 
+import dev.postage.agent.library.Libraries;
 import java.util.List;
 import net.bytebuddy.jar.asm.Opcodes;
 
 /** The methods whose execution is one delivery. */
 public final class DeliveryPoints {
-    private static final List<String> KNOWN_LISTENERS = List.of(
-            "Lorg/springframework/amqp/rabbit/annotation/RabbitListener;",
-            "Lorg/springframework/kafka/annotation/KafkaListener;",
-            "Lorg/springframework/jms/annotation/JmsListener;",
-            "Lio/awspring/cloud/sqs/annotation/SqsListener;",
-            "Lorg/eclipse/microprofile/reactive/messaging/Incoming;");
 
     private final List<DeliveryPoint> points;
     private final List<DeliveryPoint> inside;
@@ -29,7 +24,7 @@ public final class DeliveryPoints {
 
     boolean match(ClassContext context, int access, String name, String descriptor, MethodFacts facts) {
         return points.isEmpty()
-                ? !isBridge(access) && annotated(facts, KNOWN_LISTENERS)
+                ? !isBridge(access) && Libraries.isListener(facts.annotations)
                 : matches(points, context, access, name, descriptor, facts);
     }
 
@@ -61,18 +56,6 @@ public final class DeliveryPoints {
                     ? facts.annotations.contains("L" + point.internalName() + ";")
                     : point.names(name, descriptor) && context.is(point.internalName());
             if (matches && !isBridge(access)) {
-                return true;
-            }
-        }
-        return false;
-    }
-
-    private static boolean annotated(MethodFacts facts, List<String> descriptors) {
-        if (facts.annotations.isEmpty()) {
-            return false;
-        }
-        for (String descriptor : descriptors) {
-            if (facts.annotations.contains(descriptor)) {
                 return true;
             }
         }

@@ -53,7 +53,7 @@ public final class InstrumentedClass {
     }
 
     /** Puts the number in its place and gives the bytes away. */
-    public byte[] numbered(int number) {
+    public byte[] withClassNumber(int number) {
         if (numberOffset >= 0) {
             classFile[numberOffset] = (byte) (number >>> 24);
             classFile[numberOffset + 1] = (byte) (number >>> 16);

@@ -31,7 +31,7 @@ final class JdkHooks {
     }
 
     /** Stack: unchanged; the bytes in the method's fourth parameter are instrumented, if they are a hidden class. */
-    static void weaveHidden(MethodVisitor mv) {
+    static void instrumentHidden(MethodVisitor mv) {
         mv.visitVarInsn(Opcodes.ALOAD, 1); // loader
         mv.visitVarInsn(Opcodes.ALOAD, 2); // loader, lookup class
         mv.visitVarInsn(Opcodes.ALOAD, 3); // loader, lookup class, name
@@ -66,7 +66,7 @@ final class JdkHooks {
     }
 
     /** Stack: unchanged; asked for the counters, the method has returned them. */
-    static void answerForLoader(MethodVisitor mv, CounterCalls.BeginFrames frames) {
+    static void answerForLoader(MethodVisitor mv, CounterCalls.EntryFrame frames) {
         returnCounters(mv, frames, "Ljava/lang/String;", Opcodes.ARETURN);
     }
 
@@ -81,12 +81,12 @@ final class JdkHooks {
     }
 
     /** Stack: unchanged; asked about the counters, the method has returned, and no manager has heard of them. */
-    static void allowCounters(MethodVisitor mv, CounterCalls.BeginFrames frames) {
+    static void allowCounters(MethodVisitor mv, CounterCalls.EntryFrame frames) {
         returnCounters(mv, frames, "Ljava/lang/Class;", Opcodes.RETURN);
     }
 
     /** Stack: unchanged; the method has returned if its first parameter stands for one of the counters. */
-    private static void returnCounters(MethodVisitor mv, CounterCalls.BeginFrames frames, String asked, int returning) {
+    private static void returnCounters(MethodVisitor mv, CounterCalls.EntryFrame frames, String asked, int returning) {
         Label other = new Label();
         mv.visitVarInsn(Opcodes.ALOAD, 1); // asked
         mv.visitMethodInsn(

@@ -1,5 +1,6 @@
 package dev.postage.agent.instrument;
 
+import dev.postage.agent.library.Libraries;
 import java.util.ArrayList;
 import java.util.List;
 import net.bytebuddy.jar.asm.MethodVisitor;
@@ -40,7 +41,7 @@ final class MethodPlan {
         this.task = TaskCalls.isTask(access, name, descriptor);
         this.acceptsTasks = (access & Opcodes.ACC_STATIC) == 0
                 && TaskHandover.of(context.className(), name, descriptor) != TaskHandover.NONE;
-        this.coroutine = context.isContinuation() && CoroutineCalls.isBody(name, descriptor);
+        this.coroutine = context.isContinuation() && Libraries.COROUTINES.isBody(name, descriptor);
         if (inside && direct()) {
             throw new InstrumentationException("the constructor " + name + descriptor
                     + " has an order of code that does not tell where it ends: count inside of what calls it");
@@ -135,7 +136,7 @@ final class MethodPlan {
     void begins(MethodVisitor mv) {
         if (coroutine) {
             CoroutineCalls.resumes(mv);
-        } else if (CoroutineCalls.takesResult(access, name, descriptor)) {
+        } else if ((access & Opcodes.ACC_STATIC) == 0 && Libraries.COROUTINES.takesResult(name, descriptor)) {
             CoroutineCalls.receives(mv);
         }
         if (inside) {
@@ -168,7 +169,7 @@ final class MethodPlan {
     }
 
     private boolean suspendingPoint() {
-        return (delivery || test) && CoroutineCalls.isSuspendFunction(descriptor);
+        return (delivery || test) && Libraries.COROUTINES.isSuspendFunction(descriptor);
     }
 
     /** Whether tests are counted one by one in this JVM. */
@@ -222,13 +223,13 @@ final class MethodPlan {
     }
 
     /** Whether the local may count over into the sign before it is read: a loop without calls watches only for that. */
-    boolean mayRunOver() {
+    boolean mayOverflow() {
         return !facts.plainLoops.isEmpty();
     }
 
     /** Operand stack slots of the woven method, whose handler begins with one of them taken. */
-    int stack(int unwoven) {
-        return Math.max(unwoven, 1) + (mayRunOver() ? CounterCalls.STACK : CounterCalls.SIGNED_STACK);
+    int stack(int original) {
+        return Math.max(original, 1) + (mayOverflow() ? CounterCalls.STACK : CounterCalls.SIGNED_STACK);
     }
 
     int inserted() {
@@ -256,7 +257,7 @@ final class MethodPlan {
     }
 
     /** Emits what the agent itself wants at the begin of a few methods. */
-    void prologue(MethodVisitor mv, CounterCalls.BeginFrames frames) {
+    void prologue(MethodVisitor mv, CounterCalls.EntryFrame frames) {
         if (JdkHooks.loadsClass(access, name, descriptor)) {
             JdkHooks.answerForLoader(mv, frames);
         }
@@ -267,7 +268,7 @@ final class MethodPlan {
             JdkHooks.enlargeStack(mv, descriptor);
         }
         if (JdkHooks.definesHidden(context.className(), name, descriptor)) {
-            JdkHooks.weaveHidden(mv);
+            JdkHooks.instrumentHidden(mv);
         }
         if (JdkHooks.filtersMethods(context.className(), name, descriptor)) {
             JdkHooks.orderMethods(mv);

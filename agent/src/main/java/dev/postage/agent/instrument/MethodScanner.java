@@ -43,14 +43,14 @@ final class MethodScanner extends MethodVisitor {
 
     @Override
     public void visitLabel(Label label) {
-        int place = OffsetReader.offsetOf(label);
-        callsBefore.put(place, calls);
-        throwingBefore.put(place, throwing);
+        int offset = OffsetReader.offsetOf(label);
+        callsBefore.put(offset, calls);
+        throwingBefore.put(offset, throwing);
         if (!selfCovering.isEmpty()) {
-            selfCovered(place);
+            selfCovered(offset);
         }
         if (constructor.isPresent()) {
-            constructor.get().label(place);
+            constructor.get().label(offset);
         }
         afterThis = false;
     }
@@ -65,16 +65,16 @@ final class MethodScanner extends MethodVisitor {
 
     @Override
     public void visitTryCatchBlock(Label start, Label end, Label handler, String type) {
-        int place = OffsetReader.offsetOf(handler);
-        facts.targets.add(place);
+        int offset = OffsetReader.offsetOf(handler);
+        facts.targets.add(offset);
         facts.handlers++;
         if (constructor.isPresent()) {
-            constructor.get().handler(OffsetReader.offsetOf(start), OffsetReader.offsetOf(end), place);
+            constructor.get().handler(OffsetReader.offsetOf(start), OffsetReader.offsetOf(end), offset);
         }
-        if (place < OffsetReader.offsetOf(start)) {
-            facts.callingLoops.add(place);
-        } else if (place < OffsetReader.offsetOf(end)) {
-            cover(place, OffsetReader.offsetOf(end));
+        if (offset < OffsetReader.offsetOf(start)) {
+            facts.callingLoops.add(offset);
+        } else if (offset < OffsetReader.offsetOf(end)) {
+            cover(offset, OffsetReader.offsetOf(end));
         }
     }
 
@@ -118,22 +118,22 @@ final class MethodScanner extends MethodVisitor {
     }
 
     private void jump(Label label) {
-        int place = OffsetReader.offsetOf(label);
-        facts.targets.add(place);
+        int offset = OffsetReader.offsetOf(label);
+        facts.targets.add(offset);
         if (constructor.isPresent()) {
-            constructor.get().jump(place);
+            constructor.get().jump(offset);
         }
-        if (callsBefore.has(place)) {
-            backTo(place);
+        if (callsBefore.has(offset)) {
+            backTo(offset);
         }
         afterThis = false;
     }
 
-    private void backTo(int place) {
-        if (callsBefore.get(place) == calls) {
-            facts.plainLoops.add(place);
+    private void backTo(int offset) {
+        if (callsBefore.get(offset) == calls) {
+            facts.plainLoops.add(offset);
         } else {
-            facts.callingLoops.add(place);
+            facts.callingLoops.add(offset);
         }
     }
 

@@ -9,19 +9,19 @@ final class OffsetIntMap {
     /** One more than the number; 0 where there is none. */
     private int[] numbers = new int[FEW];
 
-    void put(int place, int number) {
-        if (place >= numbers.length) {
-            numbers = Arrays.copyOf(numbers, Math.max(place + 1, 2 * numbers.length));
+    void put(int offset, int number) {
+        if (offset >= numbers.length) {
+            numbers = Arrays.copyOf(numbers, Math.max(offset + 1, 2 * numbers.length));
         }
-        numbers[place] = number + 1;
+        numbers[offset] = number + 1;
     }
 
-    boolean has(int place) {
-        return place < numbers.length && numbers[place] != 0;
+    boolean has(int offset) {
+        return offset < numbers.length && numbers[offset] != 0;
     }
 
-    /** @param place one that {@link #has} a number */
-    int get(int place) {
-        return numbers[place] - 1;
+    /** @param offset one that {@link #has} a number */
+    int get(int offset) {
+        return numbers[offset] - 1;
     }
 }

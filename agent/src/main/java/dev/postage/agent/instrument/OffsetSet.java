@@ -11,17 +11,17 @@ final class OffsetSet {
 
     private long[] bits = NONE;
 
-    void add(int place) {
-        int word = place >> 6;
+    void add(int offset) {
+        int word = offset >> 6;
         if (word >= bits.length) {
             bits = Arrays.copyOf(bits, Math.max(word + 1, 2 * bits.length));
         }
-        bits[word] |= 1L << place;
+        bits[word] |= 1L << offset;
     }
 
-    boolean contains(int place) {
-        int word = place >> 6;
-        return word < bits.length && (bits[word] & 1L << place) != 0;
+    boolean contains(int offset) {
+        int word = offset >> 6;
+        return word < bits.length && (bits[word] & 1L << offset) != 0;
     }
 
     /** Nothing is ever taken out, so bits exist only once there is one. */

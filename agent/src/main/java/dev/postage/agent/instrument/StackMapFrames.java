@@ -9,7 +9,7 @@ import net.bytebuddy.jar.asm.Opcodes;
  * Stack map frames with the added locals in them. Each is written as what it changes in the one before (JVMS 4.7.4): ASM
  * would find that out too, by way of the descriptors of all types, which took a quarter of the weaving.
  */
-final class StackMapFrames implements CounterCalls.BeginFrames {
+final class StackMapFrames implements CounterCalls.EntryFrame {
     /** By so many locals a frame may differ from the one before and need not name them all. */
     private static final int FEW = 3;
 
@@ -20,7 +20,7 @@ final class StackMapFrames implements CounterCalls.BeginFrames {
     private Object[] locals = NONE;
     private Object[] stack = NONE;
     private Object[] written = NONE;
-    private boolean atBegin = true;
+    private boolean atStart = true;
 
     StackMapFrames(MethodPlan plan) {
         this.plan = plan;
@@ -66,7 +66,7 @@ final class StackMapFrames implements CounterCalls.BeginFrames {
 
     /** Writes the frame last taken. */
     void emit(MethodVisitor mv) {
-        Object[] before = atBegin ? plan.parameters() : written;
+        Object[] before = atStart ? plan.parameters() : written;
         int same = same(before);
         int more = locals.length - before.length;
         if (stack.length <= 1 && more == 0 && same == locals.length) {
@@ -92,7 +92,7 @@ final class StackMapFrames implements CounterCalls.BeginFrames {
 
     private void written(Object[] now) {
         written = now;
-        atBegin = false;
+        atStart = false;
     }
 
     /** Writes the frame that the method begins with, before there are added locals and other frames. */

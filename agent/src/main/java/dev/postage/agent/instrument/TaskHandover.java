@@ -1,5 +1,6 @@
 package dev.postage.agent.instrument;
 
+import dev.postage.agent.library.Libraries;
 import net.bytebuddy.jar.asm.MethodVisitor;
 import net.bytebuddy.jar.asm.Opcodes;
 
@@ -13,7 +14,7 @@ enum TaskHandover {
     BELOW_TOP,
     /** A pool's internal call, which has no task of its own. Threads that it starts are not tasks. */
     INTERNAL,
-    /** Kotlin passes a coroutine to its dispatcher, which may or may not use another thread. */
+    /** A coroutine is passed to its dispatcher, which may or may not use another thread. */
     DISPATCH;
 
     private static final String POOL = "java/util/concurrent/ForkJoinPool";
@@ -22,11 +23,11 @@ enum TaskHandover {
 
     /** The kind of a call that is made in the given method. */
     static TaskHandover at(MethodPlan caller, int opcode, String owner, String name, String descriptor) {
-        if (owner.endsWith("kotlinx/coroutines/scheduling/CoroutineScheduler") && name.equals("createTask")) {
+        if (Libraries.COROUTINES.wrapsTask(owner, name)) {
             return INTERNAL;
         }
         TaskHandover kind = opcode == Opcodes.INVOKESTATIC ? NONE : of(owner, name, descriptor);
-        if (kind == DISPATCH && !caller.className().contains("kotlinx/coroutines/")) {
+        if (kind == DISPATCH && !Libraries.COROUTINES.isRuntimeClass(caller.className())) {
             // the program uses a dispatcher as an executor
             return ON_TOP;
         }
@@ -53,9 +54,7 @@ enum TaskHandover {
             case "add" -> onTopIf(owner.equals("java/util/TaskQueue"));
             // a virtual thread has no start0, and its own class is not instrumented
             case "start", "start0" -> !owner.equals(THREAD) ? NONE : descriptor.equals("()V") ? ON_TOP : BELOW_TOP;
-            case "dispatch", "dispatchYield" ->
-                descriptor.endsWith("kotlin/coroutines/CoroutineContext;Ljava/lang/Runnable;)V") ? DISPATCH : NONE;
-            default -> NONE;
+            default -> Libraries.COROUTINES.dispatches(name, descriptor) ? DISPATCH : NONE;
         };
     }
 

@@ -36,39 +36,39 @@ class InstrumentedClassCacheTest {
         file = folder.resolve("woven");
         InstrumentedClassCache recorded = InstrumentedClassCache.at(file, OWNER);
         for (Class<?> type : CLASSES) {
-            recorded.woven(bytes(type), woven(type));
+            recorded.put(bytes(type), instrumented(type));
         }
         recorded.save();
     }
 
     @Test
     void hasWhatWasRecorded() throws IOException {
-        InstrumentedClassCache kept = InstrumentedClassCache.at(file, OWNER);
+        InstrumentedClassCache cache = InstrumentedClassCache.at(file, OWNER);
         for (Class<?> type : CLASSES) {
-            InstrumentedClass expected = woven(type);
-            InstrumentedClass found = kept.find(bytes(type)).orElseThrow();
+            InstrumentedClass expected = instrumented(type);
+            InstrumentedClass found = cache.find(bytes(type)).orElseThrow();
             assertThat(found.sites().sites()).isEqualTo(expected.sites().sites());
             assertThat(found.extent()).isEqualTo(expected.extent());
             assertThat(found.tooLarge()).isEqualTo(expected.tooLarge());
-            assertThat(found.numbered(7)).isEqualTo(expected.numbered(7));
+            assertThat(found.withClassNumber(7)).isEqualTo(expected.withClassNumber(7));
         }
     }
 
     @Test
     void hasNoOtherClass() throws IOException {
-        InstrumentedClassCache kept = InstrumentedClassCache.at(file, OWNER);
-        assertThat(kept.find(bytes(Integer.class))).isEmpty();
+        InstrumentedClassCache cache = InstrumentedClassCache.at(file, OWNER);
+        assertThat(cache.find(bytes(Integer.class))).isEmpty();
         byte[] changed = bytes(String.class);
         changed[changed.length / 2] ^= 1;
-        assertThat(kept.find(changed)).isEmpty();
+        assertThat(cache.find(changed)).isEmpty();
     }
 
     @Test
     void staysAsItIsOnceSaved() throws IOException {
         byte[] before = Files.readAllBytes(file);
-        InstrumentedClassCache kept = InstrumentedClassCache.at(file, OWNER);
-        kept.woven(bytes(Integer.class), woven(Integer.class));
-        kept.save();
+        InstrumentedClassCache cache = InstrumentedClassCache.at(file, OWNER);
+        cache.put(bytes(Integer.class), instrumented(Integer.class));
+        cache.save();
         assertThat(file).hasBinaryContent(before);
         assertThat(folder).isDirectoryContaining(path -> path.equals(file));
     }
@@ -78,16 +78,16 @@ class InstrumentedClassCacheTest {
         Path later = folder.resolve("later");
         Files.copy(file, folder.resolve("later" + InstrumentedClassCache.EARLIER));
         InstrumentedClassCache record = InstrumentedClassCache.at(later, OWNER);
-        assertThat(record.find(bytes(String.class)).orElseThrow().numbered(7))
-                .isEqualTo(woven(String.class).numbered(7));
+        assertThat(record.find(bytes(String.class)).orElseThrow().withClassNumber(7))
+                .isEqualTo(instrumented(String.class).withClassNumber(7));
         assertThat(record.find(bytes(Integer.class))).isEmpty();
-        record.woven(bytes(Integer.class), woven(Integer.class));
+        record.put(bytes(Integer.class), instrumented(Integer.class));
         record.save();
-        InstrumentedClassCache kept = InstrumentedClassCache.at(later, OWNER);
-        assertThat(kept.find(bytes(String.class)).orElseThrow().numbered(3))
-                .isEqualTo(woven(String.class).numbered(3));
-        assertThat(kept.find(bytes(Integer.class))).isPresent();
-        assertThat(kept.find(bytes(List.class))).isEmpty();
+        InstrumentedClassCache cache = InstrumentedClassCache.at(later, OWNER);
+        assertThat(cache.find(bytes(String.class)).orElseThrow().withClassNumber(3))
+                .isEqualTo(instrumented(String.class).withClassNumber(3));
+        assertThat(cache.find(bytes(Integer.class))).isPresent();
+        assertThat(cache.find(bytes(List.class))).isEmpty();
     }
 
     @Test
@@ -130,7 +130,7 @@ class InstrumentedClassCacheTest {
     private byte[] saveSmallFile() throws IOException {
         Files.delete(file);
         InstrumentedClassCache recorded = InstrumentedClassCache.at(file, OWNER);
-        recorded.woven(bytes(Small.class), woven(Small.class));
+        recorded.put(bytes(Small.class), instrumented(Small.class));
         recorded.save();
         return Files.readAllBytes(file);
     }
@@ -190,14 +190,14 @@ class InstrumentedClassCacheTest {
         }
     }
 
-    private static InstrumentedClass woven(Class<?> type) throws IOException {
+    private static InstrumentedClass instrumented(Class<?> type) throws IOException {
         return new ClassInstrumenter(
                         new DeliveryPoints(List.of(), List.of(), TestMethods.NONE),
                         CountingUnit.INSTRUCTIONS,
                         false,
                         false,
                         false)
-                .weave(bytes(type));
+                .instrument(bytes(type));
     }
 
     private static byte[] bytes(Class<?> type) throws IOException {

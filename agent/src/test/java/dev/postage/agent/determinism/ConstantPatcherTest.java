@@ -18,36 +18,36 @@ class ConstantPatcherTest {
     @Test
     void changesNothingWhenOff() throws IOException {
         byte[] original = classFile(RANDOM);
-        assertThat(ConstantPatcher.off().pinned(RANDOM, original)).isSameAs(original);
+        assertThat(ConstantPatcher.off().patch(RANDOM, original)).isSameAs(original);
     }
 
     @Test
     void leavesAClassWithoutChanceAsItIs() throws IOException {
         byte[] original = classFile("java/util/ArrayList");
-        assertThat(ConstantPatcher.on().pinned("java/util/ArrayList", original)).isSameAs(original);
+        assertThat(ConstantPatcher.on().patch("java/util/ArrayList", original)).isSameAs(original);
     }
 
     @Test
     void putsOneConstantInThePlaceOfOneCall() throws IOException {
         byte[] original = classFile(RANDOM);
         List<String> before = constructor(original);
-        List<String> after = constructor(ConstantPatcher.on().pinned(RANDOM, original));
+        List<String> after = constructor(ConstantPatcher.on().patch(RANDOM, original));
         assertThat(before).contains("call nanoTime").doesNotContain("constant");
         assertThat(after).hasSameSizeAs(before).contains("constant").doesNotContain("call nanoTime");
     }
 
     @Test
     void concernsNestedClasses() {
-        ConstantPatch pin = new ConstantPatch("name", "a/Outer", ConstantPatch.ANY, List.of());
-        assertThat(pin.concerns("a/Outer$Inner")).isTrue();
-        assertThat(pin.concerns("a/OuterOther")).isFalse();
+        ConstantPatch patch = new ConstantPatch("name", "a/Outer", ConstantPatch.ANY, List.of());
+        assertThat(patch.appliesTo("a/Outer$Inner")).isTrue();
+        assertThat(patch.appliesTo("a/OuterOther")).isFalse();
     }
 
     @Test
     void concernsCopiesOfALibraryInOtherPackages() {
-        ConstantPatch pin = new ConstantPatch("name", "*/sym/Table", ConstantPatch.ANY, List.of());
-        assertThat(pin.concerns("shaded/lib/sym/Table")).isTrue();
-        assertThat(pin.concerns("shaded/lib/other/Table")).isFalse();
+        ConstantPatch patch = new ConstantPatch("name", "*/sym/Table", ConstantPatch.ANY, List.of());
+        assertThat(patch.appliesTo("shaded/lib/sym/Table")).isTrue();
+        assertThat(patch.appliesTo("shaded/lib/other/Table")).isFalse();
     }
 
     private static byte[] classFile(String name) throws IOException {

@@ -25,7 +25,7 @@ class PinnedLibrariesIT {
         String name = "com/google/common/hash/Hashing";
         byte[] original = classFile("guava-", name);
         assertThat(clocks(original)).containsExactly(MILLISECONDS);
-        assertThat(clocks(ConstantPatcher.on().pinned(name, original))).isEmpty();
+        assertThat(clocks(ConstantPatcher.on().patch(name, original))).isEmpty();
     }
 
     @Test
@@ -33,7 +33,7 @@ class PinnedLibrariesIT {
         String name = "org/apache/lucene/util/StringHelper";
         byte[] original = classFile("lucene-core-", name);
         assertThat(clocks(original)).containsExactly(MILLISECONDS, "nanoTime");
-        assertThat(clocks(ConstantPatcher.on().pinned(name, original))).containsExactly("nanoTime");
+        assertThat(clocks(ConstantPatcher.on().patch(name, original))).containsExactly("nanoTime");
     }
 
     private static byte[] classFile(String jar, String name) throws IOException {

@@ -21,7 +21,7 @@ class UninstrumentedCalleeTest {
         assertThat(UninstrumentedCallee.instructions(Opcodes.INVOKEVIRTUAL, event, name, descriptor))
                 .isEqualTo(instructions);
         // whether a class has the method or inherits it, its bytecode is left as it is
-        assertThat(ClassFilter.leavesBody("jdk/internal/event/Event", name, descriptor, new MethodFacts()))
+        assertThat(ClassFilter.skipsBody("jdk/internal/event/Event", name, descriptor, new MethodFacts()))
                 .isEqualTo(instructions > 0);
     }
 

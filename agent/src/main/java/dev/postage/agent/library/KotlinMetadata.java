@@ -1,9 +1,13 @@
-package dev.postage.agent.instrument;
+package dev.postage.agent.library;
 
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import net.bytebuddy.jar.asm.AnnotationVisitor;
+import net.bytebuddy.jar.asm.ClassReader;
+import net.bytebuddy.jar.asm.ClassVisitor;
+import net.bytebuddy.jar.asm.Opcodes;
 
 /**
  * Reads function names from the Protocol Buffers message in {@code @kotlin.Metadata}. A JVM name alone does not show whether it
@@ -27,13 +31,14 @@ final class KotlinMetadata {
         this.bytes = bytes;
     }
 
-    /**
-     * The source names of a class's functions by JVM name; empty if the metadata is missing or in an unknown format.
-     *
-     * @param data the element {@code d1}
-     * @param strings the element {@code d2}
-     */
-    static Map<String, String> functionNames(List<String> data, List<String> strings) {
+    /** Returns the source names of a class's functions by JVM name; empty if the metadata is missing or in an unknown format. */
+    static Map<String, String> functionNames(ClassReader classFile) {
+        Elements metadata = new Elements();
+        classFile.accept(metadata, ClassReader.SKIP_CODE | ClassReader.SKIP_DEBUG);
+        return functionNames(metadata.data, metadata.strings);
+    }
+
+    private static Map<String, String> functionNames(List<String> data, List<String> strings) {
         Map<String, String> names = new HashMap<>();
         KotlinMetadata reader = new KotlinMetadata(String.join("", data));
         try {
@@ -101,6 +106,38 @@ final class KotlinMetadata {
             if (next < 0x80) {
                 return value;
             }
+        }
+    }
+
+    /** Collects the annotation's elements {@code d1}, the message, and {@code d2}, its string table. */
+    private static final class Elements extends ClassVisitor {
+        private final List<String> data = new ArrayList<>();
+        private final List<String> strings = new ArrayList<>();
+
+        private Elements() {
+            super(Opcodes.ASM9);
+        }
+
+        @Override
+        public AnnotationVisitor visitAnnotation(String descriptor, boolean visible) {
+            if (!descriptor.equals("Lkotlin/Metadata;")) {
+                return null;
+            }
+            return new AnnotationVisitor(api) {
+                @Override
+                public AnnotationVisitor visitArray(String element) {
+                    return element.equals("d1") ? into(data) : element.equals("d2") ? into(strings) : null;
+                }
+            };
+        }
+
+        private AnnotationVisitor into(List<String> values) {
+            return new AnnotationVisitor(api) {
+                @Override
+                public void visit(String element, Object value) {
+                    values.add(value.toString());
+                }
+            };
         }
     }
 }

@@ -1,4 +1,4 @@
-package dev.postage.agent.collect;
+package dev.postage.agent.library;
 
 import java.lang.reflect.Method;
 

@@ -1,15 +1,16 @@
 package dev.postage.agent.instrument;
 
+import dev.postage.agent.library.LambdaTestEngine;
+import dev.postage.agent.library.Libraries;
 import net.bytebuddy.jar.asm.MethodVisitor;
 import net.bytebuddy.jar.asm.Opcodes;
 
-/**
- * Emits the calls that follow Kotest's tests. They are suspend lambdas without a name or annotation, so a test is recognised
- * where the engine calls {@code testCase.test(scope)}.
- */
-final class KotestCalls {
+/** Emits the calls that track the tests of a {@link LambdaTestEngine}, in the methods of that engine. */
+final class LambdaTestCalls {
     private static final String COROUTINES = "dev/postage/agent/boot/PostageCoroutines";
     private static final String OBJECT = "(Ljava/lang/Object;)V";
+
+    private static final LambdaTestEngine ENGINE = Libraries.LAMBDA_TESTS;
 
     private final MethodVisitor mv;
     private final MethodPlan plan;
@@ -17,28 +18,28 @@ final class KotestCalls {
     private boolean bodyFetched;
     private boolean runsTest;
 
-    KotestCalls(MethodVisitor mv, MethodPlan plan) {
+    LambdaTestCalls(MethodVisitor mv, MethodPlan plan) {
         this.mv = mv;
         this.plan = plan;
-        this.executor = plan.findsTests() && plan.className().startsWith("io/kotest/engine/test/TestCaseExecutor");
+        this.executor = plan.findsTests() && ENGINE.isExecutor(plan.className());
     }
 
     /** Stack: unchanged; the method begins. */
     void methodBegins() {
-        if (plan.findsTests() && plan.constructor() && plan.className().equals("io/kotest/core/test/NestedTest")) {
-            call("kotestNests", "()V");
+        if (plan.findsTests() && plan.constructor() && ENGINE.isNestedTest(plan.className())) {
+            call("lambdaTestNests", "()V");
         }
     }
 
     /** Stack: the call's operands, unchanged. */
     void before(String owner, String name) {
-        if (executor && owner.equals("io/kotest/core/test/TestCase") && name.equals("getTest")) {
+        if (executor && ENGINE.fetchesBody(owner, name)) {
             bodyFetched = true;
             mv.visitInsn(Opcodes.DUP); // test case, test case
-            call("kotestSelects", OBJECT); // test case
+            call("lambdaTestSelected", OBJECT); // test case
         } else if (invokesBody(owner)) {
             mv.visitInsn(Opcodes.DUP); // body, scope, completion, completion
-            call("kotestBegins", OBJECT); // body, scope, completion
+            call("lambdaTestBegins", OBJECT); // body, scope, completion
         }
     }
 
@@ -54,12 +55,12 @@ final class KotestCalls {
     /** Stack: unchanged; an exception leaves the method. */
     void methodThrows() {
         if (runsTest) {
-            call("kotestThrows", "()V");
+            call("lambdaTestThrows", "()V");
         }
     }
 
     private boolean invokesBody(String owner) {
-        return bodyFetched && owner.equals("kotlin/jvm/functions/Function2");
+        return bodyFetched && ENGINE.invokesBody(owner);
     }
 
     private void call(String name, String descriptor) {

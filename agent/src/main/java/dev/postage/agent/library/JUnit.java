@@ -1,0 +1,32 @@
+package dev.postage.agent.library;
+
+import java.util.List;
+
+/**
+ * JUnit 4 and later, and Postage's own annotation for it. The launcher's summary listener notes when a test run begins
+ * and ends, which would make every test look as if it read the date.
+ */
+final class JUnit implements Library {
+
+    @Override
+    public String name() {
+        return "JUnit";
+    }
+
+    @Override
+    public List<String> testAnnotations() {
+        return List.of(
+                "Lorg/junit/jupiter/api/Test;",
+                "Lorg/junit/jupiter/api/RepeatedTest;",
+                "Lorg/junit/jupiter/api/TestTemplate;",
+                "Lorg/junit/jupiter/params/ParameterizedTest;",
+                "Lorg/junit/Test;",
+                "Lorg/junit/experimental/theories/Theory;",
+                "Ldev/postage/junit/MessageCost;");
+    }
+
+    @Override
+    public List<ClassPattern> reporterClasses() {
+        return List.of(new ClassPattern("org/junit/platform/launcher/listeners/*"));
+    }
+}

@@ -1,0 +1,141 @@
+package dev.postage.agent.library;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import net.bytebuddy.jar.asm.ClassReader;
+
+/** Answers questions about all supported libraries at once. Class names are internal names. Thread-safe. */
+public final class Libraries {
+    private static final Kotlin KOTLIN = new Kotlin();
+    private static final Kotest KOTEST = new Kotest();
+
+    /** The coroutines that the agent follows across suspensions. */
+    public static final CoroutineRuntime COROUTINES = KOTLIN;
+
+    /** The framework whose tests are lambdas. */
+    public static final LambdaTestEngine LAMBDA_TESTS = KOTEST;
+
+    static final List<Library> ALL = List.of(
+            new Guava(),
+            new Jackson(),
+            new Jqwik(),
+            new JUnit(),
+            new JUnitPioneer(),
+            KOTEST,
+            new Lucene(),
+            new MicroProfile(),
+            new Netty(),
+            new Spock(),
+            KOTLIN,
+            new SpringBoot(),
+            new SpringMessaging(),
+            new TestNg());
+
+    // collected once, because these are looked up for every class or method
+    private static final Set<String> LISTENER_ANNOTATIONS = new HashSet<>();
+    private static final Set<String> TEST_ANNOTATIONS = new HashSet<>();
+    private static final List<ClassPattern> TIMERS = new ArrayList<>();
+    private static final List<ClassPattern> REPORTERS = new ArrayList<>();
+    private static final List<ClassPattern> JAR_LOADERS = new ArrayList<>();
+
+    static {
+        for (Library library : ALL) {
+            LISTENER_ANNOTATIONS.addAll(library.listenerAnnotations());
+            TEST_ANNOTATIONS.addAll(library.testAnnotations());
+            TIMERS.addAll(library.timerClasses());
+            REPORTERS.addAll(library.reporterClasses());
+            JAR_LOADERS.addAll(library.jarLoaderClasses());
+        }
+    }
+
+    private Libraries() {}
+
+    /** Whether a method with these annotations, given as descriptors, is a message listener. */
+    public static boolean isListener(Set<String> methodAnnotations) {
+        return containsAny(LISTENER_ANNOTATIONS, methodAnnotations);
+    }
+
+    /** Whether a test framework runs the method as a test. Annotations are given as descriptors. */
+    public static boolean isTest(
+            Set<String> classAnnotations, Set<String> methodAnnotations, int access, String name, String descriptor) {
+        if (containsAny(TEST_ANNOTATIONS, methodAnnotations)) {
+            return true;
+        }
+        if (classAnnotations.isEmpty()) {
+            return false;
+        }
+        for (Library library : ALL) {
+            if (library.isImplicitTest(classAnnotations, methodAnnotations, access, name, descriptor)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Returns the source names of the methods that a compiler has renamed in the class, by JVM name. */
+    public static Map<String, String> sourceNames(ClassReader classFile) {
+        Map<String, String> names = new HashMap<>();
+        for (Library library : ALL) {
+            names.putAll(library.sourceNames(classFile));
+        }
+        return names;
+    }
+
+    /** Whether the class is part of a timer that serves all threads. */
+    public static boolean isTimer(String className) {
+        return matchesAny(TIMERS, className);
+    }
+
+    /** Whether the class reads the date only to report on a test run. */
+    public static boolean isTestReporter(String className) {
+        return matchesAny(REPORTERS, className);
+    }
+
+    /** Whether the class loads classes from the program's own jar, as the JDK's loaders do. */
+    public static boolean isJarLoader(String className) {
+        return matchesAny(JAR_LOADERS, className);
+    }
+
+    /** Returns the methods that seed a hash function from the clock. */
+    public static List<ClockSeed> clockSeeds() {
+        List<ClockSeed> seeds = new ArrayList<>();
+        for (Library library : ALL) {
+            seeds.addAll(library.clockSeeds());
+        }
+        return seeds;
+    }
+
+    /** Returns the system properties that keep background threads from racing with {@code main} during startup. */
+    public static List<StartProperty> startProperties() {
+        List<StartProperty> properties = new ArrayList<>();
+        for (Library library : ALL) {
+            properties.addAll(library.startProperties());
+        }
+        return properties;
+    }
+
+    private static boolean containsAny(Set<String> known, Set<String> annotations) {
+        if (annotations.isEmpty()) {
+            return false;
+        }
+        for (String annotation : annotations) {
+            if (known.contains(annotation)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private static boolean matchesAny(List<ClassPattern> patterns, String className) {
+        for (int i = 0; i < patterns.size(); i++) {
+            if (patterns.get(i).matches(className)) {
+                return true;
+            }
+        }
+        return false;
+    }
+}

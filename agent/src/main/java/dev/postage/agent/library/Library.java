@@ -1,0 +1,66 @@
+package dev.postage.agent.library;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import net.bytebuddy.jar.asm.ClassReader;
+
+/**
+ * What the agent knows about one library. Implementations are stateless and override only what applies to them. Class
+ * names are internal names, and annotations are given as descriptors.
+ */
+interface Library {
+    /** The name under which users know the library. */
+    String name();
+
+    /** The annotations that mark a method as a message listener. */
+    default List<String> listenerAnnotations() {
+        return List.of();
+    }
+
+    /** The annotations that mark a method as a test. */
+    default List<String> testAnnotations() {
+        return List.of();
+    }
+
+    /** Whether an annotation of its class makes a method a test. */
+    default boolean isImplicitTest(
+            Set<String> classAnnotations, Set<String> methodAnnotations, int access, String name, String descriptor) {
+        return false;
+    }
+
+    /** The source names of the methods that the library's compiler has renamed in a class, by JVM name. */
+    default Map<String, String> sourceNames(ClassReader classFile) {
+        return Map.of();
+    }
+
+    /** The methods that seed a hash function from the clock. */
+    default List<ClockSeed> clockSeeds() {
+        return List.of();
+    }
+
+    /** Timers that serve all threads, and therefore need time that really passes. */
+    default List<ClassPattern> timerClasses() {
+        return List.of();
+    }
+
+    /** Classes that read the date only to report on a test run. They get the real date, and the program never sees it. */
+    default List<ClassPattern> reporterClasses() {
+        return List.of();
+    }
+
+    /** Class loaders that read file times in the program's own jar, which is no contact with the outside world. */
+    default List<ClassPattern> jarLoaderClasses() {
+        return List.of();
+    }
+
+    /** System properties that keep the library's threads from racing with {@code main} during startup. */
+    default List<StartProperty> startProperties() {
+        return List.of();
+    }
+
+    /** The methods that the agent relies on, other than the {@link #clockSeeds}. Users are warned if one is missing. */
+    default List<RequiredMethod> requiredMethods() {
+        return List.of();
+    }
+}

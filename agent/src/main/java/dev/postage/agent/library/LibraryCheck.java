@@ -1,0 +1,91 @@
+package dev.postage.agent.library;
+
+import java.util.ArrayList;
+import java.util.List;
+import net.bytebuddy.jar.asm.ClassReader;
+
+/**
+ * Notices when a program loads a version of a library that lacks a method the agent relies on. Without this check, the
+ * agent's support for that library would stop working silently. Thread-safe.
+ */
+public final class LibraryCheck {
+    /** The access flags, name and descriptor that a field or method starts with, in bytes. */
+    private static final int MEMBER_HEADER = 6;
+
+    private final List<Requirement> requirements = new ArrayList<>();
+    private final List<String> warnings = new ArrayList<>();
+
+    /** @param fixesSeeds whether this JVM replaces {@linkplain ClockSeed clock seeds}, and so relies on their methods */
+    public LibraryCheck(boolean fixesSeeds) {
+        for (Library library : Libraries.ALL) {
+            for (RequiredMethod method : library.requiredMethods()) {
+                requirements.add(new Requirement(library.name(), method));
+            }
+            for (ClockSeed seed : fixesSeeds ? library.clockSeeds() : List.<ClockSeed>of()) {
+                requirements.add(new Requirement(library.name(), seed.asRequirement()));
+            }
+        }
+    }
+
+    /**
+     * Checks a class that is being loaded.
+     *
+     * @param className its internal name
+     * @param classFile must be a class file that ASM can read
+     */
+    public void inspect(String className, byte[] classFile) {
+        for (int i = 0; i < requirements.size(); i++) {
+            RequiredMethod method = requirements.get(i).method();
+            if (method.owner().matches(className) && !declares(new ClassReader(classFile), method.name())) {
+                warn("Postage does not support this version of "
+                        + requirements.get(i).library() + ": "
+                        + className.replace('/', '.') + " has no method " + method.name() + ", so "
+                        + method.consequence() + ".");
+            }
+        }
+    }
+
+    private synchronized void warn(String warning) {
+        if (!warnings.contains(warning)) {
+            warnings.add(warning);
+        }
+    }
+
+    /** Returns one sentence for each method that was found missing so far. */
+    public synchronized List<String> warnings() {
+        return List.copyOf(warnings);
+    }
+
+    /**
+     * Walks the class file by hand. A visitor would box the values of constant fields, and so initialize JDK classes that
+     * the program should pay for.
+     */
+    private static boolean declares(ClassReader reader, String method) {
+        int interfaces = reader.header + 6;
+        int offset = interfaces + 2 + 2 * reader.readUnsignedShort(interfaces);
+        int fields = reader.readUnsignedShort(offset);
+        for (offset += 2; fields > 0; fields--) {
+            offset = endOfMember(reader, offset);
+        }
+        char[] buffer = new char[reader.getMaxStringLength()];
+        int methods = reader.readUnsignedShort(offset);
+        for (offset += 2; methods > 0; methods--) {
+            if (reader.readUTF8(offset + 2, buffer).equals(method)) {
+                return true;
+            }
+            offset = endOfMember(reader, offset);
+        }
+        return false;
+    }
+
+    private static int endOfMember(ClassReader reader, int start) {
+        int offset = start + MEMBER_HEADER + 2;
+        for (int attributes = reader.readUnsignedShort(start + MEMBER_HEADER); attributes > 0; attributes--) {
+            // name, length, content
+            offset += 2 + 4 + reader.readInt(offset + 2);
+        }
+        return offset;
+    }
+
+    private record Requirement(String library, RequiredMethod method) {}
+}
