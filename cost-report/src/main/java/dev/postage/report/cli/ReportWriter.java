@@ -6,7 +6,6 @@ import dev.postage.report.cost.Cost;
 import dev.postage.report.document.ReportDocument;
 import dev.postage.report.files.OutputFile;
 import dev.postage.report.render.markdown.MarkdownReport;
-import dev.postage.report.render.terminal.RenewalTable;
 import dev.postage.report.render.terminal.TerminalReport;
 import dev.postage.report.verdict.BaselineUpdate;
 import dev.postage.report.verdict.Judged;
@@ -64,7 +63,7 @@ final class ReportWriter {
             List<BaselineUpdate> renewed = report.judged().stream()
                     .map(judged -> BaselineUpdate.of(before, judged.cost()))
                     .toList();
-            table.print(RenewalTable.render(name, renewed, console.coloured(table)));
+            table.print(TerminalReport.renewal(name, renewed, console.coloured(table)));
         }
         table.flush();
         String markdown = MarkdownReport.render(document);

@@ -5,8 +5,8 @@ import dev.postage.report.launch.Cleanup;
 import dev.postage.report.launch.LaunchException;
 import dev.postage.report.launch.ScenarioPlan;
 import dev.postage.report.measure.RunSeries;
-import dev.postage.report.render.markdown.HistoryMarkdown;
-import dev.postage.report.render.terminal.HistoryTable;
+import dev.postage.report.render.markdown.MarkdownReport;
+import dev.postage.report.render.terminal.TerminalReport;
 import dev.postage.report.upgrade.ClientProgram;
 import dev.postage.report.upgrade.ReleaseHistory;
 import dev.postage.report.upgrade.ReleaseMeasurements;
@@ -48,9 +48,9 @@ record UpgradeHistory(
         List<String> versions = named.isEmpty() ? releases.minors(MINORS) : named;
         ReportDocument document = ReleaseHistory.of(releases, versions);
         String name = names.get(0).replaceFirst("[^:]*:", "");
-        console.out().print(HistoryTable.render(name, document, console.coloured(console.out())));
+        console.out().print(TerminalReport.history(name, document, console.coloured(console.out())));
         console.out().flush();
-        output.write(document, HistoryMarkdown.render(name, document), console);
+        output.write(document, MarkdownReport.history(name, document), console);
         output.draw(name, document, console);
         return document.exitCode();
     }

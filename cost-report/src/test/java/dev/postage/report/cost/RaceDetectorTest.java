@@ -31,7 +31,7 @@ final class RaceDetectorTest {
                 .allSatisfy(text -> assertThat(text)
                         .contains("What to do:\n    contention: ")
                         .doesNotContain("lazy initialisation", "thread start"));
-        assertThat(MarkdownReport.render(report)).contains("; usual cause: contention\n");
+        assertThat(MarkdownReport.render(report)).contains("- contention: Threads race");
         assertThat(HtmlReport.render(report, List.of())).contains("<li>contention: Threads race");
     }
 

@@ -104,7 +104,7 @@ final class GateIT {
         assertThat(measured.resolve("result.md"))
                 .content()
                 .startsWith("### \u274c Postage, 1 scenario: 1 over a limit\n")
-                .containsPattern("\\| objects \\| 1\\.0 \\| 2\\.0 \\| \\+1\\.0 \\(\\+100\\.0 %\\)")
+                .contains("| objects | 1.0 | 2.0 | +1.0 | +100.0 % |")
                 .contains("| `" + Effort.class.getName() + ".handle(int, int)` |");
         assertThat(measured.resolve("summary.md")).hasContent("\n" + Files.readString(measured.resolve("result.md")));
     }

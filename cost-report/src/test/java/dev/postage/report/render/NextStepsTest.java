@@ -68,10 +68,10 @@ final class NextStepsTest {
     }
 
     private static List<String> formats(ReportDocument report) {
-        String markdown = MarkdownReport.render(report);
+
         return List.of(
                 TerminalReport.render(report, false),
-                markdown.substring(0, markdown.indexOf("The whole report")).replaceAll("[\\\\`]", ""),
+                MarkdownReport.render(report),
                 HtmlReport.render(report, List.of()),
                 JUnitXml.render(report));
     }

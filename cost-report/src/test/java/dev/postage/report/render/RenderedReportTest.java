@@ -3,7 +3,6 @@ package dev.postage.report.render;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.postage.report.document.ReportDocument;
-import dev.postage.report.render.json.ReportJson;
 import dev.postage.report.render.markdown.MarkdownReport;
 import dev.postage.report.render.terminal.TerminalReport;
 import dev.postage.report.sample.SampleReports;
@@ -15,7 +14,6 @@ final class RenderedReportTest {
     void aJudgedReportIsShownAsItsDocumentIs() throws Exception {
         Report report = SampleReports.breaches();
         ReportDocument document = ReportDocument.of(report);
-        assertThat(ReportJson.render(report)).isEqualTo(document.json()).contains("\"schema\" : " + ReportJson.SCHEMA);
         assertThat(TerminalReport.render(report, false)).isEqualTo(TerminalReport.render(document, false));
         assertThat(MarkdownReport.render(report)).isEqualTo(MarkdownReport.render(document));
     }

@@ -3,7 +3,7 @@ package dev.postage.report.bench.page;
 import dev.postage.report.bench.result.Limit;
 import dev.postage.report.bench.result.ScenarioResult;
 
-/** Says what held the messages back. */
+/** Says in one sentence whether the feeder or the broker limited the measured rates. */
 final class BottleneckFormatter {
     private BottleneckFormatter() {}
 

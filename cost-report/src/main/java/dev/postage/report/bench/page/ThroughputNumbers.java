@@ -2,17 +2,12 @@ package dev.postage.report.bench.page;
 
 import java.util.Locale;
 
-/** Numbers as they are read. */
+/** Formats the shares and durations of throughput runs. */
 final class ThroughputNumbers {
     private static final double PER_CENT = 100;
     private static final double NS_PER_MICRO = 1_000;
 
     private ThroughputNumbers() {}
-
-    /** {@code 57,746}. */
-    static String whole(long number) {
-        return String.format(Locale.ROOT, "%,d", number);
-    }
 
     /** {@code 12.5 %} for 0.125. */
     static String share(double part) {

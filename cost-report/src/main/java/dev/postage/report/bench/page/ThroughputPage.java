@@ -4,10 +4,11 @@ import dev.postage.report.bench.result.Conditions;
 import dev.postage.report.bench.result.LoopResult;
 import dev.postage.report.bench.result.Results;
 import dev.postage.report.bench.result.ScenarioResult;
+import dev.postage.report.render.text.Numbers;
 import java.util.Comparator;
 import java.util.List;
 
-/** Results of one or more commands as a page in Markdown. */
+/** Renders the results of one or more throughput runs as a markdown page for the manual. */
 public final class ThroughputPage {
     private static final int LONGEST_BAR = 60;
     private static final int NAME_WIDTH = 16;
@@ -20,7 +21,7 @@ public final class ThroughputPage {
 
     private ThroughputPage() {}
 
-    /** The whole page, by broker and date, in whichever order the results were named. */
+    /** The whole page, sorted by broker and date. */
     public static String render(List<Results> all) {
         ThroughputPage page = new ThroughputPage();
         page.out.append("""
@@ -47,11 +48,11 @@ public final class ThroughputPage {
 
     private static String machine(Conditions.Machine machine) {
         String processor = machine.processor().isEmpty() ? "" : " (" + machine.processor() + ")";
-        return machine.processors() + " processors" + processor + ", "
-                + ThroughputNumbers.whole(machine.memoryBytes() >> 30) + " GB, " + machine.system();
+        return machine.processors() + " processors" + processor + ", " + Numbers.whole(machine.memoryBytes() >> 30)
+                + " GB, " + machine.system();
     }
 
-    /** A bar for each loop: filled up to the worst run, lighter up to the best. */
+    /** A bar for each loop: solid up to its worst run, shaded up to its best. */
     private static String chart(Results results) {
         long most = results.scenarios().stream()
                 .flatMap(scenario -> scenario.loops().stream())
@@ -66,9 +67,7 @@ public final class ThroughputPage {
                 int light = length(loop.bestPerSecond(), most) - filled;
                 chart.append(("  " + loop.name() + " ".repeat(NAME_WIDTH)).substring(0, NAME_WIDTH));
                 chart.append("█".repeat(filled)).append("░".repeat(light));
-                chart.append(' ')
-                        .append(ThroughputNumbers.whole(loop.medianPerSecond()))
-                        .append('\n');
+                chart.append(' ').append(Numbers.whole(loop.medianPerSecond())).append('\n');
             }
         }
         return chart.toString();

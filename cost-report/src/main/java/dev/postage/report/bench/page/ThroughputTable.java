@@ -5,112 +5,86 @@ import dev.postage.report.bench.result.Conditions;
 import dev.postage.report.bench.result.LoopResult;
 import dev.postage.report.bench.result.Results;
 import dev.postage.report.bench.result.ScenarioResult;
-import dev.postage.report.render.terminal.Cell;
-import dev.postage.report.render.terminal.Grid;
-import java.util.Arrays;
+import dev.postage.report.render.layout.Cell;
+import dev.postage.report.render.layout.Content;
+import dev.postage.report.render.layout.Table;
+import dev.postage.report.render.terminal.TerminalWriter;
+import dev.postage.report.render.text.Numbers;
+import java.util.stream.LongStream;
 
-/** Results as plain text. */
+/** Renders the results of a throughput run for a terminal. */
 public final class ThroughputTable {
-    private final StringBuilder out = new StringBuilder();
-
     private ThroughputTable() {}
 
-    /** The whole text; its last line has an end. */
+    /** The conditions, then the rates and comparisons of each scenario. Ends with a line feed. */
     public static String render(Results results) {
-        ThroughputTable table = new ThroughputTable();
-        table.conditions(results);
-        results.scenarios().forEach(table::scenario);
-        return String.join(
-                "\n",
-                Arrays.stream(table.out.toString().split("\n", -1))
-                        .map(String::stripTrailing)
-                        .toList());
-    }
-
-    private void conditions(Results results) {
         Conditions conditions = results.conditions();
-        out.append("Messages a second on ").append(conditions.broker());
-        out.append(results.complete() ? "\n" : ", ended before all was measured\n");
-        out.append(conditions.machine().processors()).append(" processors for broker, feeder and consumer together\n");
-        out.append(conditions.jdk()).append("; ").append(conditions.client()).append('\n');
-        out.append("Runs of ").append(conditions.runSeconds()).append(" s or more, prefetch ");
-        out.append(conditions.prefetch()).append(", each message acknowledged\n");
-    }
-
-    private void scenario(ScenarioResult scenario) {
-        out.append('\n').append(scenario.name()).append(": messages of ");
-        out.append(ThroughputNumbers.whole(scenario.bodyBytes())).append(" bytes, ");
-        out.append(ThroughputNumbers.share(scenario.publishedBeside()))
-                .append(" published while others were consumed\n");
-        Grid grid = new Grid("");
-        grid.row(
-                Cell.empty(),
-                Cell.right("messages a second").over(3),
-                Cell.right("CPU"),
-                Cell.right("bytes"),
-                Cell.empty(),
-                Cell.empty(),
-                Cell.right("µs until done, below that rate").over(4));
-        grid.row(cells(
-                "loop", "median", "worst", "best", "µs each", "each", "GC", "idle", "p50", "p99", "p99.9", "max"));
-        grid.rule();
-        scenario.loops().forEach(loop -> grid.row(row(loop)));
-        grid.printTo(out, false);
-        out.append('\n');
-        comparisons(scenario);
-        out.append(BottleneckFormatter.of(scenario)).append('\n');
-    }
-
-    private static Cell[] cells(String first, String... others) {
-        Cell[] cells = new Cell[others.length + 1];
-        cells[0] = Cell.left(first);
-        for (int i = 0; i < others.length; i++) {
-            cells[i + 1] = Cell.right(others[i]);
+        Content content = new Content()
+                .paragraph("Messages a second on " + conditions.broker()
+                        + (results.complete() ? "" : ", ended before all was measured"))
+                .paragraph(conditions.machine().processors() + " processors for broker, feeder and consumer together")
+                .paragraph(conditions.jdk() + "; " + conditions.client())
+                .paragraph("Runs of " + conditions.runSeconds() + " s or more, prefetch " + conditions.prefetch()
+                        + ", each message acknowledged");
+        for (ScenarioResult scenario : results.scenarios()) {
+            content.gap()
+                    .paragraph(scenario.name() + ": messages of " + Numbers.whole(scenario.bodyBytes()) + " bytes, "
+                            + ThroughputNumbers.share(scenario.publishedBeside())
+                            + " published while others were consumed")
+                    .add(rates(scenario))
+                    .gap()
+                    .add(comparisons(scenario))
+                    .paragraph(BottleneckFormatter.of(scenario));
         }
-        return cells;
+        return new TerminalWriter(false).write(content).text();
     }
 
-    private static Cell[] row(LoopResult loop) {
-        return cells(
-                loop.name(),
-                ThroughputNumbers.whole(loop.medianPerSecond()),
-                ThroughputNumbers.whole(loop.worstPerSecond()),
-                ThroughputNumbers.whole(loop.bestPerSecond()),
-                ThroughputNumbers.micros(loop.cpuNsPerMessage()),
-                ThroughputNumbers.whole(loop.allocatedBytesPerMessage()),
-                ThroughputNumbers.share(loop.collectionShare()),
-                ThroughputNumbers.share(loop.idleShare()),
-                loop.delay()
-                        .map(delay -> ThroughputNumbers.micros(delay.p50Ns()))
-                        .orElse("-"),
-                loop.delay()
-                        .map(delay -> ThroughputNumbers.micros(delay.p99Ns()))
-                        .orElse("-"),
-                loop.delay()
-                        .map(delay -> ThroughputNumbers.micros(delay.p999Ns()))
-                        .orElse("-"),
-                loop.delay()
-                        .map(delay -> ThroughputNumbers.micros(delay.maxNs()))
-                        .orElse("-"));
+    private static Table rates(ScenarioResult scenario) {
+        Table table = Table.ruled();
+        table.groups()
+                .text("")
+                .add(Cell.number("messages a second").spanning(3))
+                .numbers("CPU", "bytes", "", "")
+                .add(Cell.number("µs until done, below that rate").spanning(4));
+        table.header()
+                .text("loop")
+                .numbers("median", "worst", "best", "µs each", "each", "GC", "idle", "p50", "p99", "p99.9", "max");
+        for (LoopResult loop : scenario.loops()) {
+            table.row()
+                    .text(loop.name())
+                    .numbers(
+                            Numbers.whole(loop.medianPerSecond()),
+                            Numbers.whole(loop.worstPerSecond()),
+                            Numbers.whole(loop.bestPerSecond()),
+                            ThroughputNumbers.micros(loop.cpuNsPerMessage()),
+                            Numbers.whole(loop.allocatedBytesPerMessage()),
+                            ThroughputNumbers.share(loop.collectionShare()),
+                            ThroughputNumbers.share(loop.idleShare()))
+                    .numbers(loop.delay()
+                            .map(delay -> LongStream.of(delay.p50Ns(), delay.p99Ns(), delay.p999Ns(), delay.maxNs())
+                                    .mapToObj(ThroughputNumbers::micros)
+                                    .toArray(String[]::new))
+                            .orElse(new String[] {"-", "-", "-", "-"}));
+        }
+        return table;
     }
 
-    private void comparisons(ScenarioResult scenario) {
+    private static Content comparisons(ScenarioResult scenario) {
         if (scenario.comparisons().isEmpty()) {
-            out.append("Two rounds at least are needed to compare loops.\n");
-            return;
+            return new Content().paragraph("Two rounds at least are needed to compare loops.");
         }
-        Grid grid = new Grid("");
-        grid.row(cells("time of a message", "more", "from", "to", "verdict", "would show"));
-        grid.rule();
+        Table table = Table.ruled();
+        table.header().text("time of a message").numbers("more", "from", "to", "verdict", "would show");
         for (Comparison each : scenario.comparisons()) {
-            grid.row(cells(
-                    each.loop() + " over " + each.over(),
-                    ThroughputNumbers.difference(each.time().middle()),
-                    ThroughputNumbers.difference(each.time().low()),
-                    ThroughputNumbers.difference(each.time().high()),
-                    each.verdict().word(),
-                    ThroughputNumbers.share(each.time().detectable())));
+            table.row()
+                    .text(each.loop() + " over " + each.over())
+                    .numbers(
+                            ThroughputNumbers.difference(each.time().middle()),
+                            ThroughputNumbers.difference(each.time().low()),
+                            ThroughputNumbers.difference(each.time().high()),
+                            each.verdict().word(),
+                            ThroughputNumbers.share(each.time().detectable()));
         }
-        grid.printTo(out, false);
+        return new Content().add(table);
     }
 }

@@ -1,7 +1,6 @@
 /**
- * Shows results of throughput runs as text for a terminal and as a page in Markdown. Pure functions; words and rounding are
- * theirs alone.
+ * Renders the results of throughput runs for a terminal and as a markdown page. All are pure functions.
  *
- * <p>May import: {@code bench.result}, the grid of {@code render.terminal}.
+ * <p>May import: {@code bench.result}, {@code render.layout}, {@code render.terminal}, {@code render.text}.
  */
 package dev.postage.report.bench.page;

@@ -1,5 +1,6 @@
 package dev.postage.report.render.flame;
 
+import dev.postage.report.render.text.Resources;
 import dev.postage.report.render.text.XmlEscaper;
 import java.io.IOException;
 import java.io.Writer;
@@ -9,7 +10,7 @@ final class HtmlFlame {
     private HtmlFlame() {}
 
     static void write(FlameGraph graph, Writer out) throws IOException {
-        String page = Resources.text("flame.html");
+        String page = Resources.text(FlameGraph.class, "flame.html");
         int at = 0;
         for (int start = page.indexOf("{{"); start >= 0; start = page.indexOf("{{", at)) {
             int end = page.indexOf("}}", start);
@@ -32,7 +33,7 @@ final class HtmlFlame {
             }
             case "colours" -> out.write(colours());
             case "data" -> FlameDataWriter.write(graph, out);
-            default -> out.write(Resources.text(name));
+            default -> out.write(Resources.text(FlameGraph.class, name));
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.postage.report.render.flame;
 
+import dev.postage.report.render.text.Resources;
 import dev.postage.report.render.text.XmlEscaper;
 import java.io.IOException;
 import java.io.Writer;
@@ -66,7 +67,8 @@ final class SvgFlame {
         int width = WIDTH / 10 + 2 * MARGIN;
         out.write("<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"0 0 " + width + " " + height + "\" width=\""
                 + width + "\" height=\"" + height + "\" role=\"img\">\n<title>" + XmlEscaper.escaped(Headline.of(graph))
-                + "</title>\n<style>\n" + Resources.text("svg.css") + FrameColour.declarations(false, SvgFlame::rule)
+                + "</title>\n<style>\n" + Resources.text(FlameGraph.class, "svg.css")
+                + FrameColour.declarations(false, SvgFlame::rule)
                 + "@media (prefers-color-scheme: dark) {\n" + FrameColour.declarations(true, SvgFlame::rule)
                 + "}\n</style>\n<rect class=\"page\" width=\"100%\" height=\"100%\"/>\n");
     }

@@ -1,10 +1,10 @@
 package dev.postage.report.render.html;
 
 /**
- * A flame graph beside the page.
+ * A link from the report to a flame graph.
  *
- * @param scenario whose it is
- * @param title what it shows
- * @param address relative to the page, escaped as addresses are
+ * @param scenario the name of the scenario that the graph belongs to
+ * @param title the text of the link
+ * @param address a URL relative to the report
  */
 public record FlameLink(String scenario, String title, String address) {}

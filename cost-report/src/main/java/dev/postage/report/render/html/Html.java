@@ -1,56 +1,72 @@
 package dev.postage.report.render.html;
 
+import dev.postage.report.render.layout.Text;
+import dev.postage.report.render.layout.Tone;
 import dev.postage.report.render.text.XmlEscaper;
 import java.util.List;
+import java.util.Locale;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/**
- * A piece of markup. Text becomes one only by {@link #text}, which escapes it, so that no name from outside is ever read as
- * markup.
- *
- * @param markup well-formed
- */
+/** A well-formed HTML fragment. Text enters only through {@link #text}, which escapes it, so a name never becomes markup. */
 record Html(String markup) {
-    static final Html NOTHING = new Html("");
+    static final Html EMPTY = new Html("");
 
-    /** Text from anywhere. */
     static Html text(String text) {
         return new Html(XmlEscaper.escaped(text));
     }
 
-    static Html of(Html... parts) {
-        return of(List.of(parts));
+    static Html text(Text text) {
+        return each(text.spans(), Html::span);
     }
 
-    static Html of(List<Html> parts) {
-        return new Html(parts.stream().map(Html::markup).collect(Collectors.joining()));
+    /** Concatenates a fragment for each item. */
+    static <T> Html each(List<T> items, Function<T, Html> fragment) {
+        return new Html(items.stream().map(fragment).map(Html::markup).collect(Collectors.joining()));
+    }
+
+    /** An escaped attribute with a leading blank; nothing if the value is empty. */
+    static String attribute(String name, String value) {
+        return value.isEmpty() ? "" : " " + name + "=\"" + XmlEscaper.escaped(value) + "\"";
+    }
+
+    /** The class that the style sheet has for a tone; empty for plain text. */
+    static String cssClass(Tone tone) {
+        return tone == Tone.PLAIN ? "" : tone.name().toLowerCase(Locale.ROOT);
     }
 
     /**
-     * This piece inside an element.
+     * Wraps this fragment in an element.
      *
-     * @param tag name of the element and its attributes, as {@code td class="number"}; values from outside are escaped
-     *     by {@link #attribute}
+     * @param tag the element's name and attributes, such as {@code td class="number"}; see {@link #attribute}
      */
     Html in(String tag) {
         return new Html("<" + tag + ">" + markup + "</" + tag.split(" ", 2)[0] + ">");
     }
 
-    /** An attribute with a blank before it. */
-    static String attribute(String name, String value) {
-        return " " + name + "=\"" + XmlEscaper.escaped(value) + "\"";
+    /** Like {@link #in}, and ends the line to keep the page's source readable. */
+    Html inBlock(String tag) {
+        return new Html(in(tag).markup + "\n");
     }
 
-    Html then(Html other) {
-        return new Html(markup + other.markup);
+    Html then(Html next) {
+        return new Html(markup + next.markup);
     }
 
-    /** The same with a line feed behind it, for those who read the source. */
-    Html line() {
-        return new Html(markup + "\n");
+    private static Html span(Text.Span span) {
+        if (span instanceof Text.Link link) {
+            return text(link.text()).in("a" + attribute("href", link.target()));
+        }
+        if (span instanceof Text.Code code && code.packageLength() > 0) {
+            return breakableAtDots(code.text().substring(0, code.packageLength()))
+                    .in("span class=\"package\"")
+                    .then(breakableAtDots(code.text().substring(code.packageLength())))
+                    .in("code");
+        }
+        return span instanceof Text.Code ? text(span.text()).in("code") : text(span.text());
     }
 
-    boolean isEmpty() {
-        return markup.isEmpty();
+    private static Html breakableAtDots(String name) {
+        return new Html(text(name).markup.replace(".", ".<wbr>"));
     }
 }

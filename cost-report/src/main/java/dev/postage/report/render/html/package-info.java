@@ -1,8 +1,7 @@
 /**
- * Shows a report as one page that needs nothing beside itself: no network, no script. A pure function of the
- * report, so that a page made later of its JSON is the page made at once. Style and frame are files of their own among the
- * resources.
+ * Writes a report as one self-contained HTML page that needs neither a network nor a script. The page template and the
+ * style sheet are resources of this package.
  *
- * <p>May import: {@code document}, {@code render.text}, {@code verdict}, {@code cost}, {@code runs}.
+ * <p>May import: {@code render.layout}, {@code render.section}, {@code render.text} and the model that they show.
  */
 package dev.postage.report.render.html;

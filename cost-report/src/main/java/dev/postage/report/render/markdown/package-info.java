@@ -1,8 +1,7 @@
 /**
- * Shows a report as GitHub's markdown, short enough for a comment on a pull request. Pure functions to text; names from
- * outside cannot become markup.
+ * Writes reports as GitHub-flavoured markdown that fits into a pull-request comment. Names are escaped, so they never become
+ * markup, links or mentions.
  *
- * <p>May import: {@code document}, {@code render.terminal} for the whole report in a fold, {@code render.text},
- * {@code verdict}, {@code cost}, {@code runs}.
+ * <p>May import: {@code render.layout}, {@code render.section}, {@code render.text} and the model that they show.
  */
 package dev.postage.report.render.markdown;

@@ -1,35 +1,49 @@
 package dev.postage.report.render.terminal;
 
 import dev.postage.report.document.ReportDocument;
+import dev.postage.report.render.layout.Content;
+import dev.postage.report.render.layout.Page;
+import dev.postage.report.render.section.HistorySection;
+import dev.postage.report.render.section.RenewalSection;
+import dev.postage.report.render.section.ReportSections;
+import dev.postage.report.verdict.BaselineUpdate;
 import dev.postage.report.verdict.Report;
+import java.util.List;
 
-/** A report as text for a terminal. */
+/**
+ * Renders reports for a terminal. Every result ends with a line feed. The parameter {@code coloured} turns on ANSI colours
+ * and changes nothing else.
+ */
 public final class TerminalReport {
     private TerminalReport() {}
 
-    /**
-     * Renders the table, the surcharges, the findings and one summary line; ends with a line feed.
-     *
-     * @param report what to show
-     * @param coloured whether to use ANSI colours; the text is the same without them
-     */
+    /** The cost table, the findings, and a summary as the last line. */
     public static String render(ReportDocument report, boolean coloured) {
-        Page page = new Page(coloured);
-        UpgradeRows.jars(report, page);
-        CostTable.print(report, page);
-        Notes.print(report, page);
-        UpgradeRows.figures(report, page);
-        ChangeRows.print(report, page);
-        Breaches.print(report, page);
-        Doubts.print(report, page);
-        UpgradeRows.shrunk(report, page);
-        UpgradeRows.notes(report, page);
-        Summary.print(report, page);
-        return page.text();
+        Page page = ReportSections.page(report);
+        String summary = page.summary() + " (exit code " + page.exitCode() + ")";
+        return new TerminalWriter(coloured)
+                .write(page.sections())
+                .write(new Content().gap().items(page.tone(), List.of(summary)))
+                .text();
     }
 
-    /** The same of what was measured and judged. */
+    /** The same for results that are not a document yet. */
     public static String render(Report report, boolean coloured) {
         return render(ReportDocument.of(report), coloured);
+    }
+
+    /** One row for each release of a library; the releases are the scenarios of the document. */
+    public static String history(String library, ReportDocument releases, boolean coloured) {
+        return new TerminalWriter(coloured)
+                .write(List.of(HistorySection.of(library, releases)))
+                .text();
+    }
+
+    /** The numbers of a baseline before and after it is saved again, set off by blank lines. */
+    public static String renewal(String baseline, List<BaselineUpdate> scenarios, boolean coloured) {
+        return "\n"
+                + new TerminalWriter(coloured)
+                        .write(List.of(RenewalSection.of(baseline, scenarios)))
+                        .text() + "\n";
     }
 }

@@ -2,21 +2,27 @@ package dev.postage.report.render.terminal;
 
 import dev.postage.report.cost.Amount;
 import dev.postage.report.cost.Figures;
-import dev.postage.report.cost.Metric;
+import dev.postage.report.cost.Measure;
+import dev.postage.report.cost.MetricId;
 import dev.postage.report.cost.Phase;
 import dev.postage.report.document.Judgement.Word;
 import dev.postage.report.document.Measured;
 import dev.postage.report.document.ReportDocument;
-import dev.postage.report.render.text.BreachWords;
+import dev.postage.report.render.layout.Content;
+import dev.postage.report.render.section.MethodTables;
+import dev.postage.report.render.section.UnjudgedSections;
+import dev.postage.report.render.text.BaselineNotes;
 import dev.postage.report.render.text.ClockNotes;
 import dev.postage.report.render.text.ExactnessFormatter;
 import dev.postage.report.render.text.FormattedLimitCheck;
 import dev.postage.report.render.text.HandoverNotes;
+import dev.postage.report.render.text.MetricFormatter;
 import dev.postage.report.render.text.Numbers;
 import dev.postage.report.render.text.PlainText;
 import dev.postage.report.render.text.UncheckedLimits;
 import dev.postage.report.render.text.UnitNotes;
 import dev.postage.report.verdict.LimitCheck;
+import dev.postage.report.verdict.LimitCheck.Outcome;
 import dev.postage.report.verdict.Verdict.Obstacle;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,56 +31,70 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** A report on one test, as the message of its failure or the line that it prints. */
+/** Renders the result of one test or scenario as the message of its failure, or as the lines that it prints. */
 public final class TestOutput {
     private static final List<String> DEFAULT_SETTINGS =
             List.of("-Duser.language=en", "-Duser.country=US", "-Duser.timezone=UTC", "-Dfile.encoding=UTF-8");
 
     private TestOutput() {}
 
-    /** Each broken limit in a sentence, what a message costs, then what is behind it; ends with a line feed. */
+    /** Each broken limit, the cost of a message, its causes, and advice for {@code @MessageCost}. Ends with a line feed. */
     public static String render(ReportDocument report) {
-        List<String> notes = new ArrayList<>();
-        report.measured().forEach(measured -> notes.addAll(HandoverNotes.ofTest(report, measured)));
-        report.measured()
-                .forEach(measured -> ExactnessFormatter.variesIn(measured).ifPresent(notes::add));
-        report.measured()
-                .forEach(measured -> ExactnessFormatter.windows(measured).ifPresent(notes::add));
-        notes.addAll(ClockNotes.dates(report));
-        notes.addAll(ClockNotes.warnings(report, measured -> "-Dpostage.cost=renew"));
-        if (report.measured().stream().anyMatch(measured -> measured.verdict() == Word.BREACH)) {
-            notes.add(
-                    "If this cost is intended, update the baseline with -Dpostage.cost=renew and raise any fixed limit"
-                            + " in @MessageCost.");
-        }
         if (!report.failed().isEmpty()) {
             return report.failed().stream()
                     .map(failed -> failed.name() + " could not be measured: " + failed.failure() + "\n")
                     .collect(Collectors.joining());
         }
-        return render(report, notes)
-                + report.measured().stream().map(TestOutput::nextSteps).collect(Collectors.joining());
+        List<String> notes = new ArrayList<>();
+        for (Measured measured : report.measured()) {
+            notes.addAll(HandoverNotes.ofTest(report, measured));
+            ExactnessFormatter.variesIn(measured).ifPresent(notes::add);
+            ExactnessFormatter.windows(measured).ifPresent(notes::add);
+        }
+        notes.addAll(ClockNotes.dates(report));
+        notes.addAll(ClockNotes.warnings(report, measured -> "-Dpostage.cost=renew"));
+        if (any(report, Word.BREACH)) {
+            notes.add(
+                    "If this cost is intended, update the baseline with -Dpostage.cost=renew and raise any fixed limit"
+                            + " in @MessageCost.");
+        }
+        List<String> nextSteps = report.measured().stream()
+                .flatMap(measured -> measured.judgement().obstacles().stream())
+                .flatMap(TestOutput::nextStep)
+                .distinct()
+                .toList();
+        return write(report, notes).write(new Content().labelled("", nextSteps)).text();
     }
 
-    /** A line that says which old entry a test was compared with. */
+    /** Like {@link #render}, for a scenario that a command measured, with advice for the command line. */
+    public static String ofScenario(ReportDocument report) {
+        List<String> notes = new ArrayList<>(HandoverNotes.notes(report));
+        notes.addAll(ClockNotes.dates(report));
+        notes.addAll(ClockNotes.warnings(report));
+        ExactnessFormatter.varies(report).ifPresent(notes::add);
+        notes.addAll(BaselineNotes.afterBreach(report));
+        return write(report, notes).text();
+    }
+
+    /** A line that names the old baseline entry that a renamed test was compared with. */
     public static String renamed(String before, boolean passed) {
         return "  Compared with " + PlainText.printable(before)
                 + ", which no longer exists and seems to be this test's old name."
                 + (passed ? "" : " If this is a different test, record it with -Dpostage.cost=renew.");
     }
 
-    /** A line that gives the numbers of the entry that a renewal replaces. */
+    /** A line with the numbers of the baseline entry that a renewal replaces. */
     public static String replaced(String name, Figures before) {
         return "  Replaces " + entry(name, before);
     }
 
-    /** A line on an entry that was removed because its test is gone. */
+    /** A line with the numbers of a baseline entry that was removed because its test no longer exists. */
     public static String removed(String name, Figures before) {
         return "Removed from the baselines: " + entry(name, before);
     }
 
     /**
-     * A line on the JVM options for assertions and locale that a test was measured with; empty if they change nothing.
+     * A line with the JVM options for assertions and locale that a test was measured with; empty if they are the defaults.
      *
      * @param needed whether the test failed without them; otherwise they come from its baseline
      */
@@ -87,87 +107,60 @@ public final class TestOutput {
                         + (needed ? ", because the test fails without." : ", as its baseline was."));
     }
 
-    private static String entry(String name, Figures figures) {
-        return PlainText.printable(name) + ": "
-                + perMessage(metric -> new Amount(metric.of(figures.steady()), figures.messages()));
-    }
-
-    /** The general advice on obstacles assumes a command line. */
-    private static String nextSteps(Measured measured) {
-        return measured.judgement().obstacles().stream()
-                .flatMap(obstacle -> {
-                    if (obstacle instanceof Obstacle.LaterWork) {
-                        return Stream.of(
-                                "Make the test wait for this work, or name its method with inside in @MessageCost.");
-                    }
-                    return obstacle instanceof Obstacle.FailedClasses
-                            ? Stream.empty()
-                            : Stream.of("If this change is intended, update the baseline with -Dpostage.cost=renew.");
-                })
-                .distinct()
-                .map(step -> "  " + step + "\n")
-                .collect(Collectors.joining());
-    }
-
-    /** The same of a scenario that a command has measured, with the next steps of the command line. */
-    public static String ofScenario(ReportDocument report) {
-        return render(
-                report,
-                Stream.of(
-                                HandoverNotes.notes(report),
-                                ClockNotes.dates(report),
-                                ClockNotes.warnings(report),
-                                ExactnessFormatter.varies(report).stream().toList(),
-                                BreachWords.notes(report))
-                        .flatMap(List::stream)
-                        .toList());
-    }
-
-    private static String render(ReportDocument report, List<String> notes) {
-        Page page = new Page(false);
+    private static TerminalWriter write(ReportDocument report, List<String> notes) {
+        Content content = new Content();
         for (Measured measured : report.measured()) {
-            List<LimitCheck> broken = measured.judgement().limits(LimitCheck.Outcome.BROKEN);
-            // a limit of the test and a default may allow the same
-            broken.stream().map(TestOutput::sentence).distinct().forEach(page::line);
-            page.line(line(measured));
+            // the test's own limit and a default limit may allow the same value
+            measured.judgement().limits(Outcome.BROKEN).stream()
+                    .map(TestOutput::breach)
+                    .distinct()
+                    .forEach(content::paragraph);
+            content.paragraph(costLine(measured.name(), measured.metrics(), measured.steady()::of) + " ("
+                    + ExactnessFormatter.word(measured) + ")");
             if (measured.verdict() == Word.BREACH) {
-                MethodRows.print(measured, page);
+                content.indented(MethodTables.explainBreach(measured));
             }
         }
-        notes.forEach(note -> page.line("  " + note));
-        UncheckedLimits.notes(report).forEach(note -> page.line("  " + note));
-        UnitNotes.uncountedCalls(report).forEach(note -> page.line("  " + note));
-        if (report.measured().stream().anyMatch(measured -> measured.verdict() == Word.NO_BASELINE)) {
-            page.line(
-                    "No baseline to compare with. Run the test on your own machine and commit the file that it writes to"
-                            + " src/test/postage, or record it here with -Dpostage.cost=record.");
-        } else {
-            Doubts.print(report, page);
-        }
-        return page.text();
+        content.labelled("", notes)
+                .labelled("", UncheckedLimits.notes(report))
+                .labelled("", UnitNotes.uncountedCalls(report));
+        TerminalWriter writer = new TerminalWriter(false).write(content);
+        return any(report, Word.NO_BASELINE)
+                ? writer.write(new Content()
+                        .paragraph(
+                                "No baseline to compare with. Run the test on your own machine and commit the file that it"
+                                        + " writes to src/test/postage, or record it here with -Dpostage.cost=record."))
+                : writer.write(UnjudgedSections.of(report));
     }
 
-    private static String sentence(LimitCheck check) {
+    private static String breach(LimitCheck check) {
         FormattedLimitCheck numbers = FormattedLimitCheck.of(check);
-        String earlier = numbers.before().equals("-") ? "" : ", " + numbers.before() + " recorded";
-        return numbers.now() + " " + named(check.limit().measure().metric())
-                + (check.limit().measure().phase() == Phase.STEADY ? " per message" : " in a whole run")
-                + " found, at most " + numbers.allowed() + " expected" + earlier;
+        Measure measure = check.limit().measure();
+        return numbers.now() + " " + measure.id().displayName()
+                + (measure.phase() == Phase.STEADY ? " per message" : " in a whole run") + " found, at most "
+                + numbers.allowed() + " expected"
+                + (check.before().isPresent() ? ", " + numbers.before() + " recorded" : "");
     }
 
-    private static String line(Measured measured) {
-        return measured.name() + ": " + perMessage(measured.steady()::of) + " (" + ExactnessFormatter.word(measured)
-                + ")";
+    /** The general advice on obstacles assumes a command line, so tests get their own. */
+    private static Stream<String> nextStep(Obstacle obstacle) {
+        if (obstacle instanceof Obstacle.LaterWork) {
+            return Stream.of("Make the test wait for this work, or name its method with inside in @MessageCost.");
+        }
+        return obstacle instanceof Obstacle.FailedClasses
+                ? Stream.empty()
+                : Stream.of("If this change is intended, update the baseline with -Dpostage.cost=renew.");
     }
 
-    private static String perMessage(Function<Metric, Amount> cost) {
-        return Stream.of(Metric.values())
-                .map(metric -> Numbers.perMessage(cost.apply(metric)) + " " + named(metric))
-                .collect(Collectors.joining(", ", "", " per message"));
+    private static String entry(String name, Figures figures) {
+        return PlainText.printable(costLine(name, figures.metrics(), figures::steady));
     }
 
-    /** As the annotation calls it. */
-    private static String named(Metric metric) {
-        return metric.displayName();
+    private static String costLine(String name, List<MetricId> metrics, Function<MetricId, Amount> cost) {
+        return name + ": " + MetricFormatter.list(metrics, cost.andThen(Numbers::perMessage)) + " per message";
+    }
+
+    private static boolean any(ReportDocument report, Word verdict) {
+        return report.measured().stream().anyMatch(measured -> measured.verdict() == verdict);
     }
 }

@@ -1,6 +1,5 @@
 package dev.postage.report.render.text;
 
-import dev.postage.report.cost.Metric;
 import dev.postage.report.document.Judgement;
 import dev.postage.report.document.Measured;
 import dev.postage.report.document.ReportDocument;
@@ -14,9 +13,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Function;
-import java.util.stream.Stream;
 
-/** Says which date each program had, and warns where its clock or its fixed seeds matter. */
+/** Notes on the date that each program read, and warnings where its clock or its fixed random seeds matter. */
 public final class ClockNotes {
     private static final int MAX_NAMES = 5;
 
@@ -36,7 +34,7 @@ public final class ClockNotes {
                                         + "."));
     }
 
-    /** What the reader may have to act on, with advice for the command line; empty if there is nothing. */
+    /** The warnings, with advice for the command line; empty if there are none. */
     public static List<String> warnings(ReportDocument report) {
         return warnings(
                 report,
@@ -82,10 +80,7 @@ public final class ClockNotes {
                         || !measured.judgement()
                                 .limits(LimitCheck.Outcome.UNCHECKED)
                                 .isEmpty()
-                        || earlier.steady().stream()
-                                .anyMatch(before -> Stream.of(Metric.values())
-                                        .anyMatch(metric ->
-                                                measured.steady().of(metric).compareTo(before.of(metric)) != 0)))
+                        || BaselineNotes.costDiffers(measured))
                 .isPresent();
     }
 

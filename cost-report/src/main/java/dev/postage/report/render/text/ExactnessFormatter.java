@@ -2,6 +2,7 @@ package dev.postage.report.render.text;
 
 import dev.postage.report.cost.Amount;
 import dev.postage.report.cost.Linearity;
+import dev.postage.report.cost.Metric;
 import dev.postage.report.document.Certainty;
 import dev.postage.report.document.Certainty.Proof;
 import dev.postage.report.document.Certainty.Sameness;
@@ -15,7 +16,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** The words for how much is known of numbers being the same every time, and what they mean. */
+/** The words that say how repeatable a result is, such as {@code exact} or {@code varies}, and their explanations. */
 public final class ExactnessFormatter {
     private static final String EXACT = "exact";
     private static final String ONCE = "once";
@@ -27,6 +28,7 @@ public final class ExactnessFormatter {
 
     private ExactnessFormatter() {}
 
+    /** The word for a scenario in the column {@code numbers}. */
     public static String word(Measured measured) {
         Certainty certainty = measured.certainty();
         Proof proof = certainty.proof();
@@ -46,49 +48,54 @@ public final class ExactnessFormatter {
         return repeatable && grows(measured).isPresent() ? NOT_LINEAR : VARIES;
     }
 
-    /** Whether a single JVM was measured, and the parts of its run cost the same. */
+    /** Whether only one JVM was measured, and all parts of its run cost the same. */
     public static boolean isFromOneJvm(Measured measured) {
         return measured.certainty().proof().jvms() == 1
                 && measured.causes().differingMethods().isEmpty();
     }
 
-    /** What each of two windows of the run costs, in a line; empty if they cost the same. */
+    /** A line with the cost of two windows of the run; empty if they cost the same. */
     public static Optional<String> windows(Measured measured) {
         long messages = measured.messages();
         return measured.certainty()
                 .proof()
                 .windows()
                 .map(windows -> NOT_LINEAR + ": the JVMs agree, but " + messages(messages / 2 + 1, messages) + " cost "
-                        + each(windows.middle(), messages) + " each, and " + messages(messages + 1, messages) + " cost "
-                        + each(windows.secondHalf(), messages)
+                        + each(windows.middle(), measured) + " each, and " + messages(messages + 1, messages) + " cost "
+                        + each(windows.secondHalf(), measured)
                         + ". Measuring more messages usually gets past a warm-up.");
     }
 
-    private static String each(Counts total, long messages) {
-        return Numbers.perMessage(new Amount(total.instructions(), messages)) + " instructions and "
-                + Numbers.perMessage(new Amount(total.blocks(), messages)) + " objects";
+    private static String each(Counts total, Measured measured) {
+        return measured.metrics().stream()
+                .filter(metric -> metric != Metric.BYTES)
+                .map(metric -> Numbers.perMessage(new Amount(metric.of(total), measured.messages())) + " "
+                        + metric.displayName())
+                .collect(Collectors.joining(" and "));
     }
 
-    /** What {@code one JVM} stands for, in a line. */
-    public static String oneJvm(Proof proof) {
-        return ONE_JVM + ": the same in " + compared(proof) + ", method by method; no second JVM has confirmed it.";
+    /** Explains the word {@code one JVM}; empty if no scenario has it. */
+    public static List<String> oneJvmMeanings(ReportDocument report) {
+        return report.measured().stream()
+                .filter(ExactnessFormatter::isFromOneJvm)
+                .map(measured -> ONE_JVM + ": the same in "
+                        + compared(measured.certainty().proof())
+                        + ", method by method; no second JVM has confirmed it.")
+                .distinct()
+                .toList();
     }
 
-    /** How later messages cost something else than earlier ones, if they do. */
+    /** The failed linearity check, if later messages cost more or less than earlier ones. */
     public static Optional<Linearity> grows(Measured measured) {
         return measured.certainty().proof().linearity().filter(linearity -> !linearity.linear());
     }
 
-    /** What the words of a table stand for, a line each. */
+    /** The legend for the words that the report uses, one line each. */
     public static List<String> meanings(ReportDocument report) {
         List<String> lines = new ArrayList<>();
         add(lines, report, EXACT, proof -> "the same in " + compared(proof));
         add(lines, report, PROVED, ExactnessFormatter::proof);
-        report.measured().stream()
-                .filter(ExactnessFormatter::isFromOneJvm)
-                .map(measured -> oneJvm(measured.certainty().proof()))
-                .distinct()
-                .forEach(lines::add);
+        lines.addAll(oneJvmMeanings(report));
         varies(report).ifPresent(lines::add);
         if (any(report, NOT_LINEAR)) {
             lines.add(NOT_LINEAR + ": the same each time, but later messages cost something else than earlier ones.");
@@ -100,7 +107,7 @@ public final class ExactnessFormatter {
         return lines;
     }
 
-    /** What {@code varies} stands for and how a command names the causes, in a line; empty where nothing varies. */
+    /** Explains the word {@code varies} and how to get the causes; empty if nothing varies. */
     public static Optional<String> varies(ReportDocument report) {
         if (!any(report, VARIES)) {
             return Optional.empty();
@@ -119,7 +126,7 @@ public final class ExactnessFormatter {
                 + " names the methods and causes.");
     }
 
-    /** The same with the method that differs most and the cause, for a test, which has no way to ask for them. */
+    /** Explains {@code varies} with the method that differs most and its cause, for a test, which cannot ask for them. */
     public static Optional<String> variesIn(Measured measured) {
         String method = measured.causes()
                 .differingMethods()
@@ -156,10 +163,12 @@ public final class ExactnessFormatter {
                 + " messages, each in " + PlainText.counted(proof.measurements(), "fresh JVM") + ")";
     }
 
+    /** The earlier of the two ranges of messages that were compared. */
     public static String earlier(Linearity linearity) {
         return messages(linearity.first(), linearity.messages());
     }
 
+    /** The later of the two ranges of messages that were compared. */
     public static String later(Linearity linearity) {
         return messages(linearity.first() + linearity.messages(), linearity.messages());
     }
@@ -170,7 +179,7 @@ public final class ExactnessFormatter {
                 : "messages " + Numbers.whole(first) + " to " + Numbers.whole(first + number - 1);
     }
 
-    /** What was put side by side. */
+    /** Describes what was compared: {@code the first 999 messages of 2 fresh JVMs}. */
     public static String compared(Proof proof) {
         if (proof.middle().isPresent()) {
             long messages = proof.middle().getAsLong();

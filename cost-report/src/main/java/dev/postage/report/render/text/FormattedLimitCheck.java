@@ -8,8 +8,8 @@ import java.math.RoundingMode;
 import java.util.Optional;
 
 /**
- * The numbers of one checked limit, rounded alike: as many decimals as it takes to see that the value is not what is
- * allowed. Totals of whole runs have none.
+ * The numbers of one checked limit, formatted with enough decimals to tell the value from the allowed maximum. Totals of
+ * whole runs have no decimals, and a missing number is a hyphen.
  */
 public record FormattedLimitCheck(String before, String now, String change, String allowed) {
     private static final String NONE = "-";
@@ -19,7 +19,8 @@ public record FormattedLimitCheck(String before, String now, String change, Stri
         Optional<BigDecimal> allowed = check.allowed().map(Numbers::value);
         int decimals = check.limit().measure().phase() != Phase.STEADY
                 ? 0
-                : allowed.map(value -> Numbers.decimalsThatTell(now, value)).orElse(Numbers.decimals(now));
+                : allowed.map(value -> Numbers.decimalsToDistinguish(now, value))
+                        .orElse(Numbers.decimals(now));
         return new FormattedLimitCheck(
                 check.before()
                         .map(Numbers::value)

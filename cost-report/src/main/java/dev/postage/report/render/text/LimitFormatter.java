@@ -7,7 +7,7 @@ import dev.postage.report.verdict.Origin;
 import java.math.BigDecimal;
 import java.util.List;
 
-/** Limits as they are written, and where they were set. */
+/** Formats limits in the syntax that users write, and says where each was set. */
 public final class LimitFormatter {
     private LimitFormatter() {}
 
@@ -27,7 +27,7 @@ public final class LimitFormatter {
         return "the defaults for baselines";
     }
 
-    /** How many limits these are, and how many of them nobody set: {@code 3 limits and 2 default limits}. */
+    /** Counts the limits, with the default ones apart: {@code 3 limits and 2 default limits}. */
     public static String counted(List<LimitCheck> checks) {
         long defaults = defaults(checks);
         String set = PlainText.counted(checks.size() - defaults, "limit");

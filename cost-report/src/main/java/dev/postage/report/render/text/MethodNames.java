@@ -1,12 +1,11 @@
 package dev.postage.report.render.text;
 
 import dev.postage.report.runs.MethodKey;
-import dev.postage.report.verdict.MethodGrowth;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** Writes methods as people read them: {@code package.Class.method(String, int[])}. */
+/** Formats methods for people: {@code package.Class.method(String, int[])}. */
 public final class MethodNames {
     private static final Map<Character, String> PRIMITIVES = Map.of(
             'Z', "boolean", 'B', "byte", 'C', "char", 'S', "short", 'I', "int", 'J', "long", 'F', "float", 'D',
@@ -15,8 +14,8 @@ public final class MethodNames {
     private MethodNames() {}
 
     /**
-     * The method; a descriptor that is none is shown as it is. Names come from class files and may hold any character:
-     * whoever prints them makes them fit for the place.
+     * The full name, with a malformed descriptor shown as it is. Names in class files may contain any character, so the
+     * result must be escaped before it is printed.
      */
     public static String of(MethodKey method) {
         String descriptor = method.descriptor();
@@ -27,17 +26,9 @@ public final class MethodNames {
         return method.className() + "." + method.name() + parameters;
     }
 
-    /** The method without its package and parameters, for where there is little room. */
+    /** The name without package and parameters. */
     public static String shortened(MethodKey method) {
         return method.className().substring(method.className().lastIndexOf('.') + 1) + "." + method.name();
-    }
-
-    /** A method that has changed, and what it was called before if that was something else. */
-    public static String of(MethodGrowth growth) {
-        String name = of(growth.method());
-        return growth.earlier()
-                .map(earlier -> name + ", before: " + of(earlier))
-                .orElse(name);
     }
 
     private static List<String> parameters(String descriptors) {

@@ -8,13 +8,13 @@ import java.math.RoundingMode;
 import java.util.Locale;
 import java.util.OptionalLong;
 
-/** Rounds numbers for people: thousands separated, one decimal, three below 1. The only place that rounds. */
+/** Formats numbers for people: with thousands separators and one decimal, or three decimals below 1. */
 public final class Numbers {
     private static final int MOST_DECIMALS = 6;
 
     private Numbers() {}
 
-    /** A number that is whole. */
+    /** For example {@code 12,345}. */
     public static String whole(long number) {
         return String.format(Locale.ROOT, "%,d", number);
     }
@@ -24,7 +24,7 @@ public final class Numbers {
         return number.isPresent() ? whole(number.getAsLong()) : "unknown";
     }
 
-    /** The lowest and the highest of whole numbers, or the one they all are. */
+    /** For example {@code 10 to 12}, or one number if both are equal. */
     public static String range(long lowest, long highest) {
         return lowest == highest ? whole(lowest) : whole(lowest) + " to " + whole(highest);
     }
@@ -34,7 +34,7 @@ public final class Numbers {
         return decimal(value(amount));
     }
 
-    /** The same of a cost, which is never below nothing: such a number says only that it varies by more than it is. */
+    /** A cost per message. A negative one is {@code unknown}: it shows only that the noise exceeds the cost. */
     public static String cost(Amount amount) {
         return amount.difference() < 0 ? "unknown" : perMessage(amount);
     }
@@ -44,7 +44,7 @@ public final class Numbers {
         return sign(value(amount)) + decimal(value(amount).abs());
     }
 
-    /** How much a number grew in per cent of another, with its sign; empty where there is nothing to grow from. */
+    /** The signed change in per cent of the base; empty if the base is zero. */
     public static String growth(Amount more, Amount base) {
         if (base.difference() == 0) {
             return "";
@@ -54,7 +54,7 @@ public final class Numbers {
         return sign(percent) + decimal(percent.abs()) + " %";
     }
 
-    /** How much of another number one is, in per cent; the other one is not 0. */
+    /** The part in per cent of the total, which must not be zero. */
     public static String share(Amount part, Amount all) {
         return decimal(value(part).multiply(BigDecimal.valueOf(100)).divide(value(all), MathContext.DECIMAL64)) + " %";
     }
@@ -72,8 +72,8 @@ public final class Numbers {
         return String.format(Locale.ROOT, "%,." + decimals + "f", value.setScale(decimals, rounding));
     }
 
-    /** Decimals that let two different numbers be seen as different, as far as six decimals can. */
-    public static int decimalsThatTell(BigDecimal one, BigDecimal other) {
+    /** How many decimals it takes to tell two numbers apart, up to six. */
+    public static int decimalsToDistinguish(BigDecimal one, BigDecimal other) {
         int decimals = Math.min(decimals(one), decimals(other));
         while (decimals < MOST_DECIMALS
                 && one.compareTo(other) != 0

@@ -2,13 +2,13 @@ package dev.postage.report.render.text;
 
 import org.jline.utils.WCWidth;
 
-/** Text from outside, made fit for a terminal, and its width there. */
+/** Makes arbitrary text safe to print, and measures and shortens it in terminal columns. */
 public final class PlainText {
     private static final String ELLIPSIS = "...";
 
     private PlainText() {}
 
-    /** The text with everything replaced that would move the cursor or change colours. */
+    /** Replaces each control or formatting character with a question mark. */
     public static String printable(String text) {
         return text.codePoints()
                 .map(point -> isHarmless(point) ? point : '?')
@@ -27,14 +27,14 @@ public final class PlainText {
         };
     }
 
-    /** Columns the text takes; wide characters take two, combining ones none. */
+    /** The width in columns: wide characters take two, combining characters none. */
     public static int width(String text) {
         return text.codePoints()
                 .map(point -> Math.max(0, WCWidth.wcwidth(point)))
                 .sum();
     }
 
-    /** The text, or its begin and its end around three dots where it is wider than allowed. */
+    /** Replaces the middle of the text with three dots if it is wider than {@code width} columns. */
     public static String shortened(String text, int width) {
         if (width(text) <= width) {
             return text;
@@ -44,7 +44,7 @@ public final class PlainText {
         return fitting(text, kept - width(end)) + ELLIPSIS + end;
     }
 
-    /** A number and what it counts: {@code 1 limit}, {@code 2 limits}. */
+    /** A number with its noun in singular or plural: {@code 1 limit}, {@code 2 limits}. */
     public static String counted(long number, String what) {
         return Numbers.whole(number) + " " + what + (number == 1 ? "" : what.endsWith("s") ? "es" : "s");
     }

@@ -5,9 +5,9 @@ import dev.postage.report.cost.Cause;
 import dev.postage.report.cost.Disturbance;
 import dev.postage.report.cost.Exactness;
 import dev.postage.report.cost.MethodSpread;
-import dev.postage.report.cost.Metric;
 import dev.postage.report.cost.MetricId;
 import dev.postage.report.cost.RaceDetector;
+import dev.postage.report.document.Certainty;
 import dev.postage.report.document.Certainty.Range;
 import dev.postage.report.document.Measured;
 import dev.postage.report.runs.Counts;
@@ -16,28 +16,33 @@ import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** How far numbers are apart that are not the same in all JVMs, and what to do about it. */
+/** Describes how far the numbers of different JVMs are apart, and what to do about it. */
 public final class SpreadFormatter {
     private static final BigDecimal LEAST_SHOWN = new BigDecimal("0.01");
 
     private SpreadFormatter() {}
 
-    /** By how much the metric varies that varies most, such as {@code 0.3 %}; nothing where none does. */
-    public static Optional<String> share(Measured measured) {
+    /** The largest spread of any metric, to follow the word "varies": {@code " by 0.3 %"}. Empty if nothing varies. */
+    public static String byHowMuch(Measured measured) {
         return measured.certainty()
                 .range()
-                .map(range -> Stream.of(Metric.values())
+                .flatMap(range -> metrics(range).stream()
                         .map(metric -> percent(range, metric))
-                        .max(BigDecimal::compareTo)
-                        .map(SpreadFormatter::percent)
-                        .orElseThrow());
+                        .max(BigDecimal::compareTo))
+                .map(widest -> " by " + percent(widest))
+                .orElse("");
     }
 
-    private static BigDecimal percent(Range range, Metric metric) {
+    private static List<MetricId> metrics(Range range) {
+        return range.lowest().metrics().stream().filter(range.highest()::has).toList();
+    }
+
+    private static BigDecimal percent(Range range, MetricId metric) {
         BigDecimal highest = Numbers.value(range.highest().of(metric));
         BigDecimal width = highest.subtract(Numbers.value(range.lowest().of(metric)));
         return highest.signum() == 0
@@ -52,7 +57,7 @@ public final class SpreadFormatter {
                                 .toPlainString() + " %";
     }
 
-    /** Lines that a reader of the numbers has to know: between which values they lie, and which JVMs are left out. */
+    /** Notes on the range of the numbers and on JVMs that were left out as outliers. */
     public static List<String> notes(Measured measured) {
         List<String> notes = new ArrayList<>();
         unknown(measured).ifPresent(notes::add);
@@ -65,10 +70,26 @@ public final class SpreadFormatter {
         return notes;
     }
 
+    /** A note with the range of the cold starts if they differ between measurements; else empty. */
+    public static List<String> coldStarts(Measured measured) {
+        List<Counts> starts = measured.certainty().repeats().stream()
+                .map(Certainty.Repeat::cold)
+                .distinct()
+                .toList();
+        if (starts.size() < 2) {
+            return List.of();
+        }
+        String ranges = MetricFormatter.list(measured.metrics(), metric -> {
+            LongSummaryStatistics values = starts.stream().mapToLong(metric::of).summaryStatistics();
+            return Numbers.range(values.getMin(), values.getMax());
+        });
+        return List.of("Cold starts of " + measured.name() + " are not exact: " + ranges + ".");
+    }
+
     private static Optional<String> unknown(Measured measured) {
-        String metrics = Stream.of(Metric.values())
+        String metrics = measured.metrics().stream()
                 .filter(metric -> measured.steady().of(metric).difference() < 0)
-                .map(Metric::displayName)
+                .map(MetricId::displayName)
                 .collect(Collectors.joining(" and "));
         return metrics.isEmpty()
                 ? Optional.empty()
@@ -78,16 +99,15 @@ public final class SpreadFormatter {
     }
 
     private static String ranges(Range range) {
-        return Stream.of(Metric.values())
-                .map(metric ->
-                        range(range.lowest().of(metric), range.highest().of(metric)) + " " + metric.displayName())
-                .collect(Collectors.joining(", "));
+        return MetricFormatter.list(
+                metrics(range),
+                metric -> range(range.lowest().of(metric), range.highest().of(metric)));
     }
 
     private static String range(Amount lowest, Amount highest) {
         BigDecimal low = Numbers.value(lowest).max(BigDecimal.ZERO);
         BigDecimal high = Numbers.value(highest);
-        int decimals = low.compareTo(high) == 0 ? Numbers.decimals(low) : Numbers.decimalsThatTell(low, high);
+        int decimals = low.compareTo(high) == 0 ? Numbers.decimals(low) : Numbers.decimalsToDistinguish(low, high);
         String from = Numbers.fixed(low, decimals, RoundingMode.HALF_UP);
         return low.compareTo(high) == 0 ? from : from + " to " + Numbers.fixed(high, decimals, RoundingMode.HALF_UP);
     }
@@ -106,27 +126,20 @@ public final class SpreadFormatter {
                 + ".";
     }
 
-    /** A limit between the lowest and the highest value. */
+    /** Explains a limit that lies between the lowest and the highest measured value. */
     public static String undecided(Measured measured, LimitCheck check) {
         MetricId metric = check.limit().measure().id();
         return LimitFormatter.limit(check.limit()) + " allows "
                 + Numbers.decimal(check.allowed().map(Numbers::value).orElseThrow()) + ", measured was "
                 + measured.certainty()
                         .range()
+                        .filter(range -> metrics(range).contains(metric))
                         .map(range ->
                                 range(range.lowest().of(metric), range.highest().of(metric)))
                         .orElse("something else each time");
     }
 
-    /**
-     * What to do about the causes of these methods, a race first, then those of the widest spread. Methods that are known to
-     * make others differ are the cause of those that nothing is known of.
-     */
-    public static List<String> remedies(List<MethodSpread> methods, List<Exactness.Suspect> suspects) {
-        return remedies(causes(methods, suspects));
-    }
-
-    /** The cause that is told first; nothing where it is unknown. */
+    /** The most likely cause of the variation; empty if it is unknown. */
     public static Optional<Cause> firstCause(Measured measured) {
         return causes(
                         measured.causes().differingMethods().orElse(List.of()),
@@ -135,6 +148,7 @@ public final class SpreadFormatter {
                 .filter(cause -> cause != Cause.UNKNOWN);
     }
 
+    /** A race comes first. Methods that are known to make others differ explain those whose cause is unknown. */
     private static Stream<Cause> causes(List<MethodSpread> methods, List<Exactness.Suspect> suspects) {
         Stream<Cause> race = RaceDetector.among(methods) ? Stream.of(Cause.CONTENTION) : Stream.empty();
         return Stream.concat(
@@ -146,25 +160,16 @@ public final class SpreadFormatter {
                                 : Stream.of(cause)));
     }
 
-    /** What to do about the methods that differ between the JVMs of a scenario or a test. */
+    /** One remedy for each cause of the differences in these methods. */
     public static List<String> remedies(Measured measured, List<MethodSpread> methods) {
         return remedies(
                 measured, causes(methods, measured.causes().suspectMethods().orElse(List.of())));
     }
 
-    /** What to do about each of these causes in a scenario or a test. */
+    /** One remedy for each cause, worded for a test or for the command line. */
     public static List<String> remedies(Measured measured, Stream<Cause> causes) {
-        return measured.comesFromTest()
-                ? causes.distinct()
-                        .map(cause -> cause.label() + ": " + cause.remedyInTest())
-                        .toList()
-                : remedies(causes);
-    }
-
-    /** What to do about each of these causes. */
-    public static List<String> remedies(Stream<Cause> causes) {
         return causes.distinct()
-                .map(cause -> cause.label() + ": " + cause.remedy())
+                .map(cause -> cause.label() + ": " + (measured.comesFromTest() ? cause.remedyInTest() : cause.remedy()))
                 .toList();
     }
 }

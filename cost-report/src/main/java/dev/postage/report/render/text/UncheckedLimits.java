@@ -1,6 +1,5 @@
 package dev.postage.report.render.text;
 
-import dev.postage.report.cost.Metric;
 import dev.postage.report.document.Amounts;
 import dev.postage.report.document.Judgement.Earlier;
 import dev.postage.report.document.Judgement.Word;
@@ -11,7 +10,6 @@ import dev.postage.report.verdict.LimitCheck.Outcome;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** Says which limits on growth were not checked, and what grew regardless. */
 public final class UncheckedLimits {
@@ -38,7 +36,7 @@ public final class UncheckedLimits {
     }
 
     /** The same for one scenario, to follow its name; empty if it did not pass or every limit was checked. */
-    public static Optional<String> note(Measured measured) {
+    private static Optional<String> note(Measured measured) {
         List<LimitCheck> unchecked = unchecked(measured);
         if (measured.verdict() != Word.PASS || unchecked.isEmpty()) {
             return Optional.empty();
@@ -51,7 +49,7 @@ public final class UncheckedLimits {
                     : " Save one with --save-baseline NAME and pass --baseline NAME.";
             return Optional.of(limits + " on growth, because there is no baseline to compare with." + advice);
         }
-        // beside a baseline of another build of Java, or another date, BuildWords or ClockNotes gives the reason
+        // for another Java build or another date, BaselineNotes or ClockNotes gives the reason
         Earlier baseline = measured.judgement().baseline().get();
         boolean lacksSpread =
                 (baseline.otherBuild().isEmpty() && !baseline.dateCorrected()) || nothingChecked(measured);
@@ -64,6 +62,18 @@ public final class UncheckedLimits {
                         + " in effect, or set a limit on growth.");
     }
 
+    /** One line that counts the unchecked limits of the scenarios that have no {@link #note}; empty if there are none. */
+    public static List<String> others(ReportDocument report) {
+        List<LimitCheck> unchecked = report.measured().stream()
+                .filter(measured -> note(measured).isEmpty())
+                .flatMap(measured -> unchecked(measured).stream())
+                .toList();
+        return unchecked.isEmpty()
+                ? List.of()
+                : List.of(LimitFormatter.counted(unchecked)
+                        + " on growth not checked: there is nothing comparable to grow from.");
+    }
+
     private static List<LimitCheck> unchecked(Measured measured) {
         return measured.judgement().limits(Outcome.UNCHECKED).stream()
                 .filter(check -> !check.undecided())
@@ -71,10 +81,11 @@ public final class UncheckedLimits {
     }
 
     private static String growth(Amounts now, Amounts before) {
-        String grown = Stream.of(Metric.values())
+        String grown = now.metrics().stream()
+                .filter(before::has)
                 .filter(metric ->
                         now.of(metric).difference() > before.of(metric).difference())
-                .map(metric -> (metric.displayName()) + " from " + Numbers.perMessage(before.of(metric)) + " to "
+                .map(metric -> metric.displayName() + " from " + Numbers.perMessage(before.of(metric)) + " to "
                         + Numbers.perMessage(now.of(metric)))
                 .collect(Collectors.joining(", "));
         return grown.isEmpty() ? "Nothing grew." : "Per message, these grew: " + grown + ".";

@@ -8,11 +8,11 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** What the numbers of a table count. */
+/** Notes on the unit of instruction counts, which excludes intrinsics if the JIT compiler was on. */
 public final class UnitNotes {
     private UnitNotes() {}
 
-    /** What stands in the title; empty when nothing was measured. */
+    /** The suffix for the title of the cost table; empty if nothing was measured. */
     public static String title(ReportDocument report) {
         List<Unit> units =
                 report.measured().stream().map(UnitNotes::of).distinct().toList();
@@ -22,7 +22,7 @@ public final class UnitNotes {
         return units.size() == 1 ? ", unit: " + units.get(0).label() : ", units differ";
     }
 
-    /** What has to be known of them, a line each. */
+    /** All notes on what the unit leaves out, one line each. */
     public static List<String> notes(ReportDocument report) {
         return Stream.concat(outsideIntrinsics(report).stream(), uncountedCalls(report).stream())
                 .toList();

@@ -6,7 +6,7 @@ import dev.postage.report.verdict.LimitCheck;
 import dev.postage.report.verdict.LimitCheck.Outcome;
 import java.util.List;
 
-/** Verdicts in a few words. */
+/** Formats the verdict of a scenario: {@code pass (2 limits)}, {@code broke 1 limit}. */
 public final class VerdictFormatter {
     private VerdictFormatter() {}
 
@@ -23,7 +23,7 @@ public final class VerdictFormatter {
         };
     }
 
-    /** Whether some limit is between the lowest and the highest value. */
+    /** Whether a limit lies between the lowest and the highest measured value. */
     public static boolean isUndecided(Measured measured) {
         return measured.verdict() == Word.NOT_EXACT
                 && measured.judgement().limits().stream().anyMatch(LimitCheck::undecided);

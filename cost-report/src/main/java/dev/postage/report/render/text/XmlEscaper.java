@@ -1,12 +1,12 @@
 package dev.postage.report.render.text;
 
-/** Text from outside, made fit for HTML and XML, in attributes and between tags. */
+/** Escapes arbitrary text for HTML and XML, both in attributes and between tags. */
 public final class XmlEscaper {
     private static final int REPLACEMENT = 0xfffd;
 
     private XmlEscaper() {}
 
-    /** The text with everything escaped that would be markup, and a replacement for what is no character. */
+    /** Escapes markup characters, and replaces control and invalid characters with U+FFFD. */
     public static String escaped(String text) {
         StringBuilder escaped = new StringBuilder(text.length());
         text.codePoints().forEach(point -> {
@@ -22,7 +22,7 @@ public final class XmlEscaper {
         return escaped.toString();
     }
 
-    /** Whether XML allows it, and no line or direction is changed by it. */
+    /** Whether XML allows the character, and it neither breaks the line nor changes the text direction. */
     private static boolean isCharacter(int point) {
         return switch (Character.getType(point)) {
             case Character.CONTROL,

@@ -1,7 +1,7 @@
 /**
- * How numbers, methods and findings are written for people, the same in every report. The only place that rounds. Plain text
- * without markup: whoever shows it makes it fit for the place, pages with the help of {@link XmlEscaper}.
+ * Formats numbers, names and notes for people, the same way in every report. The results are plain text, which each writer
+ * must escape for its format.
  *
- * <p>May import: {@code document}, {@code verdict}, {@code cost}, {@code runs}, jline's table of character widths.
+ * <p>May import: {@code document}, {@code verdict}, {@code cost}, {@code runs}, and JLine's table of character widths.
  */
 package dev.postage.report.render.text;

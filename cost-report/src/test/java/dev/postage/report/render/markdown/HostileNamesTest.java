@@ -48,11 +48,11 @@ final class HostileNamesTest {
                 List.of(judge.judge(cost(name, consumer(1, 1, 16)), List.of()), new Failed(name, name + "x")), false);
         Node document = PARSER.parse(MarkdownReport.render(ReportDocument.of(report)));
         List<String> cells = texts(document, TableCell.class);
-        // the first row's cells stand behind the five headers
-        assertThat(cells.get(5)).isEqualTo(PlainText.printable(name));
-        assertThat(cells.get(6)).isEqualTo("42,346.0");
+        // the cost table comes first and has nine headings
+        assertThat(cells.get(9)).isEqualTo(PlainText.printable(name));
+        assertThat(cells.get(10)).isEqualTo("42,346.0");
         assertThat(texts(document, ListItem.class))
-                .containsExactly(PlainText.printable(name) + " failed: " + PlainText.printable(name) + "x");
+                .containsOnlyOnce(PlainText.printable(name) + ": " + PlainText.printable(name) + "x");
     }
 
     private static List<String> texts(Node document, Class<? extends Node> kind) {

@@ -1,0 +1,125 @@
+package dev.postage.report.render.section;
+
+import dev.postage.report.cost.Amount;
+import dev.postage.report.cost.MetricId;
+import dev.postage.report.document.Causes;
+import dev.postage.report.document.Judgement.Word;
+import dev.postage.report.document.Measured;
+import dev.postage.report.document.ReportDocument;
+import dev.postage.report.render.layout.Block;
+import dev.postage.report.render.layout.Cell;
+import dev.postage.report.render.layout.Content;
+import dev.postage.report.render.layout.Prominence;
+import dev.postage.report.render.layout.Section;
+import dev.postage.report.render.layout.Table;
+import dev.postage.report.render.layout.Text;
+import dev.postage.report.render.layout.Tone;
+import dev.postage.report.render.text.MetricFormatter;
+import dev.postage.report.render.text.Numbers;
+import dev.postage.report.runs.Allocation;
+import dev.postage.report.runs.Counts;
+import dev.postage.report.verdict.MethodGrowth;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/** For each scenario: links to its flame graphs, and its methods and allocated types with their cost and its change. */
+final class BreakdownSection {
+    private static final int MAX_OPEN_SCENARIOS = 3;
+    private static final int MAX_ROWS = 10;
+
+    private final Measured measured;
+    private final Content content = new Content();
+
+    /** A table row: a method or a type, with its counts now and in the baseline. */
+    private record Item(Text name, Counts now, Optional<Counts> before) {}
+
+    private BreakdownSection(Measured measured) {
+        this.measured = measured;
+    }
+
+    /** The link target of the scenario at an index from 0. It is numbered because a name may contain anything. */
+    static String id(int index) {
+        return "scenario-" + (index + 1);
+    }
+
+    static Section of(ReportDocument report, Function<String, List<Text>> flameLinks) {
+        boolean few = report.measured().size() <= MAX_OPEN_SCENARIOS;
+        Content content = new Content();
+        for (int i = 0; i < report.scenarios().size(); i++) {
+            if (report.scenarios().get(i) instanceof Measured measured) {
+                Content details = new BreakdownSection(measured).details(flameLinks.apply(measured.name()));
+                content.add(new Block.Details(
+                        id(i), measured.name(), few || measured.verdict() == Word.BREACH, details.blocks()));
+            }
+        }
+        return content.toSection("Where it goes", Tone.STRONG, Prominence.BREAKDOWN);
+    }
+
+    private Content details(List<Text> flameLinks) {
+        Causes causes = measured.causes();
+        content.items(flameLinks);
+        addMethods(
+                "Your own methods that grew",
+                measured.judgement().grownOwnMethods().stream().map(BreakdownSection::item));
+        addMethods(
+                "Methods that changed most",
+                causes.changedMethods().orElse(List.of()).stream().map(BreakdownSection::item));
+        addTypes(
+                "Allocated types that grew most",
+                measured.judgement().grownTypes().stream()
+                        .map(type -> item(type.type(), type.now(), Optional.of(type.before()))));
+        addMethods("Costliest methods", causes.topMethods().stream().map(BreakdownSection::item));
+        for (MetricId metric : MetricFormatter.extras(measured.metrics())) {
+            addMethods(
+                    "Methods with most " + metric.displayName(),
+                    causes.topMethods().stream()
+                            .filter(method -> metric.of(method.now()) > 0)
+                            .sorted(Comparator.comparingLong(method -> -metric.of(method.now())))
+                            .map(BreakdownSection::item));
+        }
+        addTypes(
+                "Allocated types", causes.types().stream().map(type -> item(type.type(), type.now(), type.baseline())));
+        return content;
+    }
+
+    private static Item item(MethodGrowth growth) {
+        return new Item(Cells.method(growth), growth.now(), Optional.of(growth.before()));
+    }
+
+    private static Item item(Causes.MethodCost method) {
+        return new Item(Cells.method(method.method()), method.now(), method.baseline());
+    }
+
+    private static Item item(String type, Allocation now, Optional<Allocation> before) {
+        Function<Allocation, Counts> counts = allocation -> new Counts(0, allocation.blocks(), allocation.bytes());
+        return new Item(Cells.type(type), counts.apply(now), before.map(counts));
+    }
+
+    private void addMethods(String title, Stream<Item> methods) {
+        add(title + ", per message, without what they call", "method", measured.metrics(), methods);
+    }
+
+    private void addTypes(String title, Stream<Item> types) {
+        add(title + ", per message", "type", MethodTables.TYPE_METRICS, types);
+    }
+
+    private void add(String caption, String nameHeading, List<MetricId> metrics, Stream<Item> items) {
+        Table table = Table.light();
+        table.header().text(nameHeading).numbers(metrics, MetricId::displayName);
+        items.limit(MAX_ROWS)
+                .forEach(item -> table.row().add(Cell.text(item.name())).each(metrics, metric -> cell(item, metric)));
+        content.labelled(caption, table);
+    }
+
+    private Cell cell(Item item, MetricId metric) {
+        Amount now = new Amount(metric.of(item.now()), measured.messages());
+        Text change = item.before()
+                .filter(before -> !MetricFormatter.lacksBaseline(measured, metric))
+                .map(before -> Cells.change(now, new Amount(metric.of(before), measured.messages())))
+                .orElse(Text.EMPTY);
+        return Cell.number(now.difference() == 0 ? "0" : Numbers.cost(now)).withNote(change);
+    }
+}

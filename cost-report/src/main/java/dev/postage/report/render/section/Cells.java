@@ -1,0 +1,50 @@
+package dev.postage.report.render.section;
+
+import dev.postage.report.cost.Amount;
+import dev.postage.report.render.layout.Cell;
+import dev.postage.report.render.layout.Text;
+import dev.postage.report.render.layout.Tone;
+import dev.postage.report.render.text.MethodNames;
+import dev.postage.report.render.text.Numbers;
+import dev.postage.report.runs.MethodKey;
+import dev.postage.report.verdict.MethodGrowth;
+
+/** Cells and names that several sections share. */
+final class Cells {
+
+    private Cells() {}
+
+    static Cell scenario(String name) {
+        return Cell.of(Cell.Kind.NAME, Text.code(name));
+    }
+
+    static Text method(MethodKey method) {
+        return javaName(MethodNames.of(method), method.className());
+    }
+
+    /** The method, followed by its old name if it was renamed. */
+    static Text method(MethodGrowth growth) {
+        Text name = method(growth.method());
+        return growth.earlier()
+                .map(old -> name.then(", before: ").then(method(old)))
+                .orElse(name);
+    }
+
+    static Text type(String type) {
+        return javaName(type, type);
+    }
+
+    /** A note such as {@code +1.0 (+0.5 %)}; empty if nothing changed. Both amounts must cover as many messages. */
+    static Text change(Amount now, Amount before) {
+        Amount more = now.minus(before);
+        if (more.difference() == 0) {
+            return Text.EMPTY;
+        }
+        String percent = before.difference() == 0 ? "new" : Numbers.growth(more, before);
+        return Text.of(Numbers.signed(more) + " (" + percent + ")").in(more.difference() > 0 ? Tone.BAD : Tone.GOOD);
+    }
+
+    private static Text javaName(String name, String className) {
+        return Text.of(new Text.Code(name, className.lastIndexOf('.') + 1));
+    }
+}

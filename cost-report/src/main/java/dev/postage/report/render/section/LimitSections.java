@@ -1,0 +1,92 @@
+package dev.postage.report.render.section;
+
+import dev.postage.report.document.Judgement.Word;
+import dev.postage.report.document.Measured;
+import dev.postage.report.document.ReportDocument;
+import dev.postage.report.render.layout.Cell;
+import dev.postage.report.render.layout.Content;
+import dev.postage.report.render.layout.Prominence;
+import dev.postage.report.render.layout.Section;
+import dev.postage.report.render.layout.Table;
+import dev.postage.report.render.layout.Tone;
+import dev.postage.report.render.text.BaselineNotes;
+import dev.postage.report.render.text.FormattedLimitCheck;
+import dev.postage.report.render.text.LimitFormatter;
+import dev.postage.report.render.text.MetricFormatter;
+import dev.postage.report.verdict.LimitCheck;
+import dev.postage.report.verdict.LimitCheck.Outcome;
+import java.util.List;
+
+/** The limits of each scenario, with the old and the new value and where each limit was set. */
+final class LimitSections {
+    private LimitSections() {}
+
+    /** The broken limits, the methods that broke them, and what to do next. */
+    static Section broken(ReportDocument report) {
+        Content content = new Content();
+        for (Measured measured : report.measured()) {
+            List<LimitCheck> broken = measured.judgement().limits(Outcome.BROKEN);
+            if (!broken.isEmpty()) {
+                content.subsection(
+                        measured.name(), new Content().add(table(broken)).add(explanation(measured)));
+            }
+        }
+        List<String> nextSteps = BaselineNotes.afterBreach(report);
+        if (!nextSteps.isEmpty()) {
+            content.gap().items(Tone.PLAIN, nextSteps);
+        }
+        return content.toSection("Broken limits", Tone.BAD, Prominence.PROBLEM);
+    }
+
+    /** The limits that hold, and those that could not be checked. */
+    static Section notBroken(ReportDocument report) {
+        return new Content()
+                .labelled("Limits that hold:", ofAllScenarios(report, Outcome.HELD))
+                .labelled("Limits that could not be checked:", ofAllScenarios(report, Outcome.UNCHECKED))
+                .toSection("Limits that are not broken", Tone.STRONG, Prominence.REFERENCE);
+    }
+
+    private static Content explanation(Measured measured) {
+        Content content = new Content();
+        if (measured.verdict() != Word.BREACH) {
+            return content;
+        }
+        if (measured.before().isPresent()) {
+            content.paragraph("Against baseline " + measured.judgement().baselineName() + ", per message: "
+                    + MetricFormatter.changes(measured) + ".");
+        }
+        return content.add(MethodTables.explainBreach(measured));
+    }
+
+    private static Table table(List<LimitCheck> checks) {
+        Table table = Table.light();
+        addHeadings(table.header());
+        checks.forEach(check -> addCheck(table.row(), check));
+        return table;
+    }
+
+    private static Table ofAllScenarios(ReportDocument report, Outcome outcome) {
+        Table table = Table.light();
+        addHeadings(table.header().text("scenario"));
+        for (Measured measured : report.measured()) {
+            measured.judgement()
+                    .limits(outcome)
+                    .forEach(check -> addCheck(table.row().add(Cells.scenario(measured.name())), check));
+        }
+        return table;
+    }
+
+    private static void addHeadings(Table.Row header) {
+        header.text("metric").numbers("baseline", "now", "change", "at most").text("limit", "set by");
+    }
+
+    private static void addCheck(Table.Row row, LimitCheck check) {
+        FormattedLimitCheck numbers = FormattedLimitCheck.of(check);
+        row.text(check.limit().measure().displayName())
+                .numbers(numbers.before())
+                .add(Cell.number(numbers.now()).in(check.outcome() == Outcome.BROKEN ? Tone.BAD : Tone.PLAIN))
+                .numbers(numbers.change(), numbers.allowed())
+                .add(Cell.code(LimitFormatter.limit(check.limit())))
+                .text(LimitFormatter.origin(check.limit().origin()));
+    }
+}

@@ -1,0 +1,125 @@
+package dev.postage.report.render.section;
+
+import dev.postage.report.cost.Amount;
+import dev.postage.report.cost.Metric;
+import dev.postage.report.cost.MetricId;
+import dev.postage.report.cost.Phase;
+import dev.postage.report.document.Causes;
+import dev.postage.report.document.Measured;
+import dev.postage.report.render.layout.Cell;
+import dev.postage.report.render.layout.Content;
+import dev.postage.report.render.layout.Table;
+import dev.postage.report.render.layout.Text;
+import dev.postage.report.render.text.MetricFormatter;
+import dev.postage.report.render.text.Numbers;
+import dev.postage.report.runs.Counts;
+import dev.postage.report.verdict.Changes;
+import dev.postage.report.verdict.LimitCheck;
+import dev.postage.report.verdict.MethodGrowth;
+import dev.postage.report.verdict.TypeGrowth;
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/**
+ * Tables of methods or allocated types with their cost per message. The costs of methods exclude their callees.
+ *
+ * @param metrics the measured metrics; one beyond the standard three gets a column only if a row has a value for it
+ * @param messages how many messages the counts cover, at least 1
+ */
+public record MethodTables(List<MetricId> metrics, long messages) {
+    /** The metrics that are counted by allocated type. */
+    static final List<MetricId> TYPE_METRICS = List.of(Metric.BLOCKS, Metric.BYTES);
+
+    private static final int MAX_COSTLIEST = 5;
+
+    /** Explains a breach with the methods and types that grew, or with the costliest methods if there is no baseline. */
+    public static Content explainBreach(Measured measured) {
+        if (!measured.grown().isEmpty()) {
+            MethodTables tables = new MethodTables(MetricFormatter.compared(measured), measured.messages());
+            return new Content()
+                    .labelled("Methods that grew most, per message:", tables.methods(measured.grown()))
+                    .labelled(
+                            "Your own methods that grew, per message, without what they call:",
+                            tables.methods(measured.grownOwn()))
+                    .labelled(
+                            "Allocated types that grew most, per message:",
+                            tables.types(measured.judgement().grownTypes()));
+        }
+        return measured.judgement().limits(LimitCheck.Outcome.BROKEN).stream()
+                .map(check -> check.limit().measure())
+                .filter(measure -> measure.phase() != Phase.COLD)
+                .filter(measure -> MetricFormatter.lacksBaseline(measured, measure.id()))
+                .findFirst()
+                .map(measure -> costliest(measured, measure.id()))
+                .orElseGet(Content::new);
+    }
+
+    /** The columns for these rows: the standard metrics, and each other metric that is not zero in all rows. */
+    static <T> List<MetricId> columns(List<MetricId> metrics, List<T> rows, Function<T, Counts> counts) {
+        return Stream.concat(
+                        MetricId.standard().stream(),
+                        MetricFormatter.extras(metrics).stream()
+                                .filter(metric -> rows.stream().anyMatch(row -> metric.of(counts.apply(row)) != 0)))
+                .toList();
+    }
+
+    Content changes(Changes changes) {
+        return new Content()
+                .labelled("Methods that changed most, per message:", methods(changes.methods()))
+                .labelled("Allocated types that changed most, per message:", types(changes.types()));
+    }
+
+    /** How much more or less each method costs than in the baseline. */
+    Table methods(List<MethodGrowth> methods) {
+        List<MetricId> columns = columns(metrics, methods, MethodGrowth::more);
+        Table table = table(columns, "method");
+        for (MethodGrowth growth : methods) {
+            addRow(table, columns, growth.more(), Numbers::signed, Cells.method(growth));
+        }
+        return table;
+    }
+
+    private Table types(List<TypeGrowth> types) {
+        Table table = table(TYPE_METRICS, "type");
+        types.forEach(growth -> addRow(table, TYPE_METRICS, growth.more(), Numbers::signed, Cells.type(growth.type())));
+        return table;
+    }
+
+    private static Content costliest(Measured measured, MetricId metric) {
+        Comparator<Causes.MethodCost> byCost = Comparator.comparingLong(method -> metric.of(method.now()));
+        List<Causes.MethodCost> methods = measured.causes().topMethods().stream()
+                // most methods have none of a further metric, and would only fill up the table
+                .filter(method -> MetricId.standard().contains(metric) || metric.of(method.now()) != 0)
+                .sorted(byCost.reversed().thenComparing(Causes.MethodCost::method))
+                .limit(MAX_COSTLIEST)
+                .toList();
+        MethodTables tables = new MethodTables(measured.metrics(), measured.messages());
+        List<MetricId> columns = columns(measured.metrics(), methods, Causes.MethodCost::now);
+        Table table = table(columns, "method");
+        methods.forEach(method ->
+                tables.addRow(table, columns, method.now(), Numbers::perMessage, Cells.method(method.method())));
+        String hint =
+                measured.comesFromTest() || measured.judgement().baseline().isPresent()
+                        ? ""
+                        : " (--baseline shows which grew)";
+        return new Content().labelled("Costliest methods, per message" + hint + ":", table);
+    }
+
+    private static Table table(List<MetricId> columns, String nameHeading) {
+        Table table = Table.light();
+        table.header().numbers(columns, MetricId::displayName).text(nameHeading);
+        return table;
+    }
+
+    // A method usually changes in one metric only; plain zeros let that one stand out.
+    private void addRow(
+            Table table, List<MetricId> columns, Counts counts, Function<Amount, String> format, Text name) {
+        table.row()
+                .numbers(
+                        columns,
+                        metric -> metric.of(counts) == 0 ? "0" : format.apply(new Amount(metric.of(counts), messages)))
+                .add(Cell.text(name));
+    }
+}

@@ -1,0 +1,53 @@
+package dev.postage.report.render.section;
+
+import dev.postage.report.document.Measured;
+import dev.postage.report.document.ReportDocument;
+import dev.postage.report.render.layout.Content;
+import dev.postage.report.render.layout.Prominence;
+import dev.postage.report.render.layout.Section;
+import dev.postage.report.render.layout.Tone;
+import dev.postage.report.render.text.BaselineNotes;
+import dev.postage.report.render.text.ClockNotes;
+import dev.postage.report.render.text.HandoverNotes;
+import dev.postage.report.render.text.LimitFormatter;
+import dev.postage.report.render.text.SpreadFormatter;
+import dev.postage.report.render.text.UncheckedLimits;
+import dev.postage.report.render.text.UnitNotes;
+import dev.postage.report.verdict.ReplacedLimit;
+import java.util.List;
+import java.util.function.Function;
+
+/** The caveats below the cost table: numbers that vary, work that was not counted, and limits that did not apply. */
+final class NotesSection {
+    private NotesSection() {}
+
+    static Section of(ReportDocument report) {
+        return new Content()
+                .items(Tone.WARNING, ofEach(report, SpreadFormatter::notes))
+                .items(Tone.WARNING, HandoverNotes.notes(report))
+                .items(Tone.FAINT, ClockNotes.dates(report))
+                .items(Tone.WARNING, ClockNotes.warnings(report))
+                .items(Tone.WARNING, ofEach(report, SpreadFormatter::coldStarts))
+                .items(Tone.WARNING, UnitNotes.notes(report))
+                .items(Tone.WARNING, ofEach(report, BaselineNotes::otherEnvironment))
+                .items(Tone.WARNING, ofEach(report, BaselineNotes::otherJavaBuild))
+                .items(Tone.WARNING, UncheckedLimits.notes(report))
+                .items(Tone.WARNING, UncheckedLimits.others(report))
+                .items(Tone.WARNING, ofEach(report, NotesSection::loosenedLimits))
+                .toUntitledSection("Notes", Prominence.FINDING);
+    }
+
+    private static List<String> ofEach(ReportDocument report, Function<Measured, List<String>> notes) {
+        return report.measured().stream().map(notes).flatMap(List::stream).toList();
+    }
+
+    private static List<String> loosenedLimits(Measured measured) {
+        return measured.judgement().replacedLimits().stream()
+                .filter(ReplacedLimit::loosened)
+                .map(limit -> measured.name() + ": "
+                        + LimitFormatter.origin(limit.by().origin()) + " loosens "
+                        + LimitFormatter.limit(limit.replaced()) + " of "
+                        + LimitFormatter.origin(limit.replaced().origin()) + ".")
+                .toList();
+    }
+}

@@ -1,0 +1,95 @@
+package dev.postage.report.render.section;
+
+import dev.postage.report.cost.Amount;
+import dev.postage.report.cost.MetricId;
+import dev.postage.report.document.Measured;
+import dev.postage.report.document.ReportDocument;
+import dev.postage.report.render.layout.Block;
+import dev.postage.report.render.layout.Content;
+import dev.postage.report.render.layout.Prominence;
+import dev.postage.report.render.layout.Section;
+import dev.postage.report.render.layout.Tone;
+import dev.postage.report.render.text.MetricFormatter;
+import dev.postage.report.render.text.Numbers;
+import dev.postage.report.runs.Counts;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/**
+ * Bar charts that split each scenario's steady and cold cost by owner (application, library, JDK), with a tab for each
+ * metric. The scenarios of a group share a scale.
+ */
+final class OwnerSection {
+    private OwnerSection() {}
+
+    static Section of(ReportDocument report) {
+        List<Block.Labelled> tabs = MetricFormatter.all(report).stream()
+                .map(metric -> new Block.Labelled(
+                        metric.displayName(), charts(report, metric).blocks()))
+                .toList();
+        Content content = report.measured().isEmpty() ? new Content() : new Content().add(new Block.Tabs(tabs));
+        return content.toSection("Who pays", Tone.STRONG, Prominence.BREAKDOWN);
+    }
+
+    private static Content charts(ReportDocument report, MetricId metric) {
+        Map<Optional<String>, List<Measured>> groups = report.measured().stream()
+                .filter(measured -> measured.metrics().contains(metric))
+                .collect(Collectors.groupingBy(Measured::group, LinkedHashMap::new, Collectors.toList()));
+        String ungrouped =
+                groups.size() == 1 ? "Each on a scale of its own" : "Other scenarios, each on a scale of its own";
+        Content content = new Content();
+        groups.forEach((group, members) -> {
+            Content charts = new Content();
+            addChart(charts, "Steady, per message", members, measured -> steady(measured, metric));
+            addChart(charts, "Cold, start and first message", members, measured -> cold(measured, metric));
+            content.subsection(group.map(name -> "Group " + name).orElse(ungrouped), charts);
+        });
+        return content;
+    }
+
+    private static void addChart(
+            Content charts, String title, List<Measured> members, Function<Measured, Block.Bar> bar) {
+        List<Block.Bar> bars = members.stream()
+                .map(bar)
+                .filter(each -> !each.segments().isEmpty())
+                .toList();
+        if (!bars.isEmpty()) {
+            charts.add(new Block.BarChart(title, bars, members.get(0).group().isPresent()));
+        }
+    }
+
+    private static Block.Bar steady(Measured measured, MetricId metric) {
+        return new Block.Bar(
+                measured.name(),
+                Numbers.perMessage(measured.steady().of(metric)),
+                segments(
+                        measured.costs().owners(),
+                        counts -> new Amount(metric.of(counts), measured.messages()),
+                        Numbers::perMessage));
+    }
+
+    private static Block.Bar cold(Measured measured, MetricId metric) {
+        return new Block.Bar(
+                measured.name(),
+                Numbers.whole(metric.of(measured.costs().cold())),
+                segments(
+                        measured.costs().coldOwners(),
+                        counts -> new Amount(metric.of(counts), 1),
+                        share -> Numbers.whole(share.difference())));
+    }
+
+    private static List<Block.Segment> segments(
+            Map<String, Counts> owners, Function<Counts, Amount> share, Function<Amount, String> format) {
+        List<Block.Segment> segments = new ArrayList<>();
+        owners.forEach((owner, counts) -> {
+            Amount amount = share.apply(counts);
+            segments.add(new Block.Segment(owner, Numbers.value(amount), format.apply(amount)));
+        });
+        return segments;
+    }
+}

@@ -1,0 +1,88 @@
+package dev.postage.report.render.section;
+
+import dev.postage.report.cost.Amount;
+import dev.postage.report.cost.Figures;
+import dev.postage.report.cost.Measure;
+import dev.postage.report.cost.MetricId;
+import dev.postage.report.cost.Phase;
+import dev.postage.report.render.layout.Cell;
+import dev.postage.report.render.layout.Content;
+import dev.postage.report.render.layout.Prominence;
+import dev.postage.report.render.layout.Section;
+import dev.postage.report.render.layout.Table;
+import dev.postage.report.render.layout.Tone;
+import dev.postage.report.render.text.IncomparabilityFormatter;
+import dev.postage.report.render.text.MetricFormatter;
+import dev.postage.report.render.text.Numbers;
+import dev.postage.report.verdict.BaselineUpdate;
+import dev.postage.report.verdict.Changes;
+import java.util.List;
+import java.util.function.Function;
+
+/** The numbers of a baseline before and after it is saved again, for whoever has to approve the change. */
+public final class RenewalSection {
+    private RenewalSection() {}
+
+    /** The section for the named baseline. */
+    public static Section of(String baseline, List<BaselineUpdate> scenarios) {
+        Content content = new Content();
+        for (BaselineUpdate scenario : scenarios) {
+            content.subsection(
+                    scenario.scenario(),
+                    scenario.before()
+                            .map(before -> comparison(before, scenario.now()))
+                            .orElseGet(() -> new Content().paragraph("New in this baseline.")));
+        }
+        return content.toSection("Baseline " + baseline + ", before and now", Tone.STRONG, Prominence.LEAD);
+    }
+
+    private static Content comparison(BaselineUpdate.Earlier before, Figures now) {
+        Table table = Table.light();
+        table.header()
+                .text("")
+                .numbers("before", "now")
+                .add(Cell.number("change").spanning(2));
+        for (Phase phase : List.of(Phase.STEADY, Phase.COLD)) {
+            now.metrics().forEach(metric -> addRow(table, new Measure(phase, metric), before.figures(), now));
+        }
+        Content content = new Content()
+                .items(
+                        Tone.PLAIN,
+                        before.conditions().stream()
+                                .map(IncomparabilityFormatter::difference)
+                                .toList())
+                .add(table);
+        return before.changes()
+                .map(changes -> content.add(causes(changes, before, now)))
+                .orElse(content);
+    }
+
+    private static void addRow(Table table, Measure measure, Figures before, Figures now) {
+        boolean steady = measure.phase() == Phase.STEADY;
+        Function<Amount, String> format = steady ? Numbers::perMessage : total -> Numbers.whole(total.difference());
+        Amount later = now.amount(measure);
+        Table.Row row = table.row().text(measure.displayName());
+        if (!before.metrics().contains(measure.id())) {
+            row.numbers("-", format.apply(later));
+            return;
+        }
+        Amount earlier = before.amount(measure);
+        row.numbers(format.apply(earlier), format.apply(later));
+        if (earlier.messages() == later.messages() && earlier.compareTo(later) != 0) {
+            Amount more = later.minus(earlier);
+            row.numbers((more.difference() > 0 ? "+" : "") + format.apply(more), Numbers.growth(more, earlier));
+        }
+    }
+
+    private static Content causes(Changes changes, BaselineUpdate.Earlier before, Figures now) {
+        if (!changes.any()) {
+            return new Content().paragraph("No method costs a message anything else, or none more than it varies.");
+        }
+        List<MetricId> metrics = now.metricsSharedWith(before.figures());
+        String jdk = MetricFormatter.list(
+                metrics, metric -> Numbers.signed(new Amount(metric.of(before.jdk()), now.messages())));
+        return new Content()
+                .paragraph("Of that in classes of the JDK, per message: " + jdk + ".")
+                .add(new MethodTables(metrics, now.messages()).changes(changes));
+    }
+}

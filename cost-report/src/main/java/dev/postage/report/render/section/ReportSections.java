@@ -1,0 +1,48 @@
+package dev.postage.report.render.section;
+
+import dev.postage.report.document.ReportDocument;
+import dev.postage.report.render.layout.Page;
+import dev.postage.report.render.layout.Section;
+import dev.postage.report.render.layout.Text;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Function;
+
+/** Lists the sections of a report in their order. A new section is added here and appears in every format. */
+public final class ReportSections {
+    private ReportSections() {}
+
+    /** The report without links to flame graphs. */
+    public static Page page(ReportDocument report) {
+        return page(report, scenario -> List.of());
+    }
+
+    /** The report with links to flame graphs, which {@code flameLinks} looks up by scenario name. */
+    public static Page page(ReportDocument report, Function<String, List<Text>> flameLinks) {
+        List<Section> sections = new ArrayList<>(List.of(
+                UpgradeSections.jars(report),
+                CostSection.of(report),
+                NotesSection.of(report),
+                SelfCheckSections.of(report),
+                ChangeSections.beforeAndAfter(report)));
+        sections.addAll(ChangeSections.sinceBaseline(report));
+        sections.add(LimitSections.broken(report));
+        sections.addAll(UnjudgedSections.of(report));
+        sections.addAll(List.of(
+                UpgradeSections.shrunk(report),
+                UpgradeSections.warnings(report),
+                OwnerSection.of(report),
+                BreakdownSection.of(report, flameLinks),
+                ReferenceSections.glossary(),
+                LimitSections.notBroken(report),
+                SelfCheckSections.coverage(report),
+                ReferenceSections.fingerprint(report)));
+        return new Page(
+                ReportSummary.headline(report),
+                ReportSummary.verdictCounts(report),
+                ReportSummary.tone(report),
+                report.exitCode(),
+                ReportSummary.conditions(report),
+                sections);
+    }
+}

@@ -1,0 +1,151 @@
+package dev.postage.report.render.section;
+
+import dev.postage.report.cost.Amount;
+import dev.postage.report.document.Costs;
+import dev.postage.report.document.Measured;
+import dev.postage.report.document.ReportDocument;
+import dev.postage.report.render.layout.Cell;
+import dev.postage.report.render.layout.Content;
+import dev.postage.report.render.layout.Prominence;
+import dev.postage.report.render.layout.Section;
+import dev.postage.report.render.layout.Table;
+import dev.postage.report.render.layout.Tone;
+import dev.postage.report.render.text.Numbers;
+import dev.postage.report.render.text.PlainText;
+import dev.postage.report.runs.Coverage;
+import dev.postage.report.runs.Fingerprint;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.LongSummaryStatistics;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.TreeMap;
+import java.util.function.ToLongFunction;
+import java.util.stream.Collectors;
+
+/** Evidence that the counts are complete: the agent's totals next to the JVM's own, and which classes were counted. */
+final class SelfCheckSections {
+    private SelfCheckSections() {}
+
+    static Section of(ReportDocument report) {
+        Content content = new Content();
+        if (!report.measured().isEmpty()) {
+            content.gap()
+                    .add(checks(report))
+                    .gap()
+                    .items(Tone.FAINT, coverageTotals(report))
+                    .items(Tone.WARNING, otherAgents(report));
+        }
+        return content.toSection("Self-checks of the largest runs", Tone.STRONG, Prominence.EVIDENCE);
+    }
+
+    static Section coverage(ReportDocument report) {
+        Table table = Table.light();
+        table.header()
+                .text("scenario")
+                .numbers("counted", "failed", "hidden, uncounted", "excluded")
+                .text("why excluded");
+        for (Measured measured : report.measured()) {
+            Coverage coverage = measured.coverage();
+            table.row()
+                    .add(Cells.scenario(measured.name()))
+                    .numbers(
+                            Numbers.whole(coverage.classes()),
+                            Numbers.whole(coverage.failed().size()),
+                            Numbers.whole(coverage.hiddenUncounted()),
+                            Numbers.whole(coverage.excluded().size()))
+                    .text(exclusionReasons(List.of(coverage)));
+        }
+        return new Content()
+                .labelled("", table)
+                .toSection("Classes that were counted", Tone.STRONG, Prominence.REFERENCE);
+    }
+
+    private static Table checks(ReportDocument report) {
+        Table table = Table.ruled();
+        table.groups()
+                .add(Cell.EMPTY)
+                .each(
+                        List.of("deliveries", "bytes", "made by the VM"),
+                        group -> Cell.number(group).spanning(2));
+        table.header().text("scenario").numbers("asked", "seen", "counted", "ThreadMXBean", "bytes", "per message");
+        for (Measured measured : report.measured()) {
+            Costs.RunTotals run = measured.compared().get(1);
+            table.row()
+                    .add(Cells.scenario(measured.name()))
+                    .numbers(
+                            Numbers.whole(run.asked()),
+                            Numbers.known(run.seen()),
+                            Numbers.whole(run.counts().bytes()),
+                            Numbers.known(run.allocatedBytes()),
+                            Numbers.known(run.madeByVmBytes()),
+                            madeByVmPerMessage(measured));
+        }
+        return table;
+    }
+
+    private static String madeByVmPerMessage(Measured measured) {
+        OptionalLong lower = madeByVm(measured.compared().get(0));
+        OptionalLong upper = madeByVm(measured.compared().get(1));
+        return lower.isPresent() && upper.isPresent()
+                ? Numbers.perMessage(new Amount(upper.getAsLong() - lower.getAsLong(), measured.messages()))
+                : Numbers.known(OptionalLong.empty());
+    }
+
+    private static OptionalLong madeByVm(Costs.RunTotals run) {
+        return run.window().map(Costs.Window::madeByVmBytes).orElse(run.madeByVmBytes());
+    }
+
+    private static List<String> coverageTotals(ReportDocument report) {
+        List<Coverage> all = report.measured().stream().map(Measured::coverage).toList();
+        String reasons = exclusionReasons(all);
+        return List.of(
+                "Counted " + range(all, Coverage::classes, "class") + ", among them "
+                        + range(all, Coverage::hiddenCounted, "hidden one") + "; "
+                        + range(all, coverage -> coverage.failed().size(), "failed class") + ".",
+                "Not counted: " + range(all, Coverage::hiddenUncounted, "hidden class")
+                        + " that were there before the agent; "
+                        + range(all, coverage -> coverage.excluded().size(), "excluded class")
+                        + (reasons.isEmpty() ? "" : " (" + reasons + ")") + ".");
+    }
+
+    private static String range(List<Coverage> coverages, ToLongFunction<Coverage> size, String noun) {
+        LongSummaryStatistics sizes = coverages.stream().mapToLong(size).summaryStatistics();
+        String from = sizes.getMin() == sizes.getMax() ? "" : Numbers.whole(sizes.getMin()) + " to ";
+        return from + PlainText.counted(sizes.getMax(), noun);
+    }
+
+    /** Each reason with the highest number of classes that one run excluded for it. */
+    private static String exclusionReasons(List<Coverage> coverages) {
+        Map<String, Long> highest = new TreeMap<>();
+        for (Coverage coverage : coverages) {
+            coverage.excluded().stream()
+                    .collect(Collectors.groupingBy(Coverage.Uncounted::reason, Collectors.counting()))
+                    .forEach((reason, classes) -> highest.merge(reason, classes, Math::max));
+        }
+        return highest.entrySet().stream()
+                .map(reason -> Numbers.whole(reason.getValue()) + ": " + reason.getKey())
+                .collect(Collectors.joining(", "));
+    }
+
+    private static List<String> otherAgents(ReportDocument report) {
+        Map<String, List<String>> scenariosByAgents = new TreeMap<>();
+        for (Measured measured : report.measured()) {
+            report.condition(measured, Fingerprint.OTHER_AGENTS)
+                    .filter(agents -> !agents.isEmpty())
+                    .ifPresent(agents -> scenariosByAgents
+                            .computeIfAbsent(agents, key -> new ArrayList<>())
+                            .add(measured.name()));
+        }
+        List<String> lines = new ArrayList<>();
+        scenariosByAgents.forEach((agents, names) -> {
+            String which = names.size() == report.measured().size() ? "" : " of " + String.join(", ", names);
+            lines.add("Other agents in the counted JVM" + which + ": " + agents + ": counts include what they add.");
+        });
+        if (scenariosByAgents.keySet().stream()
+                .anyMatch(agents -> agents.contains("(after)") || agents.contains("(attached)"))) {
+            lines.add("Not counted is code that an agent after this one puts into classes which it can change again.");
+        }
+        return lines;
+    }
+}

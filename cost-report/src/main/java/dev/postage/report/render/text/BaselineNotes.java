@@ -1,0 +1,122 @@
+package dev.postage.report.render.text;
+
+import dev.postage.report.cost.Amount;
+import dev.postage.report.cost.MetricId;
+import dev.postage.report.document.Fresh;
+import dev.postage.report.document.Judgement;
+import dev.postage.report.document.Judgement.Word;
+import dev.postage.report.document.Measured;
+import dev.postage.report.document.ReportDocument;
+import dev.postage.report.verdict.Limit;
+import dev.postage.report.verdict.LimitCheck.Outcome;
+import dev.postage.report.verdict.OtherBuild;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
+
+/** Sentences about a scenario's baseline: that it is missing, how it was recorded, and what to do after a breach. */
+public final class BaselineNotes {
+    private static final Map<String, String> ENVIRONMENT_NAMES = Map.of(
+            "host", "another host name",
+            "user", "another user name",
+            "home", "another home",
+            "folder", "another working directory",
+            "path", "another PATH",
+            "temporary", "another TMPDIR");
+
+    private BaselineNotes() {}
+
+    /** Says what is missing and how to record it. */
+    public static String missing(Measured measured) {
+        if (measured.comesFromTest()) {
+            return "run the test on your own machine and commit the file that it writes to src/test/postage";
+        }
+        String name = measured.judgement().baselineName();
+        boolean fileExists = measured.fresh().map(Fresh::baselineFile).orElse(true);
+        return (fileExists ? "baseline " + name + " does not know it" : "there is no baseline " + name)
+                + "; save one with --save-baseline " + name;
+    }
+
+    /** A note if the cost changed and the baseline was recorded with another host name, user or directory; else empty. */
+    public static List<String> otherEnvironment(Measured measured) {
+        String differences = measured.fresh().map(Fresh::otherPlaces).orElse(List.of()).stream()
+                .map(key -> ENVIRONMENT_NAMES.getOrDefault(key, key))
+                .collect(Collectors.joining(", "));
+        return differences.isEmpty() || !costDiffers(measured)
+                ? List.of()
+                : List.of(measured.name() + ": the baseline was recorded with " + differences
+                        + "; a program that looks at it may cost something else there.");
+    }
+
+    /** A note on what is compared if the baseline was recorded with another build of the same Java release; else empty. */
+    public static List<String> otherJavaBuild(Measured measured) {
+        return measured.judgement().baseline().flatMap(Judgement.Earlier::otherBuild).stream()
+                .map(build ->
+                        measured.name() + ": baseline " + measured.judgement().baselineName()
+                                + " was recorded with Java " + build.java() + ", another build of this release. "
+                                + jdkChanges(build, measured) + " Whole runs are not compared.")
+                .toList();
+    }
+
+    /** Explains default limits that were broken and how to find the callers of what grew; empty without a breach. */
+    public static List<String> afterBreach(ReportDocument report) {
+        List<Measured> breaches = report.measured().stream()
+                .filter(measured -> measured.verdict() == Word.BREACH)
+                .toList();
+        List<String> notes = new ArrayList<>();
+        if (breaches.stream()
+                .anyMatch(
+                        measured -> LimitFormatter.defaults(measured.judgement().limits(Outcome.BROKEN)) > 0)) {
+            notes.add("Against a baseline, "
+                    + Limit.builtIn().stream().map(LimitFormatter::limit).collect(Collectors.joining(" and "))
+                    + " apply by default; a limit of yours in % replaces that of its metric.");
+        }
+        breaches.stream()
+                .map(measured -> howToSeeCallers(report, measured))
+                .distinct()
+                .forEach(notes::add);
+        return notes;
+    }
+
+    /** Whether a message costs something else than in the baseline, even if the two are not comparable. */
+    static boolean costDiffers(Measured measured) {
+        return measured.judgement()
+                .baseline()
+                .flatMap(Judgement.Earlier::steady)
+                .filter(before ->
+                        !MetricFormatter.differing(measured.steady(), before).isEmpty())
+                .isPresent();
+    }
+
+    private static String jdkChanges(OtherBuild build, Measured measured) {
+        List<MetricId> changed = measured.metrics().stream()
+                .filter(metric -> !build.same(metric))
+                .toList();
+        if (changed.isEmpty()) {
+            return "A message costs the same in the JDK's classes, so that its cost is compared as always.";
+        }
+        String changes = MetricFormatter.list(
+                changed,
+                metric -> LongStream.of(metric.of(build.more()), -metric.of(build.less()))
+                        .filter(change -> change != 0)
+                        .mapToObj(change -> Numbers.signed(new Amount(change, measured.messages())))
+                        .collect(Collectors.joining(" and ")));
+        return "A message costs something else in the JDK's classes (" + changes
+                + "): limits on growth are judged where that makes no difference.";
+    }
+
+    private static String howToSeeCallers(ReportDocument report, Measured measured) {
+        if (report.upgrade().isPresent()) {
+            // only the command line knows the exact command, and prints it itself
+            return "A flame graph of the change shows who calls the methods that grew.";
+        }
+        if (measured.before().isEmpty()) {
+            return "To see who calls what: postage flame, with the same scenario or program.";
+        }
+        String baseline = measured.judgement().baselineName();
+        return "To see who calls what grew: postage flame ... --save-baseline " + baseline
+                + " on the earlier code, then postage flame ... --baseline " + baseline + " on this.";
+    }
+}
