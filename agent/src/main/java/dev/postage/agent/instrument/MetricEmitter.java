@@ -9,7 +9,9 @@ import java.util.List;
  */
 public interface MetricEmitter {
     /** Whether to call the other methods for this method of the class. */
-    boolean instruments(int access, String name, String descriptor);
+    default boolean instruments(int access, String name, String descriptor) {
+        return true;
+    }
 
     /** Emits code that runs before the method's first instruction. */
     default void onEntry(MetricCode code) {}
