@@ -4,7 +4,7 @@ import java.util.Locale;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.extension.ExtensionConfigurationException;
 
-/** The value of the system property {@code postage.cost}. */
+/** The value of the system property {@code postage.cost}. The command gets its name, and decides what it means for baselines. */
 enum CostMode {
     /** The property is not set. */
     CHECK,

@@ -7,7 +7,6 @@ import java.lang.reflect.Method;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.extension.ExtensionConfigurationException;
@@ -139,10 +138,7 @@ final class Measurement {
                 .with(
                         "baseline.name",
                         OutputDirectories.fileName(name.className().replace('$', '.')))
-                .with("baseline.record", mode == CostMode.RECORD || mode == CostMode.COMPARE)
-                .with("baseline.renew", mode == CostMode.RENEW)
-                .with("baseline.compare", mode == CostMode.COMPARE)
-                .with("prove", mode == CostMode.PROVE);
+                .with("mode", mode);
         resultFile(".json").ifPresent(file -> command.with("json", file));
         return command;
     }
@@ -176,13 +172,13 @@ final class Measurement {
     }
 
     private List<String> limits() {
-        Map<String, String> metrics =
-                Map.of("blocks", wanted.objects(), "bytes", wanted.bytes(), "instructions", wanted.instructions());
         return Stream.concat(
-                        Stream.of("blocks", "bytes", "instructions")
-                                .filter(metric -> !metrics.get(metric).isEmpty())
-                                .map(metric -> metric + "<=" + metrics.get(metric)),
-                        Stream.of(wanted.limits()).map(limit -> limit.replace("objects", "blocks")))
+                        Stream.of(
+                                        "objects<=" + wanted.objects(),
+                                        "bytes<=" + wanted.bytes(),
+                                        "instructions<=" + wanted.instructions())
+                                .filter(limit -> !limit.endsWith("<=")),
+                        Stream.of(wanted.limits()))
                 .toList();
     }
 }

@@ -9,16 +9,16 @@ import org.junit.jupiter.api.TestTemplate;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
- * A test whose body handles one message, and that fails when this costs more than it may.
+ * Marks a test whose body handles one message, and fails it if that costs more than its limits allow.
  *
  * <p>It replaces {@code @Test}. Together with {@code @ParameterizedTest}, or in a {@code @ParameterizedClass}, each set of arguments
- * has its own cost. The test runs once as any other. Then its class runs again in a JVM of its own, with its
- * whole life cycle and its extensions, as often as messages are wanted, and there only the body is counted, or what it calls of
- * {@link #inside}. The numbers are the same on every machine.
+ * has its own cost. The test first runs once like any other. Then it runs once per message in a separate JVM, with its whole life
+ * cycle and its extensions. Only the body is counted there, or the methods named in {@link #inside}. The numbers are the same on
+ * every machine.
  *
- * <p>A limit is a number, such as {@code "12"}, or growth against the recorded cost, such as {@code "+2%"}. Where one is on growth, or
- * there is none at all, a message may cost 5 % more instructions than recorded and no object more, unless a limit says otherwise. What is
- * recorded lies in {@code src/test/postage}, a file for each class, made to be committed.
+ * <p>A limit is a number, such as {@code "12"}, or growth against the baseline, such as {@code "+2%"}. A test with a limit on growth,
+ * or with no limit at all, also has the default limits of its baseline: 5 % more instructions and no more objects, unless it sets
+ * its own limit on their growth. Baselines are saved in {@code src/test/postage}, one file for each class; commit them.
  */
 @Documented
 @Target({ElementType.METHOD, ElementType.ANNOTATION_TYPE})
@@ -27,7 +27,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(MessageCostExtension.class)
 public @interface MessageCost {
 
-    /** How many objects and arrays a message may make. */
+    /** How many objects and arrays a message may allocate. */
     String objects() default "";
 
     /** How many bytes it may allocate. */
@@ -37,23 +37,24 @@ public @interface MessageCost {
     String instructions() default "";
 
     /**
-     * Further limits, as {@code postage} has them on its command line: {@code "cold.instructions<=2000000"} is one on the first message,
-     * which loads classes.
+     * Further limits, written as on the command line but without a scenario. {@code "calls(com.acme.Prices#lookUp)<=1"} limits how
+     * often a message calls a method; a nested class is written with {@code $}, and a constructor as {@code <init>}. {@code
+     * "cold.instructions<=2000000"} limits the first message, which loads classes.
      */
     String[] limits() default {};
 
     /**
-     * Methods below which alone is counted, as {@code package.Class#method}, on whatever thread they run. Without one it is the test's
-     * body.
+     * Count only these methods and what they call, on any thread. Each is written as {@code package.Class#method}. The default is
+     * the test's body.
      */
     String[] inside() default {};
 
-    /** Whether the tasks count too that these methods hand to executors and new threads. */
+    /** Whether to also count the tasks that the counted methods hand to executors and new threads. */
     boolean follow() default false;
 
-    /** For how many messages the cost is taken, a power of ten from 10 to 100,000; twice as many are handled. */
+    /** How many messages the cost is averaged over: a power of ten from 10 to 100,000. The test runs twice as often. */
     int messages() default 100;
 
-    /** Whether the test needs the machine's clock, such as one that asks a service which refuses old dates. */
+    /** Whether the test needs the machine's clock, for example to call a service that refuses old dates. */
     boolean realClock() default false;
 }

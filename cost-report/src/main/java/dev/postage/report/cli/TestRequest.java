@@ -1,8 +1,9 @@
 package dev.postage.report.cli;
 
 import dev.postage.report.baseline.Baselines;
+import dev.postage.report.junit.AnnotatedTest;
 import dev.postage.report.junit.TestBaselines;
-import dev.postage.report.junit.TestEntry;
+import dev.postage.report.junit.TestMode;
 import dev.postage.report.launch.Clock;
 import dev.postage.report.launch.Inputs;
 import dev.postage.report.launch.Program;
@@ -23,75 +24,54 @@ import java.util.Optional;
 import java.util.Properties;
 
 /**
- * What a test with {@code @MessageCost} asks for, as properties: a class path needs no quotes there. Several values of one name
- * have a number behind it, from 0.
+ * Parses the request of a test with {@code @MessageCost}. It is sent as Java properties, in which a class path needs no
+ * quoting. The elements of a list have the keys {@code NAME.0}, {@code NAME.1} and so on.
  */
 final class TestRequest {
     private final Properties properties = new Properties();
 
     private TestRequest() {}
 
-    /** @throws IOException when they are no properties */
+    /** @throws IOException if the input is not in the format of properties */
     static TestRequest read(InputStream in) throws IOException {
         TestRequest request = new TestRequest();
         try {
             request.properties.load(new InputStreamReader(in, StandardCharsets.UTF_8));
         } catch (IllegalArgumentException e) {
-            throw new IOException("what was asked for is no text of properties: " + e.getMessage(), e);
+            throw new IOException("the request is not in the format of Java properties: " + e.getMessage(), e);
         }
         return request;
     }
 
-    /**
-     * How the test runs, with its own environment but for what would change what is counted.
-     *
-     * @param settings JVM options for assertions and locale, which become conditions of the cost
-     */
-    ScenarioPlan plan(List<String> settings, Map<String, String> environment) throws IOException {
-        int inherited = Integer.parseInt(properties.getProperty("inherited", "0"));
-        List<String> words = all("word");
-        words.addAll(inherited, settings);
+    /** @throws IOException if a limit is malformed */
+    AnnotatedTest test() throws IOException {
+        String labels = properties.getProperty("labels", "");
+        return new AnnotatedTest(
+                value("name"), labels, value("delivery"), value("baseline.name"), limits(), all("setting"));
+    }
+
+    /** How to run the test and count the metrics of its limits. Variables that would change the counts are not passed on. */
+    ScenarioPlan plan(Map<String, String> environment) throws IOException {
         return new ScenarioPlan(
-                name(),
-                new Program(words, directory(), Inputs.NONE.passingOn(environment)),
-                List.of(body()),
+                value("name"),
+                new Program(all("word"), directory(), Inputs.NONE.passingOn(environment)),
+                List.of(value("delivery")),
                 all("inside"),
                 List.of(),
                 ThreadFilter.standard(),
                 is("real.clock") ? Clock.REAL : Clock.WORK,
                 is("follow"),
-                inherited);
+                Integer.parseInt(value("inherited")),
+                Limit.requestedMetrics(limits()));
     }
 
-    String name() throws IOException {
-        return value("name");
-    }
-
-    /** The end of the name that stands for the test's arguments; may be empty. */
-    String labels() {
-        return properties.getProperty("labels", "");
-    }
-
-    /** The test method, as {@code package.Class#method}. */
-    String body() throws IOException {
-        return value("delivery");
+    TestMode mode() throws IOException {
+        return TestMode.valueOf(value("mode"));
     }
 
     /** The project's folder. */
     Path directory() throws IOException {
         return Path.of(value("directory"));
-    }
-
-    /** The JVM options for assertions and locale: those that the test needs, else those of the entry that it is compared with. */
-    List<String> settings(Optional<TestEntry> entry) {
-        return needsSettings() || renews()
-                ? all("setting")
-                : entry.map(TestEntry::settings).orElse(List.of());
-    }
-
-    /** Whether the test has failed with Postage's own settings, and brings those of the test JVM. */
-    boolean needsSettings() {
-        return !all("setting").isEmpty();
     }
 
     /** The names of baseline entries whose test no longer exists. */
@@ -104,8 +84,7 @@ final class TestRequest {
         return all("remove");
     }
 
-    /** In the order they were given. */
-    List<Limit> limits() throws IOException {
+    private List<Limit> limits() throws IOException {
         List<Limit> limits = new ArrayList<>();
         for (String text : all("limit")) {
             try {
@@ -121,35 +100,11 @@ final class TestRequest {
         return Long.parseLong(value("messages"));
     }
 
-    /** Whether each run is to have a JVM of its own, and each number of messages to be run again. */
-    boolean proves() {
-        return is("prove");
-    }
-
-    /** Whether the costs are to be written even where there are others. */
-    boolean renews() {
-        return is("baseline.renew");
-    }
-
-    /** Whether the result is to say what has changed since the baseline even where all limits are numbers that hold. */
-    boolean compares() {
-        return is("baseline.compare");
-    }
-
-    /** Whether a missing baseline is to be recorded even on a build server. */
-    boolean records() {
-        return is("baseline.record") || renews();
-    }
-
     TestBaselines baselines() throws IOException {
         return new TestBaselines(new Baselines(Path.of(value("baseline.folder"))));
     }
 
-    String baseline() throws IOException {
-        return value("baseline.name");
-    }
-
-    /** Where the result goes for others to read. */
+    /** The file for the result as JSON, if one is wanted. */
     Optional<Path> json() {
         return Optional.ofNullable(properties.getProperty("json")).map(Path::of);
     }
@@ -161,7 +116,7 @@ final class TestRequest {
     private String value(String name) throws IOException {
         String value = properties.getProperty(name);
         if (value == null) {
-            throw new IOException("no property '" + name + "' found, expected one: let the jar postage-junit ask");
+            throw new IOException("the request lacks '" + name + "'. This command is only meant for postage-junit");
         }
         return value;
     }

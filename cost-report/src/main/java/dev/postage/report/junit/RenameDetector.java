@@ -9,7 +9,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Recognises a renamed or moved test among the entries that have lost theirs. A test succeeds an entry if it has the same arguments
+ * Finds the old entry of a renamed or moved test among the obsolete ones. An entry matches if the test has the same arguments
  * and either kept its method's name or still runs most of the program's methods that the entry lists. Its cost only breaks ties,
  * because it may have grown by any amount.
  *
@@ -18,11 +18,11 @@ import java.util.stream.Collectors;
  * @param body its method, as {@code package.Class#method}
  * @param now what it costs
  */
-public record RenameDetector(String name, String labels, String body, Recorded now) {
+record RenameDetector(String name, String labels, String body, Recorded now) {
     private static final double SIMILAR = 0.5;
 
     /** The entry that the test most likely had under its old name; empty if it looks like a new test. */
-    public Optional<TestEntry> among(List<TestEntry> obsolete) {
+    Optional<TestEntry> among(List<TestEntry> obsolete) {
         return obsolete.stream()
                 .filter(entry -> labels.isEmpty()
                         ? !entry.name().endsWith("]")
@@ -38,8 +38,7 @@ public record RenameDetector(String name, String labels, String body, Recorded n
     }
 
     private boolean isEqual(TestEntry entry) {
-        return entry.recorded().figures().steady().equals(now.figures().steady())
-                && entry.countsTheSame(now.fingerprint(), body);
+        return entry.costsTheSameAs(now) && entry.countsTheSame(now.fingerprint(), body);
     }
 
     private boolean keptName(TestEntry entry) {

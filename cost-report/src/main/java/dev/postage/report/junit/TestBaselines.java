@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 
-/** The folder of a project's test baselines. Threads: one; several processes may change it at once. */
+/** The folder of a project's test baselines. Not thread-safe, but several processes may change it at once. */
 public final class TestBaselines {
     private final Baselines files;
 
@@ -27,7 +27,7 @@ public final class TestBaselines {
      *
      * @throws IOException if the baseline is damaged or cannot be read
      */
-    public Optional<TestEntry> entry(String baseline, String test) throws IOException {
+    Optional<TestEntry> entry(String baseline, String test) throws IOException {
         return Optional.ofNullable(files.read(baseline).scenarios().get(test))
                 .map(recorded -> new TestEntry(baseline, test, recorded));
     }
@@ -54,7 +54,7 @@ public final class TestBaselines {
      *
      * @throws IOException if the baseline cannot be read or written
      */
-    public Path record(String baseline, String test, Recorded cost) throws IOException {
+    Path save(String baseline, String test, Recorded cost) throws IOException {
         BaselineFile added = new BaselineFile(baseline, true, new TreeMap<>(Map.of(test, cost)));
         return change(baseline, added::keeping);
     }

@@ -1,7 +1,6 @@
 package dev.postage.report.junit;
 
 import dev.postage.report.baseline.Recorded;
-import dev.postage.report.cost.Metric;
 import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.Fingerprint;
 import dev.postage.report.runs.MethodKey;
@@ -9,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /**
@@ -37,7 +37,7 @@ public record TestEntry(String baseline, String name, Recorded recorded) {
     private static final Pattern MODULE_SUFFIX = Pattern.compile("(#[^$#]*)\\$\\w+");
 
     /** The settings that the cost was measured with, as JVM options; a comparison has to use the same. */
-    public List<String> settings() {
+    List<String> settings() {
         return testOptions(recorded.fingerprint()).stream()
                 .filter(option -> SETTING.matcher(option).matches())
                 .toList();
@@ -49,7 +49,7 @@ public record TestEntry(String baseline, String name, Recorded recorded) {
      * @param now the conditions of the measurement to compare with
      * @param body the test method, as {@code package.Class#method}
      */
-    public Recorded under(Fingerprint now, String body) {
+    Recorded under(Fingerprint now, String body) {
         TreeMap<String, String> conditions =
                 new TreeMap<>(recorded.fingerprint().entries());
         List<String> flags = Stream.concat(ownFlags(recorded.fingerprint()).stream(), testOptions(now).stream())
@@ -80,10 +80,19 @@ public record TestEntry(String baseline, String name, Recorded recorded) {
         return bodies || withoutModule(before).equals(withoutModule(after));
     }
 
-    /** Whether a steady cost is lower than the recorded one by any metric. */
-    public boolean exceeds(Counts steady) {
-        Counts change = steady.minus(recorded.figures().steady());
-        return Stream.of(Metric.values()).anyMatch(metric -> metric.of(change) < 0);
+    /** Whether this entry's steady cost is higher than the other's in any metric that both have. */
+    boolean exceeds(Recorded other) {
+        return steadyChanges(other).anyMatch(change -> change < 0);
+    }
+
+    /** Whether the steady costs are equal in all metrics that both have. */
+    boolean costsTheSameAs(Recorded other) {
+        return steadyChanges(other).allMatch(change -> change == 0);
+    }
+
+    private LongStream steadyChanges(Recorded other) {
+        Counts change = other.figures().steady().minus(recorded.figures().steady());
+        return recorded.figures().metricsSharedWith(other.figures()).stream().mapToLong(metric -> metric.of(change));
     }
 
     /** The class in the test's name. */

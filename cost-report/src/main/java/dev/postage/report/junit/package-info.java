@@ -1,7 +1,8 @@
 /**
- * The baselines of tests with {@code @MessageCost}: one file for each class, whose entries follow renamed tests and hold under any
- * launcher. Nothing here starts a process or prints.
+ * Checks a test with {@code @MessageCost}: measures it, finds its baseline entry even after a rename or under another
+ * launcher, judges it, and saves the entry. {@link dev.postage.report.junit.BaselinePolicy} makes all decisions about
+ * baselines. Nothing here prints.
  *
- * <p>May import: {@code report.baseline}, {@code report.cost}, {@code report.runs}.
+ * <p>May import: {@code measure}, {@code launch}, {@code verdict}, {@code baseline}, {@code cost} and {@code runs}.
  */
 package dev.postage.report.junit;

@@ -80,13 +80,30 @@ class MessageCostIT {
     }
 
     @Test
+    void callsAreLimitedAndKeptInTheBaseline() throws IOException, InterruptedException {
+        String selected = "--select-class=" + SAMPLES + "CallCosts";
+        String prices = "calls(" + SAMPLES + "CallCosts$Prices#";
+
+        Console.Ended recording = run(List.of(), selected);
+        assertThat(recording.exitCode()).as(recording.out()).isZero();
+        assertThat(project.resolve("src/test/postage/" + SAMPLES + "CallCosts.txt"))
+                .content()
+                .contains(" 1 16 " + prices + "<init>)=1 " + prices + "objects)=1\n");
+
+        Console.Ended grown = run(List.of("-Dmore.calls=2"), selected);
+        assertThat(grown.exitCode()).isEqualTo(1);
+        assertThat(grown.out())
+                .contains("3.0 " + prices + "objects) per message found, at most 1.0 expected, 1.0 recorded");
+    }
+
+    @Test
     void saysWhatCannotBeMeasured() throws IOException, InterruptedException {
         String out = run(List.of(), "--select-class=" + SAMPLES + "WrongCosts").out();
         assertThat(out)
                 .contains("has both @Test and @MessageCost")
                 .contains("WrongCosts#fifty has messages = 50")
                 .contains("WrongCosts declares no method meant")
-                .contains("value 'few' found, expected a number")
+                .contains("objects<=few", "value 'few' found, expected a number")
                 .contains("WrongCosts#once could not be measured: the test failed at message 2 of 200:"
                         + " java.lang.IllegalStateException: run 2 of what works once. It runs once for each message")
                 .contains("#locked could not be measured: the test's setup failed in the JVM that measures it, before"
