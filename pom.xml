@@ -53,7 +53,14 @@
     <jdk>17</jdk>
     <!-- Test JVMs live for seconds, in which the second compiler costs more than it gains. -->
     <test.jvm>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</test.jvm>
+    <!-- JVMs that run a module's process tests at the same time. .ci/run runs several modules at once, with one each. -->
+    <it.forks>2</it.forks>
+    <!-- Runs on different JDKs need a folder each if they overlap. -->
+    <it.reports>${project.build.directory}/failsafe-reports</it.reports>
+    <!-- Instrumented classes depend on the agent's jar, so the modules that run postage.jar share them. -->
+    <test.cache>${maven.multiModuleProjectDirectory}/target/postage-cache/distribution</test.cache>
     <skipTests>false</skipTests>
+    <skipITs>${skipTests}</skipITs>
     <skip.unit.tests>${skipTests}</skip.unit.tests>
     <project.build.outputTimestamp>2026-11-30T00:00:00Z</project.build.outputTimestamp>
     <byte-buddy.version>1.18.17</byte-buddy.version>
@@ -268,8 +275,7 @@
               <jqwik.database>target/jqwik-database-${surefire.forkNumber}</jqwik.database>
             </systemPropertyVariables>
             <environmentVariables>
-              <!-- what is kept from one command to the next stays with the build -->
-              <POSTAGE_CACHE>${project.build.directory}/postage-cache</POSTAGE_CACHE>
+              <POSTAGE_CACHE>${test.cache}</POSTAGE_CACHE>
             </environmentVariables>
           </configuration>
         </plugin>
@@ -278,11 +284,16 @@
           <artifactId>maven-failsafe-plugin</artifactId>
           <version>${surefire.version}</version>
           <configuration>
+            <!-- The jar is the default only in the Maven run that packages it, and .ci/run tests in a later one. -->
+            <classesDirectory>${project.build.directory}/${project.build.finalName}.jar</classesDirectory>
+            <forkCount>${it.forks}</forkCount>
+            <reportsDirectory>${it.reports}</reportsDirectory>
+            <summaryFile>${it.reports}/failsafe-summary.xml</summaryFile>
+            <tempDir>failsafe-${jdk}</tempDir>
             <argLine>${test.jvm}</argLine>
             <excludedGroups>${excluded.tags},not-on-${jdk}</excludedGroups>
             <environmentVariables>
-              <!-- what is kept from one command to the next stays with the build -->
-              <POSTAGE_CACHE>${project.build.directory}/postage-cache</POSTAGE_CACHE>
+              <POSTAGE_CACHE>${test.cache}</POSTAGE_CACHE>
             </environmentVariables>
           </configuration>
           <executions>

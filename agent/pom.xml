@@ -385,10 +385,6 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>
-        <configuration>
-          <!-- the comparisons with the VM's own count take minutes, one JDK each -->
-          <forkCount>2</forkCount>
-        </configuration>
       </plugin>
     </plugins>
   </build>

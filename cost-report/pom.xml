@@ -13,6 +13,8 @@
   <properties>
     <module.name>dev.postage.report</module.name>
     <maven-artifact.version>3.9.11</maven-artifact.version>
+    <!-- These tests run the agent's own jar. A cache holds six sets of JDK classes, too few for all JDKs. -->
+    <test.cache>${maven.multiModuleProjectDirectory}/target/postage-cache/agent-${jdk}</test.cache>
   </properties>
 
   <dependencies>
@@ -136,10 +138,6 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>
-        <configuration>
-          <!-- most of the time is that of one counted JVM after the other -->
-          <forkCount>2</forkCount>
-        </configuration>
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>

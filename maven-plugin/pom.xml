@@ -83,13 +83,13 @@
           </pomExcludes>
           <mavenOpts>${test.jvm}</mavenOpts>
           <environmentVariables>
-            <POSTAGE_CACHE>${project.build.directory}/postage-cache</POSTAGE_CACHE>
+            <POSTAGE_CACHE>${test.cache}</POSTAGE_CACHE>
             <!-- relative to each module, and never the summary of the job that runs these tests -->
             <GITHUB_STEP_SUMMARY>summary.md</GITHUB_STEP_SUMMARY>
           </environmentVariables>
           <streamLogsOnFailures>true</streamLogsOnFailures>
           <skipInstallation>${skipTests}</skipInstallation>
-          <skipInvocation>${skipTests}</skipInvocation>
+          <skipInvocation>${skipITs}</skipInvocation>
         </configuration>
         <executions>
           <execution>
