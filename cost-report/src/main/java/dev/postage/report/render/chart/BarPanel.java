@@ -2,8 +2,9 @@ package dev.postage.report.render.chart;
 
 import dev.postage.report.cost.Amount;
 import dev.postage.report.cost.Metric;
+import dev.postage.report.cost.MetricId;
 import dev.postage.report.document.Measured;
-import dev.postage.report.document.ReportDocument.Entry;
+import dev.postage.report.document.ReportDocument;
 import dev.postage.report.render.text.ExactnessFormatter;
 import dev.postage.report.render.text.Numbers;
 import dev.postage.report.render.text.XmlEscaper;
@@ -11,53 +12,53 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The bars of one report: instructions as their height, objects below, in the colour of what has changed since the one before.
+ * One row of bars, with a bar for each scenario of a report. Its colour says whether the cost rose or fell against the bar
+ * to its left.
  *
- * @param name above them
+ * @param title shown above the bars
  * @param entries from left to right
- * @param x of the left edge, in pixels
- * @param y of the upper edge
+ * @param metric what the height of a bar shows
  */
-record BarPanel(String name, List<Entry> entries, int x, int y) {
+record BarPanel(String title, List<ReportDocument.Entry> entries, MetricId metric) {
+    /** In pixels, like all sizes here. */
     static final int HEIGHT = 176;
-    private static final int BARS = 84;
-    private static final int WIDEST = 88;
+
+    private static final int MAX_BAR_HEIGHT = 84;
+    private static final int MIN_BAR_HEIGHT = 2;
+    private static final int MAX_COLUMN_WIDTH = 88;
     private static final int GAP = 8;
-    private static final int LEAST = 2;
 
-    /** In per mille: what is below is no step that one would look for. */
-    private static final long NOTABLE = 5;
+    /** A smaller change is drawn as no change. */
+    private static final long NOTABLE_PER_MILLE = 5;
 
-    void draw(StringBuilder out) {
-        out.append("<text class=\"name\" x=\"" + x + "\" y=\"" + (y + 18) + "\">" + XmlEscaper.escaped(name)
+    /** Draws the panel with its upper left corner at x and y. */
+    void draw(StringBuilder out, int x, int y) {
+        out.append("<text class=\"name\" x=\"" + x + "\" y=\"" + (y + 18) + "\">" + XmlEscaper.escaped(title)
                 + "</text>\n");
         long highest = entries.stream()
-                .filter(Measured.class::isInstance)
-                .mapToLong(entry -> perThousand(instructions((Measured) entry)))
+                .flatMap(entry -> cost(entry).stream())
+                .mapToLong(BarPanel::perThousand)
                 .max()
                 .orElse(1);
-        int ground = y + 40 + BARS;
-        int width = Math.min(WIDEST, (CostChart.WIDTH - 2 * x) / Math.max(1, entries.size()));
+        int ground = y + 40 + MAX_BAR_HEIGHT;
+        int width = Math.min(MAX_COLUMN_WIDTH, (CostChart.WIDTH - 2 * x) / Math.max(1, entries.size()));
         Optional<Amount> before = Optional.empty();
         int left = x;
-        for (Entry entry : entries) {
+        for (ReportDocument.Entry entry : entries) {
             int middle = left + (width - GAP) / 2;
-            if (entry instanceof Measured measured) {
-                Amount now = instructions(measured);
-                int height = (int) Math.max(LEAST, BARS * perThousand(now) / Math.max(1, highest));
+            if (entry instanceof Measured measured && cost(entry).isPresent()) {
+                Amount now = measured.steady().of(metric);
+                int height = (int) Math.max(MIN_BAR_HEIGHT, MAX_BAR_HEIGHT * perThousand(now) / Math.max(1, highest));
                 out.append("<rect class=\"" + colour(before, now) + "\" x=\"" + left + "\" y=\"" + (ground - height)
                         + "\" width=\"" + (width - GAP) + "\" height=\"" + height + "\" rx=\"2\"/>\n");
-                text(
-                        out,
-                        "",
-                        middle,
-                        ground - height - 5,
-                        (measured.certainty().exact() || ExactnessFormatter.isFromOneJvm(measured) ? "" : "\u2248 ")
-                                + Numbers.perMessage(now));
-                text(out, "faint", middle, ground + 30, objects(measured));
+                boolean repeatable = measured.certainty().exact() || ExactnessFormatter.isFromOneJvm(measured);
+                text(out, "", middle, ground - height - 5, (repeatable ? "" : "\u2248 ") + Numbers.perMessage(now));
+                if (metric == Metric.INSTRUCTIONS) {
+                    text(out, "faint", middle, ground + 30, objects(measured));
+                }
                 before = Optional.of(now);
             } else {
-                text(out, "faint", middle, ground - 5, "does not run");
+                text(out, "faint", middle, ground - 5, entry instanceof Measured ? "not measured" : "does not run");
             }
             text(out, "", middle, ground + 16, entry.name());
             left += width;
@@ -66,22 +67,21 @@ record BarPanel(String name, List<Entry> entries, int x, int y) {
                 + "\" y2=\"" + ground + "\"/>\n");
     }
 
-    private static Amount instructions(Measured measured) {
-        return measured.steady().of(Metric.INSTRUCTIONS);
+    private Optional<Amount> cost(ReportDocument.Entry entry) {
+        return entry instanceof Measured measured && measured.steady().has(metric)
+                ? Optional.of(measured.steady().of(metric))
+                : Optional.empty();
     }
 
-    /** Per thousand messages, which is whole enough for a picture. */
+    /** The cost of a thousand messages, which is precise enough for a picture. */
     private static long perThousand(Amount amount) {
         return Math.max(0, amount.difference() * 1_000 / amount.messages());
     }
 
     private static String colour(Optional<Amount> before, Amount now) {
-        if (before.isEmpty()) {
-            return "same";
-        }
-        long was = perThousand(before.get());
+        long was = perThousand(before.orElse(now));
         long more = perThousand(now) - was;
-        if (Math.abs(more) * 1_000 < NOTABLE * Math.max(1, was)) {
+        if (Math.abs(more) * 1_000 < NOTABLE_PER_MILLE * Math.max(1, was)) {
             return "same";
         }
         return more > 0 ? "more" : "less";

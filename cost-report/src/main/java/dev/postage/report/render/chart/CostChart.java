@@ -1,10 +1,18 @@
 package dev.postage.report.render.chart;
 
+import dev.postage.report.cost.Metric;
+import dev.postage.report.cost.MetricId;
 import dev.postage.report.document.ReportDocument;
+import dev.postage.report.render.text.MetricFormatter;
 import dev.postage.report.render.text.XmlEscaper;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 
-/** Bars for what a message costs, one report above the other, as a picture that needs neither script nor network. */
+/**
+ * Draws the cost per message as an SVG bar chart. Each report gets a panel for instructions, with objects as text below
+ * the bars, and one more panel for each extra metric.
+ */
 public final class CostChart {
     static final int WIDTH = 1_000;
     private static final int MARGIN = 24;
@@ -13,22 +21,26 @@ public final class CostChart {
     private CostChart() {}
 
     /**
-     * Draws it; the same reports give the same text.
+     * Draws the chart. The same reports always give the same text.
      *
-     * @param title above all
-     * @param reports in their order, by what stands above each; its scenarios stand side by side
+     * @param reports by the title of their panel, from top to bottom
      */
     public static String svg(String title, Map<String, ReportDocument> reports) {
-        int height = HEAD + reports.size() * BarPanel.HEIGHT + MARGIN;
+        List<BarPanel> panels = new ArrayList<>();
+        reports.forEach((name, report) -> {
+            panels.add(new BarPanel(name, report.scenarios(), Metric.INSTRUCTIONS));
+            for (MetricId metric : MetricFormatter.extras(MetricFormatter.all(report))) {
+                panels.add(new BarPanel(name + ": " + metric.displayName(), report.scenarios(), metric));
+            }
+        });
+        int height = HEAD + panels.size() * BarPanel.HEIGHT + MARGIN;
         StringBuilder out = new StringBuilder("<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"0 0 " + WIDTH + " "
                 + height + "\" width=\"" + WIDTH + "\" height=\"" + height + "\" role=\"img\">\n<title>"
                 + XmlEscaper.escaped(title) + "</title>\n" + STYLE
                 + "<rect class=\"page\" width=\"100%\" height=\"100%\" rx=\"8\"/>\n");
         out.append("<text class=\"title\" x=\"" + MARGIN + "\" y=\"36\">" + XmlEscaper.escaped(title) + "</text>\n");
-        int y = HEAD;
-        for (Map.Entry<String, ReportDocument> report : reports.entrySet()) {
-            new BarPanel(report.getKey(), report.getValue().scenarios(), MARGIN, y).draw(out);
-            y += BarPanel.HEIGHT;
+        for (int i = 0; i < panels.size(); i++) {
+            panels.get(i).draw(out, MARGIN, HEAD + i * BarPanel.HEIGHT);
         }
         return out.append("</svg>\n").toString();
     }

@@ -1,2 +1,2 @@
-/** Results as a picture that stands alone. */
+/** Draws reports as a self-contained SVG bar chart. */
 package dev.postage.report.render.chart;

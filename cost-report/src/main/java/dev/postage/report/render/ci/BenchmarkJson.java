@@ -4,8 +4,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
-import dev.postage.report.cost.Amount;
-import dev.postage.report.cost.Metric;
+import dev.postage.report.cost.MetricId;
 import dev.postage.report.document.Certainty;
 import dev.postage.report.document.Measured;
 import dev.postage.report.document.ReportDocument;
@@ -15,7 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** A report as the list of numbers that {@code github-action-benchmark} draws over time, the smaller the better. */
+/** Renders a report as the JSON that {@code github-action-benchmark} plots over time, in its smaller-is-better format. */
 public final class BenchmarkJson {
     private static final JsonMapper JSON =
             JsonMapper.builder().addModule(new Jdk8Module()).build();
@@ -23,10 +22,11 @@ public final class BenchmarkJson {
     private BenchmarkJson() {}
 
     /**
-     * @param name of scenario and metric
-     * @param unit of the value
-     * @param value per message
-     * @param range how much it varies, if it does
+     * One value of one series.
+     *
+     * @param name the scenario and the metric
+     * @param value the cost per message
+     * @param range the spread, if the cost varies
      */
     private record Point(
             String name,
@@ -34,16 +34,17 @@ public final class BenchmarkJson {
             BigDecimal value,
             @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<String> range) {}
 
-    /** Renders what was measured; ends with a line feed. */
+    /** Renders one value for each scenario and measured metric. Ends with a line feed. */
     public static String render(ReportDocument report) {
         List<Point> numbers = new ArrayList<>();
         for (Measured measured : report.measured()) {
-            for (Metric metric : Metric.values()) {
+            for (MetricId metric : measured.metrics()) {
+                // the name identifies a series that users have stored, so it keeps the label
                 numbers.add(new Point(
                         measured.name() + " " + metric.label(),
-                        metric.label() + "/message",
+                        metric.type().key() + "/message",
                         Numbers.value(measured.steady().of(metric)).stripTrailingZeros(),
-                        measured.certainty().range().map(spread -> range(spread, metric))));
+                        measured.certainty().range().flatMap(spread -> range(spread, metric))));
             }
         }
         try {
@@ -53,8 +54,10 @@ public final class BenchmarkJson {
         }
     }
 
-    private static String range(Certainty.Range spread, Metric metric) {
-        Amount more = spread.highest().of(metric).minus(spread.lowest().of(metric));
-        return Numbers.perMessage(more);
+    private static Optional<String> range(Certainty.Range spread, MetricId metric) {
+        return spread.lowest().has(metric) && spread.highest().has(metric)
+                ? Optional.of(Numbers.perMessage(
+                        spread.highest().of(metric).minus(spread.lowest().of(metric))))
+                : Optional.empty();
     }
 }

@@ -15,8 +15,8 @@ import javax.xml.stream.XMLStreamException;
 import javax.xml.stream.XMLStreamWriter;
 
 /**
- * A report as the XML that test runners write and every server for continuous integration shows: a test for each scenario. One that broke a
- * limit has failed, one that could not be judged is an error.
+ * Renders a report as JUnit XML, which every build server can show. Each scenario is a test case: a breach is a failure,
+ * and a scenario that could not be measured or judged is an error.
  */
 public final class JUnitXml {
     private static final String SUITE = "postage";
@@ -60,18 +60,13 @@ public final class JUnitXml {
         xml.writeStartElement("testcase");
         xml.writeAttribute("classname", SUITE);
         xml.writeAttribute("name", PlainText.printable(entry.name()));
-        String told = told(entry, common);
+        xml.writeStartElement(outcome.element);
         if (outcome != Outcome.PASS) {
-            xml.writeStartElement(outcome.element);
             xml.writeAttribute("message", message(entry));
             xml.writeAttribute("type", outcome.element);
-            xml.writeCharacters(told);
-            xml.writeEndElement();
-        } else {
-            xml.writeStartElement("system-out");
-            xml.writeCharacters(told);
-            xml.writeEndElement();
         }
+        xml.writeCharacters(output(entry, common));
+        xml.writeEndElement();
         xml.writeEndElement();
     }
 
@@ -80,8 +75,8 @@ public final class JUnitXml {
                 entry instanceof Measured measured ? VerdictFormatter.of(measured) : ((Failure) entry).failure());
     }
 
-    /** What a person reads who looks at the one test. */
-    private static String told(Entry entry, Map<String, String> common) {
+    /** The text that a build server shows for the test case. */
+    private static String output(Entry entry, Map<String, String> common) {
         return TestOutput.ofScenario(new ReportDocument(ReportDocument.SCHEMA, 0, common, List.of(entry), List.of()));
     }
 
@@ -102,7 +97,7 @@ public final class JUnitXml {
     }
 
     private enum Outcome {
-        PASS(""),
+        PASS("system-out"),
         FAILURE("failure"),
         ERROR("error");
 

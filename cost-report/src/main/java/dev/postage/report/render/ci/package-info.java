@@ -1,2 +1,2 @@
-/** Reports in the forms that continuous integration reads; pure functions. */
+/** Renders reports in formats that build servers read. All are pure functions. */
 package dev.postage.report.render.ci;

@@ -3,13 +3,12 @@ package dev.postage.report.render.flame;
 import java.util.List;
 
 /**
- * What a picture says of its numbers.
+ * The text above a flame graph.
  *
- * @param scenario name of what was measured
- * @param unit what one of the numbers is, in the plural: {@code instructions}, {@code instructions outside intrinsics},
- *     {@code bytes}, {@code samples}
+ * @param scenario the name of what was measured
+ * @param unit the plural noun for the values, such as {@code instructions}, {@code bytes} or {@code samples}
  * @param jdk the JDK that ran it, such as {@code JDK 17.0.15}
- * @param notes what has to be known besides, a sentence each: that start-up is included, or that this is sampled
+ * @param notes caveats, one sentence each: for example that start-up is included
  */
 public record Caption(String scenario, String unit, String jdk, List<String> notes) {
     public Caption {

@@ -1,6 +1,6 @@
 package dev.postage.report.render.flame;
 
-/** How a number differs from an earlier one, with the mark and the colour its frame gets. */
+/** How a frame changed in a differential graph, with its symbol and colour. */
 enum Change {
     NEW("new", "+", FrameColour.NEW),
     GROWN("grown", "\u25b2", FrameColour.GROWN),
@@ -10,12 +10,12 @@ enum Change {
 
     private final String label;
     private final String mark;
-    private final FrameColour shade;
+    private final FrameColour colour;
 
-    Change(String label, String mark, FrameColour shade) {
+    Change(String label, String mark, FrameColour colour) {
         this.label = label;
         this.mark = mark;
-        this.shade = shade;
+        this.colour = colour;
     }
 
     static Change of(long before, long after) {
@@ -36,7 +36,7 @@ enum Change {
         return mark;
     }
 
-    FrameColour shade() {
-        return shade;
+    FrameColour colour() {
+        return colour;
     }
 }

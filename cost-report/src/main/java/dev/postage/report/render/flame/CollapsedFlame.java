@@ -5,12 +5,11 @@ import java.io.IOException;
 import java.io.Writer;
 
 /**
- * One line for each call path: its methods from where the thread began, divided by semicolons, a space, and what the last
- * of them itself cost. A comparison has two numbers on each line, the earlier one first, as tools for differential flame
- * graphs read them.
+ * Writes the collapsed-stack format: one line for each call path, with its methods separated by semicolons, a space, and
+ * the cost of the last method itself. A differential graph has two numbers on each line, the earlier one first.
  *
- * <p>Lines are in the order of their methods, and their numbers add up to the total of the tree. A number is negative
- * where less was counted than in what was subtracted.
+ * <p>Lines are sorted by method, and their numbers add up to the total of the tree. A number is negative if the larger run
+ * counted less than the smaller one.
  */
 final class CollapsedFlame {
     private CollapsedFlame() {}
@@ -33,7 +32,7 @@ final class CollapsedFlame {
         }
     }
 
-    /** The method without what would end a name or a line. */
+    /** The method name, with an underscore for each character that would end a name or a line. */
     private static String name(MethodKey method) {
         return FrameFormatter.name(method)
                 .replace(", ", ",")

@@ -3,14 +3,14 @@ package dev.postage.report.render.flame;
 import dev.postage.report.runs.CallTree;
 
 /**
- * What a tree is compared with.
+ * The earlier measurement in a differential graph.
  *
- * @param before name of the earlier measurement, such as {@code baseline main}
- * @param after name of the one that is drawn
- * @param earlier what the earlier one cost by call path, over as many messages
+ * @param before its name, such as {@code baseline main}
+ * @param after the name of the later measurement
+ * @param earlier its cost by call path, over as many messages as the later one
  */
 public record Comparison(String before, String after, CallTree earlier) {
-    /** Files of older versions have what is allocated at the methods alone. */
+    /** Older call tree files have no frames for allocated types. */
     boolean hasTypes() {
         return earlier.calls().isEmpty() || earlier.hasTypes();
     }

@@ -21,10 +21,10 @@ import java.util.TreeMap;
 import java.util.function.IntToLongFunction;
 
 /**
- * The graph as the page's script reads it: each class and each method once, and four numbers for a frame.
+ * Writes the JSON that the script of the HTML page reads: each class and method once, and four numbers for each frame.
  *
- * <p>{@code up} is how many frames one has to leave, after the one before, to get to the caller: 0 for a callee of the
- * frame before. Numbers are exact in a browser up to 2<sup>53</sup>.
+ * <p>{@code up} is the number of levels from the previous frame back to this frame's caller: 0 if the previous frame is
+ * the caller. Browsers hold numbers exactly up to 2<sup>53</sup>.
  */
 final class FlameDataWriter {
     private static final long MOST = (1L << 53) - 1;
@@ -39,7 +39,7 @@ final class FlameDataWriter {
         this.json = json;
     }
 
-    /** Writes it as JSON that neither ends a script element nor holds a character beyond ASCII. */
+    /** Writes pure ASCII that is safe inside a script element. */
     static void write(FlameGraph graph, Writer out) throws IOException {
         JsonFactory factory = new JsonFactoryBuilder()
                 .characterEscapes(new NoMarkup())
@@ -59,13 +59,13 @@ final class FlameDataWriter {
             methods.put(frames.method(i), 0);
         }
         methods(methods);
-        numbers("method", i -> methods.get(frames.method(i)));
-        int[] depths = depths();
-        numbers("up", i -> i == 0 ? 0 : depths[i - 1] + 1L - depths[i]);
+        numbers("method", frames.size(), i -> methods.get(frames.method(i)));
+
+        numbers("up", frames.size(), i -> i == 0 ? 0 : frames.depth(i - 1) + 1L - frames.depth(i));
         requireExactInABrowser();
-        numbers("self", frames::self);
+        numbers("self", frames.size(), frames::self);
         if (graph.comparison().isPresent()) {
-            numbers("selfBefore", frames::selfBefore);
+            numbers("selfBefore", frames.size(), frames::selfBefore);
         }
         json.writeEndObject();
     }
@@ -89,23 +89,19 @@ final class FlameDataWriter {
         number(methods);
         strings("classes", classes.keySet());
         if (graph.owners().isPresent()) {
-            owners(graph.owners().get(), classes.keySet());
+            owners(graph.owners().get(), List.copyOf(classes.keySet()));
         }
-        json.writeArrayFieldStart("methods");
-        for (MethodKey method : methods.keySet()) {
-            String name = FrameFormatter.name(method);
-            json.writeString(
-                    name.substring(Math.min(name.length(), method.className().length() + 1)));
-        }
-        json.writeEndArray();
-        json.writeArrayFieldStart("classOfMethod");
-        for (MethodKey method : methods.keySet()) {
-            json.writeNumber(classes.get(method.className()));
-        }
-        json.writeEndArray();
+        List<MethodKey> sorted = List.copyOf(methods.keySet());
+        strings("methods", sorted.stream().map(FlameDataWriter::withoutClass).toList());
+        numbers("classOfMethod", sorted.size(), i -> classes.get(sorted.get(i).className()));
     }
 
-    private void owners(Owners owners, Collection<String> classes) throws IOException {
+    private static String withoutClass(MethodKey method) {
+        String name = FrameFormatter.name(method);
+        return name.substring(Math.min(name.length(), method.className().length() + 1));
+    }
+
+    private void owners(Owners owners, List<String> classes) throws IOException {
         List<String> names = new ArrayList<>();
         json.writeArrayFieldStart("owners");
         for (OwnerStyle mark : OwnerStyle.of(owners)) {
@@ -113,17 +109,14 @@ final class FlameDataWriter {
             json.writeStartObject();
             json.writeStringField("name", mark.owner());
             json.writeStringField("letter", mark.letter());
-            json.writeStringField("shade", mark.shade().label());
+            json.writeStringField("shade", mark.colour().label());
             json.writeEndObject();
         }
         json.writeEndArray();
-        json.writeArrayFieldStart("ownerOfClass");
-        for (String name : classes) {
-            json.writeNumber(names.indexOf(owners.ownerOf(name)));
-        }
-        json.writeEndArray();
+        numbers("ownerOfClass", classes.size(), i -> names.indexOf(owners.ownerOf(classes.get(i))));
     }
 
+    /** Replaces each value with the index of its key. */
     private static <T> void number(SortedMap<T, Integer> values) {
         int[] next = {0};
         values.replaceAll((value, number) -> next[0]++);
@@ -140,14 +133,6 @@ final class FlameDataWriter {
         }
     }
 
-    private int[] depths() {
-        int[] depths = new int[frames.size()];
-        for (int i = 0; i < depths.length; i++) {
-            depths[i] = frames.caller(i) < 0 ? 0 : depths[frames.caller(i)] + 1;
-        }
-        return depths;
-    }
-
     private void strings(String name, Collection<String> values) throws IOException {
         json.writeArrayFieldStart(name);
         for (String value : values) {
@@ -156,9 +141,9 @@ final class FlameDataWriter {
         json.writeEndArray();
     }
 
-    private void numbers(String name, IntToLongFunction number) throws IOException {
+    private void numbers(String name, int size, IntToLongFunction number) throws IOException {
         json.writeArrayFieldStart(name);
-        for (int i = 0; i < frames.size(); i++) {
+        for (int i = 0; i < size; i++) {
             json.writeNumber(number.applyAsLong(i));
         }
         json.writeEndArray();

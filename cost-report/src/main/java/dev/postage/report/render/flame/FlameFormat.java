@@ -5,7 +5,7 @@ import java.io.Writer;
 import java.util.Arrays;
 import java.util.Optional;
 
-/** The formats a graph is written in, each known by how a file's name ends. */
+/** The file formats of flame graphs, recognised by the ending of the file name. */
 public enum FlameFormat {
     /** An interactive page that needs nothing else. */
     HTML(".html"),
@@ -22,14 +22,14 @@ public enum FlameFormat {
         this.ending = ending;
     }
 
-    /** The format of a file with this name; empty when it ends like none of them. */
+    /** The format for a file name; empty if its ending is unknown. */
     public static Optional<FlameFormat> of(String fileName) {
         return Arrays.stream(values())
                 .filter(format -> fileName.endsWith(format.ending))
                 .findFirst();
     }
 
-    /** How names of such files end, the dot included. */
+    /** The ending of the file name, including the dot. */
     public String ending() {
         return ending;
     }

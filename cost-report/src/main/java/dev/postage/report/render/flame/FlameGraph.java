@@ -1,7 +1,9 @@
 package dev.postage.report.render.flame;
 
 import dev.postage.report.cost.Metric;
+import dev.postage.report.cost.MetricId;
 import dev.postage.report.cost.Owners;
+import dev.postage.report.render.text.PlainText;
 import dev.postage.report.runs.CallTree;
 import java.util.Collections;
 import java.util.Optional;
@@ -9,20 +11,19 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * What is to be drawn. Types that methods allocate have frames of their own, above those methods, unless instructions are
- * drawn or the earlier of two measurements does not tell types apart.
+ * The input of every flame graph format. In a graph of objects or bytes, each allocated type is a frame above the method
+ * that allocates it, unless the earlier measurement has no types.
  *
- * @param caption what the picture says of its numbers
- * @param metric which of the three numbers of each call path is drawn
- * @param messages how many messages the numbers are the sum of; at least 1
- * @param tree what they cost by call path
- * @param comparison what they are compared with, if anything
- * @param owners who pays for which class, where frames are to be coloured by owner
- * @param threads the tree of each thread by its name, where they are to be told apart; their sum is {@code tree}
+ * @param metric the metric that decides the widths; the trees must have measured it
+ * @param messages how many messages the trees cover, at least 1
+ * @param tree the cost by call path
+ * @param comparison the earlier measurement, for a differential graph
+ * @param owners the rules to colour frames by, if any
+ * @param threads the tree of each thread by name, or empty; together they equal {@code tree}
  */
 public record FlameGraph(
         Caption caption,
-        Metric metric,
+        MetricId metric,
         long messages,
         CallTree tree,
         Optional<Comparison> comparison,
@@ -30,14 +31,16 @@ public record FlameGraph(
         SortedMap<String, CallTree> threads) {
 
     /**
-     * @throws IllegalArgumentException if there are less than 1 messages
+     * Drops the frames of types if the graph cannot show them.
+     *
+     * @throws IllegalArgumentException if {@code messages} is less than 1
      */
     public FlameGraph {
         if (messages < 1) {
-            throw new IllegalArgumentException("found " + messages + " messages, expected at least 1");
+            throw new IllegalArgumentException("a flame graph needs at least 1 message, not " + messages);
         }
-        if (metric == Metric.INSTRUCTIONS
-                || (comparison.isPresent() && !comparison.get().hasTypes())) {
+        boolean byType = metric == Metric.BLOCKS || metric == Metric.BYTES;
+        if (!byType || (comparison.isPresent() && !comparison.get().hasTypes())) {
             tree = tree.withoutTypes();
             comparison = comparison.map(Comparison::withoutTypes);
             threads = new TreeMap<>(threads);
@@ -47,23 +50,31 @@ public record FlameGraph(
     }
 
     /** A graph of one tree. */
-    public static FlameGraph of(Caption caption, Metric metric, long messages, CallTree tree) {
+    public static FlameGraph of(Caption caption, MetricId metric, long messages, CallTree tree) {
         return new FlameGraph(
                 caption, metric, messages, tree, Optional.empty(), Optional.empty(), Collections.emptySortedMap());
     }
 
-    /** The same, drawn as what has changed since an earlier measurement of as many messages. */
+    /** A differential graph against an earlier measurement of as many messages. */
     public FlameGraph comparedWith(Comparison earlier) {
         return new FlameGraph(caption, metric, messages, tree, Optional.of(earlier), owners, threads);
     }
 
-    /** The same, with frames coloured by who pays. */
+    /** A copy whose frames are coloured by owner. */
     public FlameGraph colouredBy(Owners rules) {
         return new FlameGraph(caption, metric, messages, tree, comparison, Optional.of(rules), threads);
     }
 
-    /** The same for viewers that show threads one by one. */
+    /** A copy with a tree for each thread, for viewers that show threads separately. */
     public FlameGraph dividedInto(SortedMap<String, CallTree> trees) {
         return new FlameGraph(caption, metric, messages, tree, comparison, owners, trees);
+    }
+
+    String title() {
+        return caption.scenario() + ": " + subtitle();
+    }
+
+    String subtitle() {
+        return caption.unit() + " of " + PlainText.counted(messages, "message") + ", " + caption.jdk();
     }
 }

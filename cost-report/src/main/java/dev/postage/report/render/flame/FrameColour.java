@@ -3,10 +3,7 @@ package dev.postage.report.render.flame;
 import java.util.Locale;
 import java.util.function.BiFunction;
 
-/**
- * The colours of frames, for light and for dark surroundings. Text is written upon them in {@link #INK}, whose contrast is
- * 4.5 at least with each; no meaning hangs on a colour alone.
- */
+/** The colours of frames in light and dark mode. Text in {@link #INK} has a contrast of at least 4.5:1 on each of them. */
 enum FrameColour {
     INK("#17171c", "#f6f6f8"),
     OWNER_0("#f7ab58", "#96500f"),
@@ -48,11 +45,11 @@ enum FrameColour {
         return dark;
     }
 
-    /** A declaration for each shade, made of its label and its colour. */
-    static String declarations(boolean inTheDark, BiFunction<String, String, String> declaration) {
+    /** Joins a CSS declaration for each colour, which the function builds from its label and its value. */
+    static String declarations(boolean darkMode, BiFunction<String, String, String> declaration) {
         StringBuilder text = new StringBuilder();
-        for (FrameColour shade : values()) {
-            text.append(declaration.apply(shade.label(), inTheDark ? shade.dark : shade.light));
+        for (FrameColour colour : values()) {
+            text.append(declaration.apply(colour.label(), darkMode ? colour.dark : colour.light));
         }
         return text.toString();
     }

@@ -5,7 +5,7 @@ import dev.postage.report.render.text.MethodNames;
 import dev.postage.report.render.text.Numbers;
 import dev.postage.report.runs.MethodKey;
 
-/** What a picture says of a frame. */
+/** Formats the name and the numbers of a frame. */
 final class FrameFormatter {
     private final FlameGraph graph;
 
@@ -13,7 +13,7 @@ final class FrameFormatter {
         this.graph = graph;
     }
 
-    /** Names of threads stand in the place of a class, without a method. */
+    /** The full name. The frame of a thread has the thread's name as its class, and no method name. */
     static String name(MethodKey method) {
         return method.name().isEmpty() ? method.className() : MethodNames.of(method);
     }
@@ -29,7 +29,7 @@ final class FrameFormatter {
         return method.className().substring(method.className().lastIndexOf('.') + 1) + "." + method.name();
     }
 
-    /** The numbers of a frame, or of all. */
+    /** The cost of a frame with its callees, and its change or its share of {@code all}. */
     String numbers(long total, long totalBefore, long all) {
         Amount now = amount(total);
         if (graph.comparison().isPresent()) {

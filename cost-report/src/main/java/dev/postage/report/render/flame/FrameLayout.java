@@ -3,8 +3,8 @@ package dev.postage.report.render.flame;
 import java.math.BigInteger;
 
 /**
- * Where frames stand in a row, and how wide they are. A frame is as wide as what it and its callees cost; in a comparison
- * each counts with the greater one of its two numbers, so that nothing that has vanished is without width.
+ * Computes the position and width of each frame. The width is the cost of the frame and its callees. In a differential
+ * graph each frame counts with the larger of its two values, so that vanished frames still have a width.
  */
 final class FrameLayout {
     private final Frames frames;
@@ -64,12 +64,12 @@ final class FrameLayout {
         return totalsBefore[frame];
     }
 
-    /** Where the frame begins in a picture of this width, in the same unit. */
+    /** The left edge in a picture of this width, in the same unit. */
     int left(int frame, int width) {
         return part(starts[frame], width);
     }
 
-    /** Where the frame ends. */
+    /** The right edge, like {@link #left}. */
     int right(int frame, int width) {
         return part(starts[frame] + weights[frame], width);
     }

@@ -6,7 +6,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** How frames look in a picture that cannot be asked: by their change, else by their owner, else alike. */
+/**
+ * Chooses the colour and symbol of each frame in an SVG: by its change in a differential graph, otherwise by its owner.
+ */
 final class FrameStyles {
     private final FlameGraph graph;
     private final Frames frames;
@@ -14,11 +16,11 @@ final class FrameStyles {
     private final Map<String, OwnerStyle> marks = new LinkedHashMap<>();
 
     /**
-     * The look of a frame, or a line of the legend.
+     * The style of a frame, or an entry of the legend.
      *
-     * @param mark stands before the name, for those who do not see the colour
+     * @param mark a symbol before the name, for readers who cannot tell the colours apart
      */
-    record Look(FrameColour shade, String mark, String label) {}
+    record Style(FrameColour colour, String mark, String label) {}
 
     FrameStyles(FlameGraph graph, Frames frames, FrameLayout layout) {
         this.graph = graph;
@@ -27,26 +29,26 @@ final class FrameStyles {
         graph.owners().ifPresent(owners -> OwnerStyle.of(owners).forEach(mark -> marks.put(mark.owner(), mark)));
     }
 
-    Look of(int frame) {
+    Style of(int frame) {
         if (graph.comparison().isPresent()) {
-            return look(Change.of(layout.totalBefore(frame), layout.total(frame)));
+            return style(Change.of(layout.totalBefore(frame), layout.total(frame)));
         }
         if (frames.method(frame).name().isEmpty() && !frames.method(frame).namesType()) {
-            return new Look(FrameColour.SAME, "", "");
+            return new Style(FrameColour.SAME, "", "");
         }
         return graph.owners()
-                .map(owners -> look(owner(owners, frame)))
-                .orElse(new Look(FrameColour.valueOf("PLAIN_" + (frame % 2)), "", ""));
+                .map(owners -> style(owner(owners, frame)))
+                .orElse(new Style(FrameColour.valueOf("PLAIN_" + (frame % 2)), "", ""));
     }
 
-    List<Look> legend() {
-        List<Look> legend = new ArrayList<>();
+    List<Style> legend() {
+        List<Style> legend = new ArrayList<>();
         if (graph.comparison().isPresent()) {
             for (Change change : Change.values()) {
-                legend.add(look(change));
+                legend.add(style(change));
             }
         } else {
-            marks.values().forEach(mark -> legend.add(look(mark)));
+            marks.values().forEach(mark -> legend.add(style(mark)));
         }
         return legend;
     }
@@ -56,11 +58,11 @@ final class FrameStyles {
         return marks.get(owners.ownerOf(frames.method(payer).className()));
     }
 
-    private static Look look(Change change) {
-        return new Look(change.shade(), change.mark(), change.label());
+    private static Style style(Change change) {
+        return new Style(change.colour(), change.mark(), change.label());
     }
 
-    private static Look look(OwnerStyle mark) {
-        return new Look(mark.shade(), mark.letter(), mark.owner());
+    private static Style style(OwnerStyle mark) {
+        return new Style(mark.colour(), mark.letter(), mark.owner());
     }
 }

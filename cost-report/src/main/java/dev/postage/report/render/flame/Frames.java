@@ -1,23 +1,27 @@
 package dev.postage.report.render.flame;
 
-import dev.postage.report.cost.Metric;
+import dev.postage.report.cost.MetricId;
 import dev.postage.report.runs.CallTree;
 import dev.postage.report.runs.MethodKey;
+import java.util.Arrays;
 import java.util.List;
 
 /**
- * The frames of a graph, each behind its caller and what that caller called before. Those of a comparison are the call
- * paths of both measurements, so that nothing that has vanished is missing.
+ * The frames of a graph in depth-first order, addressed by index. A differential graph has the call paths of both
+ * measurements, so that paths that vanished are shown too.
  */
 final class Frames {
     private final List<CallTree.Call> calls;
     private final long[] after;
     private final long[] before;
+    private final int[] depths;
 
     private Frames(List<CallTree.Call> calls, long[] after, long[] before) {
         this.calls = calls;
         this.after = after;
         this.before = before;
+        depths = new int[calls.size()];
+        Arrays.setAll(depths, frame -> caller(frame) < 0 ? 0 : depths[caller(frame)] + 1);
     }
 
     static Frames of(FlameGraph graph) {
@@ -27,9 +31,9 @@ final class Frames {
         return new Frames(all.calls(), numbers(all, tree, graph.metric()), numbers(all, earlier, graph.metric()));
     }
 
-    /** The numbers of a tree at the places its paths have in a larger one. */
-    private static long[] numbers(CallTree all, CallTree tree, Metric metric) {
-        // Both are in the order of their methods, so the paths of the smaller one are met one after the other.
+    /** The values of a tree, at the indexes that its paths have in a tree that contains it. */
+    private static long[] numbers(CallTree all, CallTree tree, MetricId metric) {
+        // Both trees are sorted the same way, so one pass finds the paths of the smaller one in order.
         List<CallTree.Call> calls = tree.plus(CallTree.EMPTY).calls();
         long[] numbers = new long[all.calls().size()];
         int[] places = new int[calls.size()];
@@ -50,9 +54,14 @@ final class Frames {
         return calls.size();
     }
 
-    /** The frame that called this one, which stands before it; -1 where a thread began. */
+    /** The index of the caller, which is always lower; -1 for the first frame of a thread. */
     int caller(int frame) {
         return calls.get(frame).caller();
+    }
+
+    /** How many callers are below the frame. */
+    int depth(int frame) {
+        return depths[frame];
     }
 
     MethodKey method(int frame) {

@@ -5,7 +5,7 @@ import dev.postage.report.render.text.XmlEscaper;
 import java.io.IOException;
 import java.io.Writer;
 
-/** The graph as one page that works without a network: its parts, and the numbers as data for its script. */
+/** Writes a flame graph as one interactive HTML page, with the script, the style and the data inlined. */
 final class HtmlFlame {
     private HtmlFlame() {}
 
@@ -23,9 +23,9 @@ final class HtmlFlame {
 
     private static void part(String name, FlameGraph graph, Writer out) throws IOException {
         switch (name) {
-            case "title" -> out.write(XmlEscaper.escaped(Headline.of(graph)));
+            case "title" -> out.write(XmlEscaper.escaped(graph.title()));
             case "scenario" -> out.write(XmlEscaper.escaped(graph.caption().scenario()));
-            case "facts" -> out.write(XmlEscaper.escaped(Headline.facts(graph)));
+            case "facts" -> out.write(XmlEscaper.escaped(graph.subtitle()));
             case "notes" -> {
                 for (String note : graph.caption().notes()) {
                     out.write("<li>" + XmlEscaper.escaped(note) + "</li>");

@@ -1,7 +1,7 @@
 package dev.postage.report.render.flame;
 
 import dev.postage.report.cost.Amount;
-import dev.postage.report.cost.Metric;
+import dev.postage.report.cost.MetricId;
 import dev.postage.report.cost.Owners;
 import dev.postage.report.render.text.MethodNames;
 import dev.postage.report.render.text.Numbers;
@@ -15,17 +15,17 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * Names the place in a program's own code at which most has grown: a method, or its call of a library with all that runs there.
+ * Finds the place in the application's code whose cost grew most: one of its methods, or one of its calls into a library,
+ * including everything that the library does there.
  *
- * @param metric what has grown
- * @param owners know which classes are the program's
+ * @param owners decide which classes belong to the application
  */
-public record LargestGrowth(Metric metric, Owners owners) {
+public record LargestGrowth(MetricId metric, Owners owners) {
 
     /**
-     * One line; empty where nothing has grown in or below the program's methods.
+     * Describes that place in one line; empty if nothing grew in or below the application's methods.
      *
-     * @param messages that both trees are for, at least 1
+     * @param messages how many messages each tree covers, at least 1
      */
     public Optional<String> between(CallTree before, CallTree after, long messages) {
         return byPlace(after.withoutTypes().minus(before.withoutTypes())).entrySet().stream()
@@ -36,7 +36,7 @@ public record LargestGrowth(Metric metric, Owners owners) {
                         + place.getKey().stream().map(MethodNames::of).collect(Collectors.joining(" calls ")));
     }
 
-    /** By the last method of the program on each path, and the one behind it. */
+    /** Sums the paths by their last application method and the method that it calls. */
     private Map<List<MethodKey>, Long> byPlace(CallTree difference) {
         Map<List<MethodKey>, Long> sums = new LinkedHashMap<>();
         List<List<MethodKey>> places = new ArrayList<>();

@@ -6,21 +6,19 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * How the frames of an owner are told from others.
+ * The letter and colour that mark the frames of one owner.
  *
- * @param owner its name
- * @param letter stands in its frames, for those who do not see the colour; the first of the name that is free
- * @param shade their colour
+ * @param letter the first letter of the name that no other owner uses, for readers who cannot tell the colours apart
  */
-record OwnerStyle(String owner, String letter, FrameColour shade) {
-    private static final int SHADES = 8;
+record OwnerStyle(String owner, String letter, FrameColour colour) {
+    private static final int COLOURS = 8;
 
-    /** The marks of all owners, in the order of the rules. */
+    /** The styles of all owners, in the order of the rules. */
     static List<OwnerStyle> of(Owners owners) {
         List<OwnerStyle> marks = new ArrayList<>();
         for (String owner : owners.prefixes().keySet()) {
-            FrameColour shade = FrameColour.valueOf("OWNER_" + marks.size() % SHADES);
-            marks.add(new OwnerStyle(owner, freeLetter(owner, marks), shade));
+            FrameColour colour = FrameColour.valueOf("OWNER_" + marks.size() % COLOURS);
+            marks.add(new OwnerStyle(owner, freeLetter(owner, marks), colour));
         }
         return marks;
     }

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.StreamWriteFeature;
 import com.fasterxml.jackson.core.json.JsonWriteFeature;
 import dev.postage.report.cost.Metric;
+import dev.postage.report.cost.MetricId;
 import dev.postage.report.runs.CallTree;
 import dev.postage.report.runs.MethodKey;
 import java.io.IOException;
@@ -16,19 +17,19 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The graph in the file format of speedscope: a sampled profile with a sample for each call path, for each thread where
- * threads are told apart, and one more for what the tree is compared with.
+ * Writes speedscope's file format: a sampled profile with one sample for each call path. The earlier measurement and each
+ * separate thread get a profile of their own.
  *
  * @see <a href="https://www.speedscope.app/file-format-schema.json">the format's schema</a>
  */
 final class SpeedscopeFlame {
     private static final String SCHEMA = "https://www.speedscope.app/file-format-schema.json";
 
-    private final Metric metric;
+    private final MetricId metric;
     private final SortedMap<MethodKey, Integer> numbers = new TreeMap<>();
     private final JsonGenerator json;
 
-    private SpeedscopeFlame(Metric metric, JsonGenerator json) {
+    private SpeedscopeFlame(MetricId metric, JsonGenerator json) {
         this.metric = metric;
         this.json = json;
     }
@@ -43,14 +44,14 @@ final class SpeedscopeFlame {
         }
     }
 
-    /** What the viewer offers as one choice. */
+    /** One entry in the viewer's list of profiles. */
     private record Profile(String name, CallTree tree) {}
 
     private void write(FlameGraph graph) throws IOException {
         List<Profile> profiles = profiles(graph);
         json.writeStartObject();
         json.writeStringField("$schema", SCHEMA);
-        json.writeStringField("name", Headline.of(graph));
+        json.writeStringField("name", graph.title());
         json.writeStringField("exporter", "postage");
         json.writeNumberField("activeProfileIndex", 0);
         json.writeObjectFieldStart("shared");
@@ -88,7 +89,7 @@ final class SpeedscopeFlame {
         json.writeEndArray();
     }
 
-    // The viewer refuses a file with a negative weight, so what is less than nothing cannot be shown there.
+    // The viewer refuses a file with a negative weight, so negative values are left out.
     private void profile(String name, CallTree tree) throws IOException {
         List<CallTree.Call> calls = tree.calls();
         long total = 0;

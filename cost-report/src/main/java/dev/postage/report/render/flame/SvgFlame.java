@@ -6,11 +6,11 @@ import java.io.IOException;
 import java.io.Writer;
 
 /**
- * The graph as a picture that needs neither script nor network. Each frame has its whole name and its numbers as a title,
- * which browsers show beside the mouse and screen readers read.
+ * Writes a flame graph as a static SVG. Each frame has its full name and its numbers as a title, which browsers show as a
+ * tooltip and screen readers read out.
  */
 final class SvgFlame {
-    /** In tenths of a pixel, as all that is horizontal here. */
+    /** In tenths of a pixel, like all widths here. */
     private static final int WIDTH = 12_000;
 
     private static final int NARROWEST = 5;
@@ -22,8 +22,8 @@ final class SvgFlame {
     private final FlameGraph graph;
     private final Frames frames;
     private final FrameLayout layout;
-    private final FrameStyles looks;
-    private final FrameFormatter words;
+    private final FrameStyles styles;
+    private final FrameFormatter formatter;
     private final Writer out;
 
     private SvgFlame(FlameGraph graph, Writer out) {
@@ -31,8 +31,8 @@ final class SvgFlame {
         this.out = out;
         frames = Frames.of(graph);
         layout = new FrameLayout(frames);
-        looks = new FrameStyles(graph, frames, layout);
-        words = new FrameFormatter(graph);
+        styles = new FrameStyles(graph, frames, layout);
+        formatter = new FrameFormatter(graph);
     }
 
     static void write(FlameGraph graph, Writer out) throws IOException {
@@ -40,20 +40,20 @@ final class SvgFlame {
     }
 
     private void write() throws IOException {
-        int[] depths = new int[frames.size()];
+
         int rows = 0;
         int hidden = 0;
-        for (int i = 0; i < depths.length; i++) {
-            depths[i] = frames.caller(i) < 0 ? 0 : depths[frames.caller(i)] + 1;
-            rows = isVisible(i) ? Math.max(rows, depths[i] + 1) : rows;
+        for (int i = 0; i < frames.size(); i++) {
+
+            rows = isVisible(i) ? Math.max(rows, frames.depth(i) + 1) : rows;
             hidden += isVisible(i) ? 0 : 1;
         }
         int height = HEAD + rows * ROW + MARGIN;
         begin(height);
         head(hidden);
-        for (int i = 0; i < depths.length; i++) {
+        for (int i = 0; i < frames.size(); i++) {
             if (isVisible(i)) {
-                frame(i, height - MARGIN - (depths[i] + 1) * ROW);
+                frame(i, height - MARGIN - (frames.depth(i) + 1) * ROW);
             }
         }
         out.write("</svg>\n");
@@ -66,7 +66,7 @@ final class SvgFlame {
     private void begin(int height) throws IOException {
         int width = WIDTH / 10 + 2 * MARGIN;
         out.write("<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"0 0 " + width + " " + height + "\" width=\""
-                + width + "\" height=\"" + height + "\" role=\"img\">\n<title>" + XmlEscaper.escaped(Headline.of(graph))
+                + width + "\" height=\"" + height + "\" role=\"img\">\n<title>" + XmlEscaper.escaped(graph.title())
                 + "</title>\n<style>\n" + Resources.text(FlameGraph.class, "svg.css")
                 + FrameColour.declarations(false, SvgFlame::rule)
                 + "@media (prefers-color-scheme: dark) {\n" + FrameColour.declarations(true, SvgFlame::rule)
@@ -86,33 +86,33 @@ final class SvgFlame {
             totalBefore = Math.addExact(totalBefore, frames.selfBefore(i));
         }
         String left = hidden == 0 ? "" : "; " + hidden + " frames are too narrow to be seen";
-        text("facts", MARGIN, 44, Headline.facts(graph) + "; " + words.numbers(total, totalBefore, 0) + left);
+        text("facts", MARGIN, 44, graph.subtitle() + "; " + formatter.numbers(total, totalBefore, 0) + left);
         int x = MARGIN;
-        for (FrameStyles.Look look : looks.legend()) {
-            out.write("<rect class=\"" + look.shade().label() + "\" x=\"" + x
+        for (FrameStyles.Style style : styles.legend()) {
+            out.write("<rect class=\"" + style.colour().label() + "\" x=\"" + x
                     + "\" y=\"54\" width=\"16\" height=\"15\" rx=\"2\"/>");
-            text("ink mark", x + 8, 65, look.mark());
-            text("facts", x + 21, 66, look.label());
-            x += 42 + look.label().length() * 13 / 2;
+            text("ink mark", x + 8, 65, style.mark());
+            text("facts", x + 21, 66, style.label());
+            x += 42 + style.label().length() * 13 / 2;
         }
     }
 
     private void frame(int i, int top) throws IOException {
         int left = layout.left(i, WIDTH);
         int width = layout.right(i, WIDTH) - left;
-        FrameStyles.Look look = looks.of(i);
-        String numbers = (look.label().isEmpty() ? "" : look.label() + "; ")
-                + words.numbers(
+        FrameStyles.Style style = styles.of(i);
+        String numbers = (style.label().isEmpty() ? "" : style.label() + "; ")
+                + formatter.numbers(
                         layout.total(i),
                         layout.totalBefore(i),
                         graph.metric().of(graph.tree().total()));
         out.write("<g><title>" + XmlEscaper.escaped(FrameFormatter.name(frames.method(i))) + "\n"
                 + XmlEscaper.escaped(numbers)
                 + "</title><rect class=\""
-                + look.shade().label() + "\" x=\""
+                + style.colour().label() + "\" x=\""
                 + pixels(left + MARGIN * 10) + "\" y=\"" + top + "\" width=\""
                 + pixels(width > 30 ? width - 8 : width) + "\" height=\"" + (ROW - 1) + "\"/>");
-        String name = (look.mark().isEmpty() ? "" : look.mark() + " ") + FrameFormatter.shortName(frames.method(i));
+        String name = (style.mark().isEmpty() ? "" : style.mark() + " ") + FrameFormatter.shortName(frames.method(i));
         String fitting = fitting(name, (width - 80) / LETTER);
         if (!fitting.isEmpty()) {
             text("ink", left / 10 + MARGIN + 4, top + 13, fitting);

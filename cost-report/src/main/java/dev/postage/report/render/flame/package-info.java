@@ -1,6 +1,6 @@
 /**
- * Draws what a scenario cost by call path: an interactive page, a static picture, and two formats of other viewers. Pure
- * functions to text; numbers are whole, and the same tree gives the same octets.
+ * Draws cost by call path: as an interactive page, as a static picture, and in two formats for other viewers. The same
+ * tree always gives the same bytes.
  *
  * <p>May import: {@code cost}, {@code runs}, {@code render.text}, Jackson.
  */

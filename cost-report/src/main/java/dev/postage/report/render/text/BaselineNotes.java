@@ -7,8 +7,9 @@ import dev.postage.report.document.Judgement;
 import dev.postage.report.document.Judgement.Word;
 import dev.postage.report.document.Measured;
 import dev.postage.report.document.ReportDocument;
-import dev.postage.report.verdict.Limit;
+import dev.postage.report.verdict.LimitCheck;
 import dev.postage.report.verdict.LimitCheck.Outcome;
+import dev.postage.report.verdict.Origin;
 import dev.postage.report.verdict.OtherBuild;
 import java.util.ArrayList;
 import java.util.List;
@@ -69,9 +70,17 @@ public final class BaselineNotes {
         if (breaches.stream()
                 .anyMatch(
                         measured -> LimitFormatter.defaults(measured.judgement().limits(Outcome.BROKEN)) > 0)) {
-            notes.add("Against a baseline, "
-                    + Limit.builtIn().stream().map(LimitFormatter::limit).collect(Collectors.joining(" and "))
-                    + " apply by default; a limit of yours in % replaces that of its metric.");
+            // each baseline has its own defaults, so name those that applied
+            List<String> defaults = breaches.stream()
+                    .flatMap(measured -> measured.judgement().limits().stream())
+                    .map(LimitCheck::limit)
+                    .filter(limit -> limit.origin() instanceof Origin.BuiltIn)
+                    .map(LimitFormatter::limit)
+                    .distinct()
+                    .toList();
+            notes.add("Against a baseline, " + String.join(" and ", defaults)
+                    + (defaults.size() == 1 ? " applies" : " apply")
+                    + " by default; a limit of yours in % replaces that of its metric.");
         }
         breaches.stream()
                 .map(measured -> howToSeeCallers(report, measured))

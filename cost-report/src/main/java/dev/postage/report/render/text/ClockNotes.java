@@ -30,16 +30,13 @@ public final class ClockNotes {
                         + (date.equals(Observations.FIXED)
                                 ? "a fixed date, " + Observations.FIXED_DATE
                                         + ", because Postage saw no contact with the outside world."
-                                : "the real date" + PlainText.printable(date.replaceFirst(Observations.REAL, ""))
-                                        + "."));
+                                : "the real date" + date.replaceFirst(Observations.REAL, "") + "."));
     }
 
     /** The warnings, with advice for the command line; empty if there are none. */
     public static List<String> warnings(ReportDocument report) {
         return warnings(
-                report,
-                measured -> "--save-baseline "
-                        + PlainText.printable(measured.judgement().baselineName()));
+                report, measured -> "--save-baseline " + measured.judgement().baselineName());
     }
 
     /**
@@ -52,8 +49,7 @@ public final class ClockNotes {
                 report,
                 measured -> report.condition(measured, Fingerprint.CLOCK)
                         .filter(clock -> clock.startsWith(Fingerprint.REAL_CLOCK)),
-                (names, clock) -> "The clock of " + names + " was " + PlainText.printable(clock)
-                        + ": what depends on the time may vary."));
+                (names, clock) -> "The clock of " + names + " was " + clock + ": what depends on the time may vary."));
         lines.addAll(grouped(
                 report,
                 measured -> report.condition(measured, Observations.RANDOM),
@@ -102,7 +98,7 @@ public final class ClockNotes {
 
     private static String listed(List<String> names) {
         int shown = Math.min(names.size(), MAX_NAMES);
-        return PlainText.printable(String.join(", ", names.subList(0, shown)))
+        return String.join(", ", names.subList(0, shown))
                 + (shown < names.size() ? " and " + (names.size() - shown) + " more" : "");
     }
 }

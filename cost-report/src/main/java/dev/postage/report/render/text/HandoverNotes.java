@@ -20,7 +20,7 @@ public final class HandoverNotes {
         return report.measured().stream()
                 .flatMap(measured ->
                         lines(report, measured, measured.comesFromTest() ? IN_A_TEST : IN_A_COMMAND).stream()
-                                .map(line -> PlainText.printable(measured.name()) + ": " + line))
+                                .map(line -> measured.name() + ": " + line))
                 .toList();
     }
 
@@ -43,7 +43,7 @@ public final class HandoverNotes {
                     + " dispatcher's work there is not. To count it, " + remedy + ".");
         }
         report.condition(measured, Observations.PENDING_TASKS)
-                .ifPresent(tasks -> lines.add(PlainText.printable(tasks)
+                .ifPresent(tasks -> lines.add(tasks
                         + " of the tasks that the largest run handed over never ran, so they are not counted. Unless they"
                         + " were cancelled, wait for them before the program ends."));
         return lines;

@@ -19,10 +19,10 @@ public final class LimitFormatter {
         if (origin instanceof Origin.CommandLine commandLine) {
             // a limit of a test gives its annotation instead of the text of an option
             String text = commandLine.text();
-            return PlainText.printable(text.equals("@MessageCost") ? text : "--limit '" + text + "'");
+            return text.equals("@MessageCost") ? text : "--limit '" + text + "'";
         }
         if (origin instanceof Origin.ConfigurationLine line) {
-            return PlainText.printable(line.file() + ":" + line.line());
+            return line.file() + ":" + line.line();
         }
         return "the defaults for baselines";
     }

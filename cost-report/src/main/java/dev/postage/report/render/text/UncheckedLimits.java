@@ -30,8 +30,7 @@ public final class UncheckedLimits {
     /** A line for each scenario that passed with unchecked limits. */
     public static List<String> notes(ReportDocument report) {
         return report.measured().stream()
-                .flatMap(measured ->
-                        note(measured).map(note -> PlainText.printable(measured.name()) + " " + note).stream())
+                .flatMap(measured -> note(measured).map(note -> measured.name() + " " + note).stream())
                 .toList();
     }
 

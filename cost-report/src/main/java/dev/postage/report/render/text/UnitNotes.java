@@ -32,8 +32,8 @@ public final class UnitNotes {
     public static List<String> uncountedCalls(ReportDocument report) {
         return report.measured().stream()
                 .filter(measured -> !measured.causes().uncountedCalls().isEmpty())
-                .map(measured -> PlainText.printable(measured.name() + " has calls to "
-                                + String.join(", ", measured.causes().uncountedCalls()))
+                .map(measured -> measured.name() + " has calls to "
+                        + String.join(", ", measured.causes().uncountedCalls())
                         + ". The JVM always runs these as machine code, so their instructions are not counted.")
                 .toList();
     }
@@ -57,7 +57,7 @@ public final class UnitNotes {
     }
 
     private static String names(List<Measured> measured) {
-        return measured.stream().map(each -> PlainText.printable(each.name())).collect(Collectors.joining(", "));
+        return measured.stream().map(Measured::name).collect(Collectors.joining(", "));
     }
 
     private static Unit of(Measured measured) {
