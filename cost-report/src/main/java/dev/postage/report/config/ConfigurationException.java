@@ -3,8 +3,8 @@ package dev.postage.report.config;
 import java.io.Serial;
 
 /**
- * A configuration file that is missing or cannot be understood. The message begins with file, line and column where they
- * are known, and says what was found, what was expected and the next step.
+ * Thrown when a configuration file is missing or invalid. The message starts with the file, line and column if they are
+ * known.
  */
 public final class ConfigurationException extends Exception {
     @Serial

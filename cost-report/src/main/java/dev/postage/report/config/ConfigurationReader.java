@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Reads the top of the file, one method per key. */
+/** Reads the top-level keys of {@code postage.yaml}. */
 final class ConfigurationReader {
     private static final Set<String> KEYS = Set.of(
             "schema",

@@ -3,7 +3,7 @@ package dev.postage.report.config;
 import com.fasterxml.jackson.core.JsonLocation;
 
 /**
- * A place in a configuration file.
+ * A line and column in a configuration file.
  *
  * @param file as it is to be shown
  * @param line from 1

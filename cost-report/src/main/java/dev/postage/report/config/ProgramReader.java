@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** Reads how a program is started. */
+/** Reads the keys that describe how to start a program: main class or jar, class path, JVM options and arguments. */
 final class ProgramReader {
     static final Set<String> KEYS = Set.of("main", "jar", "classPath", "arguments", "jvm", "env");
     private static final String WILDCARD = "*";

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Reads one scenario, one method per key that is more than a value. */
+/** Reads one entry of {@code scenarios}. */
 final class ScenarioReader {
     private static final Expectation[] EXPECTATIONS = {Expectation.EXACT, Expectation.VARIES};
     private static final Set<String> KEYS = keys();

@@ -6,7 +6,7 @@ import dev.postage.report.runs.ThreadFilter;
 import java.util.Arrays;
 import java.util.stream.Collectors;
 
-/** The versions of the file. Their keys are the same; they differ in what holds for a scenario that does not say it. */
+/** The schema versions of {@code postage.yaml}. They have the same keys and differ only in their defaults. */
 enum SchemaVersion {
     /** Numbers are exact, every thread counts, and time is the machine's. */
     STRICT("1", Expectation.EXACT, Clock.REAL),

@@ -3,7 +3,7 @@ package dev.postage.report.config;
 import dev.postage.report.launch.Program;
 
 /**
- * The programs of throughput runs, each with <code>{broker}</code> in its words.
+ * The feeder and the consumer of throughput runs. Both have <code>{broker}</code> among their arguments.
  *
  * @param consumer carries messages and times them
  * @param feeder publishes beside it

@@ -12,7 +12,7 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** Reads single values that are more than text. */
+/** Parses YAML scalars into durations, numbers, booleans, enum constants, metrics and limits. */
 final class ValueParsers {
     private static final Pattern NUMBER = Pattern.compile("[1-9][0-9]{0,8}");
 

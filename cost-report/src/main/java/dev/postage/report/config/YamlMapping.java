@@ -9,7 +9,7 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Keys with their values.
+ * A YAML mapping, with typed access to its values.
  *
  * @param position where it begins
  * @param path from the top, empty for the whole file

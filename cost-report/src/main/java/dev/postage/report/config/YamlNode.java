@@ -2,7 +2,7 @@ package dev.postage.report.config;
 
 import java.util.List;
 
-/** A part of a configuration file that knows where it stands. */
+/** A YAML value that remembers its position, so that errors can point at it. */
 sealed interface YamlNode permits YamlNode.Text, YamlNode.Items, YamlMapping {
     /** Where it begins. */
     Position position();

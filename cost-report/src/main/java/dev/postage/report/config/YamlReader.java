@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** Turns YAML text into nodes that know their place. Aliases are refused, so that the text's size bounds the nodes'. */
+/** Parses YAML text into nodes with positions. Aliases are rejected, so a small file cannot expand into a huge tree. */
 final class YamlReader {
     private static final YAMLFactory FACTORY = new YAMLFactory();
 

@@ -1,6 +1,5 @@
 /**
- * The file {@code postage.yaml}: reads it into the values the other packages work with, and says where it is wrong.
- *
- * <p>May import: {@code measure}, {@code launch}, {@code verdict}, {@code cost}, {@code runs}, Jackson.
+ * Reads {@code postage.yaml} into the values that the other packages work with, and reports mistakes with their
+ * position.
  */
 package dev.postage.report.config;

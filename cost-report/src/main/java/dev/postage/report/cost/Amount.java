@@ -3,7 +3,8 @@ package dev.postage.report.cost;
 import java.math.BigInteger;
 
 /**
- * An exact number per message, kept as the two integers it is made of. A whole run is an amount over one message.
+ * An exact number per message, stored as a fraction so that nothing is rounded. The total of a whole run has a
+ * denominator of 1.
  *
  * @param difference numerator, may be negative
  * @param messages denominator, at least 1

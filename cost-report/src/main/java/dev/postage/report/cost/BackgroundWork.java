@@ -9,9 +9,11 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * What the threads that were not chosen do for messages. In the middle of a run it is what each JVM says at least. What comes
- * later, as when messages wait in a queue, shows in whole runs: a larger one has more of it. There the start has a part, which
- * is another one in each JVM, so that only much counts.
+ * Estimates the work that uncounted threads do for messages.
+ *
+ * <p>During the middle of a run, this is the lowest value of any JVM. Work that is done later, for instance on queued
+ * messages, shows only as a difference between whole runs. That difference includes start-up noise, so it is used only
+ * if it is large.
  */
 final class BackgroundWork {
     private static final int MUCH = 10;

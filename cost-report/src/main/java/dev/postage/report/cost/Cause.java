@@ -1,6 +1,9 @@
 package dev.postage.report.cost;
 
-/** What usually makes counts of the same program differ. A guess from the method's class, never a proof. */
+/**
+ * A likely reason why the same program gives different counts. It is guessed from the name of a method and never
+ * proven.
+ */
 public enum Cause {
     /** The program does something else when it is told another number of messages. */
     NUMBER_OF_MESSAGES(

@@ -4,7 +4,7 @@ import dev.postage.report.runs.MethodKey;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/** Guesses from a method's name what moves its counts. The first rule that fits decides: special ones stand first. */
+/** Guesses from a method's name why its counts vary. The first matching rule wins, so specific rules come first. */
 final class CauseClassifier {
     private static final List<Rule> RULES = List.of(
             rule(Cause.LAZY_INITIALISATION, ".*#<clinit>"),

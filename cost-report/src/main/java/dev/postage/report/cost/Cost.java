@@ -12,8 +12,8 @@ import java.util.SortedMap;
 import java.util.function.Function;
 
 /**
- * What one scenario costs. With several measurements the numbers are those of the one in the middle by steady cost; of
- * an exact scenario all are the same.
+ * What one scenario costs. If it was measured several times, the numbers are those of the median measurement by steady
+ * cost.
  *
  * @param scenario whose cost it is
  * @param figures steady, cold and whole-run numbers

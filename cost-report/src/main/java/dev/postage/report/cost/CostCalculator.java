@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.IntStream;
 
-/** Turns the measurements of one scenario into its cost. */
+/** Computes the {@link Cost} of a scenario from its measurements. */
 final class CostCalculator {
 
     private final List<RunSet> measurements;

@@ -6,7 +6,7 @@ import dev.postage.report.runs.Run;
 import dev.postage.report.runs.RunSet;
 import java.util.List;
 
-/** What is done for messages after the last delivery has ended, and so is in no steady cost. */
+/** Estimates the work that is done for messages after the last delivery has ended, which the steady cost misses. */
 final class DeferredWork {
     private DeferredWork() {}
 

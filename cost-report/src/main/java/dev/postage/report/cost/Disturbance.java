@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A JVM that is left out because others agree against it.
+ * An outlier: a JVM whose counts were discarded because the other JVMs agree on different ones.
  *
  * @param deliveries of its run
  * @param more what it counted more than the others; negative where less

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/** Whether fresh JVMs counted the same. */
+/** Whether separate JVMs produced identical counts, and if not, where they differ. */
 public sealed interface Exactness {
 
     /** What was put side by side. */

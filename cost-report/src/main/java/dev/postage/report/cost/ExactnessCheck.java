@@ -12,13 +12,18 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Puts the JVMs of one scenario side by side. The last two runs of a set do the same first deliveries, so that every
- * measurement is a proof by two JVMs: their counts from the begin of the first delivery to the end of the greatest one
- * that both have a mark at, and that is the last one in neither, have to be the same for each method. A single measurement
- * has controls besides, which repeat the largest run, or the last two where the smaller one is not held against the first
- * deliveries of the larger one: they have to have the same counts, from the first delivery to the last, or of the whole
- * run where deliveries are not seen. Several measurements must have the same steady difference of each method, and, where
- * linearity was asked for too, the same counts of each run.
+ * Compares the JVMs of one scenario, method by method, to decide whether its numbers are exact.
+ *
+ * <p>The runs of N and 2N messages handle the same first messages, so every measurement is already a check by two JVMs.
+ * They are compared from the start of the first delivery to the latest snapshot that both have, excluding the last
+ * delivery of either.
+ *
+ * <p>A single measurement may also have control runs, which repeat the largest run, or the last two if their first
+ * deliveries cannot be compared. A control must match the run that it repeats from the first delivery to the last, or
+ * over the whole run if there is no delivery point.
+ *
+ * <p>Repeated measurements must have the same steady cost. If linearity is being proven, they must also have the same
+ * counts in every run.
  */
 final class ExactnessCheck {
     private final List<RunSet> measurements;

@@ -1,6 +1,6 @@
 package dev.postage.report.cost;
 
-/** What the author of a scenario says about its numbers. */
+/** Whether the user declared a scenario's numbers to be exact or to vary. */
 public enum Expectation {
     /** The same program gives the same integers every time; anything else is a finding. */
     EXACT,

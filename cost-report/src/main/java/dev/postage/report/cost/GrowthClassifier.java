@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * Guesses why a method costs later messages something else than earlier ones: from its name, else from whether it costs
- * more or less.
+ * Guesses why a method's cost changes as more messages are handled: from its name if possible, otherwise from the
+ * direction of the change.
  */
 final class GrowthClassifier {
     private static final List<Rule> RULES = List.of(

@@ -10,8 +10,8 @@ import java.util.Optional;
 import java.util.TreeSet;
 
 /**
- * Whether messages cost the same however many were handled before: of runs of N, 2N and 3N, whether the third differs
- * from the second as the second does from the first, method by method and to the unit.
+ * Whether the cost per message is independent of how many messages came before. It is if the runs of 2N and 3N messages
+ * differ by exactly as much as those of N and 2N, method by method.
  *
  * @param first the first of the earlier messages, N + 1
  * @param messages how many messages are compared with as many later ones, N

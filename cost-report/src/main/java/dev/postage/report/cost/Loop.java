@@ -1,6 +1,8 @@
 package dev.postage.report.cost;
 
-/** What carries the messages to the code that handles them, from the barest to the richest. */
+/**
+ * The kind of consumer loop that delivers messages to the handler, from the lowest level of abstraction to the highest.
+ */
 public enum Loop {
     /** A hand-written loop over the client. */
     RAW("raw"),

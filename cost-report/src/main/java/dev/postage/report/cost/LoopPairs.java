@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Finds the costs that differ in nothing but one step of the loop. */
+/** Pairs the scenarios of a group whose consumer loops are one level of abstraction apart. */
 final class LoopPairs {
     private LoopPairs() {}
 

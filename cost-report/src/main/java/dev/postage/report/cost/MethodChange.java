@@ -4,7 +4,7 @@ import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.MethodKey;
 
 /**
- * A method that costs something else for later messages than for as many earlier ones.
+ * A method whose cost for later messages differs from its cost for the same number of earlier ones.
  *
  * @param method the method itself, callees excluded
  * @param earlier what the earlier messages cost in it, over all of them

@@ -9,8 +9,8 @@ import java.util.TreeSet;
 import java.util.function.Function;
 
 /**
- * Finds native methods that hand out what no two JVMs have in common. They execute no bytecode, so that no count shows
- * them; the classes that call them name them in their class files.
+ * Finds calls to native methods whose results differ between JVMs, such as the clock. Native methods execute no
+ * bytecode and so appear in no count; they are found in the class files of their callers.
  */
 final class NativeNondeterminismSources {
     private static final Set<String> NATIVE = Set.of(

@@ -13,9 +13,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * Finds methods that hand out what no two JVMs have in common: random numbers, times, identities, or the work of another
- * thread. They cost the same each time while what they hand out makes others differ, so that they are no part of the
- * spread. Of each cause the costliest one is named.
+ * Finds methods whose results differ between JVMs: random numbers, times, identity hash codes, or the work of another
+ * thread. Their own cost is constant while they make other methods vary, so the spread does not show them. The most
+ * expensive one is reported for each cause.
  */
 final class NondeterminismSources {
     private static final Pattern HANDING_OUT = Pattern.compile(String.join(

@@ -7,8 +7,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Leaves out the one JVM that was disturbed, as happens on a busy machine: where it alone counted something else, at least
- * three others agree against it.
+ * Discards a single disturbed JVM, as can happen on a busy machine, if at least three others agree on different counts.
  */
 public final class OutlierFilter {
     private OutlierFilter() {}

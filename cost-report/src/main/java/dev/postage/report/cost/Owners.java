@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Says who pays: assigns each class to an owner by the longest prefix that its name begins with. What a class of the JDK
- * executes and allocates belongs to the JDK, whoever called it.
+ * Attributes each class to an owner, such as the application, a library or the JDK, by the longest matching prefix of
+ * its name. The work of a JDK class belongs to the JDK, whoever called it.
  *
  * @param prefixes class name prefixes by owner, in the order in which owners are reported
  */

@@ -10,9 +10,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * The steady cost as each JVM by itself says it: the messages in the middle of its run, where the program's start and the end
- * of its input have no part. Without a delivery point, and where the last messages are of another kind, each needs a smaller
- * run beside it.
+ * The steady cost according to each JVM on its own, taken from the middle half of its run. If there is no delivery
+ * point, or the last messages cost much more or less than the others, a smaller run is subtracted instead.
  *
  * @param tallies one for each JVM, or for each two
  * @param middle whether they are of the middle

@@ -7,8 +7,8 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
 /**
- * Finds threads that race for one value. The loser tries again, so that its whole loop differs from JVM to JVM, and only the
- * attempt itself has a name that tells why.
+ * Recognises threads that contend for one value. The loser retries, so its whole loop varies between JVMs, although
+ * only the compare-and-set has a name that reveals the cause.
  */
 public final class RaceDetector {
     /** Methods that change a value unless another thread was quicker. */

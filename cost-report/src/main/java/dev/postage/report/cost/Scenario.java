@@ -3,7 +3,7 @@ package dev.postage.report.cost;
 import java.util.Optional;
 
 /**
- * What the report needs to know of a scenario besides its numbers.
+ * What a report needs to know about a scenario besides its numbers.
  *
  * @param name unique in one report, not empty
  * @param expectation what its author says about its numbers

@@ -4,7 +4,7 @@ import dev.postage.report.runs.Counts;
 import java.util.List;
 
 /**
- * How far apart JVMs are that measured the same steady cost.
+ * The range of the steady costs that different JVMs measured for one scenario.
  *
  * @param lowest of each metric, over all messages
  * @param highest of each metric, over all messages

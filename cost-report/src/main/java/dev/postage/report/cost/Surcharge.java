@@ -3,7 +3,7 @@ package dev.postage.report.cost;
 import java.util.List;
 
 /**
- * What a richer loop costs more than a barer one of the same group.
+ * The overhead of one consumer loop over a lower-level loop of the same group.
  *
  * @param upper cost of the richer loop
  * @param lower cost of the barer loop

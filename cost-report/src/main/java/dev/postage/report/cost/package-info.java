@@ -1,7 +1,5 @@
 /**
- * What a message costs: the difference of runs over their number of messages, who pays it, and whether it is the same
- * every time. Pure: no clock, no file, no locale, no floating point.
- *
- * <p>May import: {@code runs}.
+ * Computes what a message costs from a set of runs, who pays for it, and whether it is exact. It also holds the
+ * registry of metrics. Nothing here reads a clock or a file.
  */
 package dev.postage.report.cost;

@@ -1,7 +1,7 @@
 package dev.postage.report.runs;
 
 /**
- * What was allocated of one type.
+ * How many objects of one type were allocated, and their total size.
  *
  * @param blocks objects or arrays of it
  * @param bytes their size as the VM lays them out

@@ -4,7 +4,7 @@ import java.util.Collection;
 import java.util.OptionalLong;
 
 /**
- * The bytes that were counted beside those that the VM says it has allocated, by the chosen threads.
+ * Cross-checks the counted bytes of the selected threads against the JVM's own allocation counter.
  *
  * @param counted bytes of counted objects and arrays
  * @param madeByVm what the VM has allocated besides: objects that no bytecode asks for, such as stack traces; empty when

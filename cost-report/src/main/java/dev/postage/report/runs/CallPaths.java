@@ -6,7 +6,7 @@ import dev.postage.agent.counts.RawCounts;
 import java.util.List;
 import java.util.function.BiFunction;
 
-/** What the chosen threads of one run counted by call path. Immutable; each tree is put together when it is asked for. */
+/** The counts of one run by call path, for the selected threads. Immutable; each tree is built on demand. */
 public final class CallPaths {
     /** Stands at the begin of paths whose further methods are not told apart, because there were too many or too long ones. */
     public static final MethodKey LIMIT_REACHED = new MethodKey("postage", "paths beyond the limit", "");

@@ -10,8 +10,8 @@ import java.util.function.BinaryOperator;
 import java.util.function.UnaryOperator;
 
 /**
- * Counts by call path. Calls stand in a list, each behind its caller and what that caller called before, so that no
- * recursion is needed to walk through them, however deep they go.
+ * Counts by call path. The calls are stored as a flat list in depth-first order, so a tree of any depth can be walked
+ * without recursion.
  *
  * @param calls every call path once, those of one caller in the order of their methods; unmodifiable
  */

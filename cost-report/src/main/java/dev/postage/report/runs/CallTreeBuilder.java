@@ -8,7 +8,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 
-/** Puts call paths together; paths with the same methods are one. */
+/** Builds a {@link CallTree}, merging call paths that consist of the same methods. */
 public final class CallTreeBuilder {
     private final List<Path> paths = new ArrayList<>();
     private final SortedMap<MethodKey, Integer> beginnings = new TreeMap<>();

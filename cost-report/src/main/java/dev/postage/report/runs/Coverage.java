@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * What one run's numbers cover.
+ * How many classes and methods were instrumented in one run, and which classes ran uncounted.
  *
  * @param classes classes whose methods were counted, hidden ones included
  * @param methods methods of those classes

@@ -10,11 +10,11 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * What the numbers depend on, by name: JDK, flags, agent, and the program.
+ * The conditions that the numbers depend on, as named entries: the JDK, its flags, the agent and the program.
  *
- * <p>Entries whose name starts with {@link #PROGRAM} describe the measured program itself, such as the digest of its
- * class path. They are kept with a baseline but do not make it incomparable: a changed program is what a baseline is
- * there to judge.
+ * <p>Entries whose name starts with {@link #PROGRAM} describe the measured program, such as the digest of its class
+ * path. A baseline stores them, but they never make it incomparable: judging a changed program is what a baseline is
+ * for.
  *
  * @param entries values by name; never times, never paths of output files
  */

@@ -4,11 +4,11 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * Takes the numbers out of generated class names, so that the same generated class bears one name in all runs.
+ * Strips the numbers from the names of generated classes, so that such a class has the same name in every run.
  *
  * <p>Covers hidden classes and lambdas, method handle forms, dynamic proxies, reflection accessors, and the classes of
- * CGLIB, Byte Buddy, Mockito and Javassist. Names a compiler gives ({@code Outer$1}) are a property of the program and
- * stay.
+ * CGLIB, Byte Buddy, Mockito and Javassist. Names that a compiler assigns ({@code Outer$1}) belong to the program and
+ * are kept.
  */
 public final class GeneratedClassNames {
     private static final List<Rule> RULES = List.of(

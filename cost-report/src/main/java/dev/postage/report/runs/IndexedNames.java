@@ -10,8 +10,8 @@ import java.util.function.BinaryOperator;
 import java.util.function.IntFunction;
 
 /**
- * Gives names to values that are known by their indexes in a counts file. A name is made and sorted once, and only if it is
- * needed: most of a file's belong to other threads or to the start. For one thread.
+ * Resolves the method or type indexes of a counts file to names. A name is built and sorted only when it is first
+ * needed, because most entries belong to start-up or to other threads. Not thread-safe.
  *
  * @param <K> a name; several indexes may have the same
  * @param <V> a value

@@ -1,7 +1,8 @@
 package dev.postage.report.runs;
 
 /**
- * A method as it is told apart in two runs: generated class names carry no number that changes from run to run.
+ * Identifies a method across runs. The name of a generated class is stripped of the numbers that change from run to
+ * run.
  *
  * @param className binary name with dots, normalised by {@link GeneratedClassNames}
  * @param name method name, {@code <init>} and {@code <clinit>} included

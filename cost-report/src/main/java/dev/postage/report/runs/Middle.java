@@ -5,8 +5,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * What lies between the first and the last quarter of a run's deliveries: neither the start of the program nor the end of its
- * input has a part in it.
+ * The cost of the middle half of a run's deliveries, which neither start-up nor the end of the input affects.
  *
  * @param messages how many deliveries it holds, at least 1
  * @param tally what the chosen threads did meanwhile

@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Finds the middle of a run, for which the agent keeps its counters after a quarter, the half and three quarters. */
+/** Reads the {@link Middle} of a run from the snapshots that the agent takes after each quarter of the deliveries. */
 final class MiddleReader {
     private final List<Snapshot> marks;
     private final SnapshotSums sums;

@@ -2,9 +2,7 @@ package dev.postage.report.runs;
 
 import java.io.Serial;
 
-/**
- * Counts of a run that must not be used. The message is one sentence: what was found, what was expected, the next step.
- */
+/** Thrown when the counts of a run cannot be trusted. The message says what is wrong and what to do next. */
 public final class RunException extends Exception {
     @Serial
     private static final long serialVersionUID = 1L;

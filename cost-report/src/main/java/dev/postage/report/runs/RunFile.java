@@ -6,7 +6,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.security.CodeSource;
 
-/** The file in which the agent leaves what it counted. */
+/** Reads the counts file that the agent writes when a measured JVM exits. */
 public final class RunFile {
     private RunFile() {}
 

@@ -4,7 +4,7 @@ import dev.postage.report.runs.RunException.Reason;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** What runs must have in common before their difference means anything. */
+/** Checks that runs are similar enough for their difference to mean something: same conditions, ascending sizes. */
 final class RunSetValidator {
     private RunSetValidator() {}
 

@@ -13,7 +13,7 @@ import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Adds up the threads of a snapshot and replaces indexes by names. */
+/** Adds up the selected threads of each snapshot in a counts file, and checks that the file is consistent. */
 final class SnapshotSums {
     // 18 digits: centuries of work, and sums and differences of two such numbers need no overflow check.
     private static final long HIGHEST = 999_999_999_999_999_999L;

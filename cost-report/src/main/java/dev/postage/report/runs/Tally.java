@@ -9,7 +9,7 @@ import java.util.TreeMap;
 import java.util.function.BinaryOperator;
 
 /**
- * Counts of chosen threads between two moments, in total, per method and per allocated type.
+ * What the selected threads cost between two snapshots: in total, by method and by allocated type.
  *
  * @param total sum over the threads
  * @param methods per method itself, callees excluded; only those not all zero

@@ -8,7 +8,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * Chooses the threads that do the work, by name.
+ * Selects, by name, the threads whose work is counted.
  *
  * @param globs names of wanted threads; empty means every thread but the JVM's own service threads
  * @param deliverers {@linkplain #pool pools} of the threads that handle deliveries, where these are wanted; none before a run

@@ -1,6 +1,9 @@
 package dev.postage.report.runs;
 
-/** What an instruction count counts. Counts in different units are never compared. */
+/**
+ * Which instructions a run counted: all of them, or only those outside intrinsics. Counts in different units are never
+ * compared.
+ */
 public enum Unit {
     /** Every bytecode instruction that the interpreter runs: only the few methods that it replaces itself are left out. */
     INSTRUCTIONS("instructions"),

@@ -1,7 +1,5 @@
 /**
- * What single runs of one program counted: a run, the runs of one scenario, their fingerprint, and the names that make
- * two runs comparable. The only reader of the records of the counts file.
- *
- * <p>May import: {@code dev.postage.agent.counts}.
+ * The counts of individual runs, the set of runs that makes one measurement, and the fingerprint of their conditions.
+ * This package converts the records of a counts file into the model that everything else uses.
  */
 package dev.postage.report.runs;

@@ -4,7 +4,7 @@ import dev.postage.report.cost.Amount;
 import java.math.BigDecimal;
 
 /**
- * The highest value a limit allows, exact: a decimal number over a number of messages.
+ * The highest value that a limit allows, stored as an exact fraction: a total over a number of messages.
  *
  * @param total numerator
  * @param messages denominator, at least 1

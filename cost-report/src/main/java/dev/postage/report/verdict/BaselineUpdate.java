@@ -14,8 +14,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What a baseline says of a scenario before and after it is saved anew, and why that is another number. Numbers of other conditions
- * stand side by side here, which no limit does.
+ * The old and new numbers of a scenario whose baseline is being renewed, and why they differ. Unlike a limit check, it
+ * also shows numbers that were measured under different conditions.
  *
  * @param scenario its name
  * @param before what the baseline said; empty for a scenario that it did not know

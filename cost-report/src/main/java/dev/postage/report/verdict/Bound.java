@@ -2,7 +2,7 @@ package dev.postage.report.verdict;
 
 import java.math.BigDecimal;
 
-/** How high a measure may be. */
+/** The right-hand side of a limit: an absolute value, or a growth relative to the baseline. */
 public sealed interface Bound {
 
     /**

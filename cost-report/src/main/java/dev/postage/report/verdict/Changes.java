@@ -5,8 +5,8 @@ import dev.postage.report.cost.Cost;
 import java.util.List;
 
 /**
- * What has changed since a baseline, whatever the limits say of it. Empty where nothing has, or only as much as the numbers
- * vary.
+ * The methods and types that changed most since the baseline, whether or not a limit is broken. Empty if nothing
+ * changed by more than the numbers vary.
  *
  * @param methods at most five that changed most, in either direction, most of each metric in turn
  * @param types the same of allocated types

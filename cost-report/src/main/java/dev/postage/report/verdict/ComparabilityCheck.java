@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Finds what forbids comparing a cost. */
+/** Finds the reasons why a cost must not be compared with its baseline or its limits. */
 final class ComparabilityCheck {
     private static final String NO_VERSION = "unpackaged";
 

@@ -2,7 +2,7 @@ package dev.postage.report.verdict;
 
 import java.util.List;
 
-/** What the process tells its caller. */
+/** The exit codes of the command line. */
 public enum ExitCode {
     /** Every limit holds. */
     WITHIN_LIMITS(0),

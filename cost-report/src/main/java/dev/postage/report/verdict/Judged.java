@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A measured and judged scenario.
+ * A measured scenario together with its limit checks and its verdict.
  *
  * @param cost what it costs
  * @param baseline what the baseline knows of it; empty when none was asked for

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * How high one measure of a scenario may be.
+ * An upper bound on one measure of a scenario, such as {@code objects<=160}.
  *
  * @param measure what is limited
  * @param bound how high it may be

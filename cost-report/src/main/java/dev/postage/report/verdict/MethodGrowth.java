@@ -5,7 +5,7 @@ import dev.postage.report.runs.MethodKey;
 import java.util.Optional;
 
 /**
- * A method that costs more than in the baseline.
+ * What one method costs, in the baseline and now.
  *
  * @param method the method itself, callees excluded
  * @param before its steady difference in the baseline, over all messages; zero for a new method

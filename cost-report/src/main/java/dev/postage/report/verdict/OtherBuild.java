@@ -16,10 +16,12 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 
 /**
- * A baseline of another build of the same release of Java, such as an update or that of another vendor. Its classes may cost
- * something else, and nobody can tell that from what the program asks more of them. So a steady cost is known as far as the
- * classes of the JDK have not changed theirs: with the baseline's build it would be at most {@code less} higher, and at most
- * {@code more} lower. Nothing is known of whole runs, most of which is the start of the JDK.
+ * The effect of comparing with a baseline from another build of the same Java release, such as an update or another
+ * vendor's JDK.
+ *
+ * <p>A change in the cost of JDK classes may then come from the JDK or from the program, and the two cannot be told
+ * apart. On the baseline's build, the steady cost would be at most {@code less} higher and at most {@code more} lower.
+ * Whole runs cannot be compared at all, because JDK start-up dominates them.
  *
  * @param java the baseline's version
  * @param more what classes of the JDK cost more than in the baseline, over all messages

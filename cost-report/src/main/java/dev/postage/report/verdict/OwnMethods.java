@@ -6,7 +6,7 @@ import dev.postage.report.runs.MethodKey;
 import java.util.List;
 import java.util.function.Predicate;
 
-/** Tells the methods of a program from those of its libraries and the JDK. */
+/** Matches the program's own methods, as opposed to those of its libraries and the JDK. */
 final class OwnMethods implements Predicate<MethodKey> {
     private final Owners owners = Owners.standard();
     private final List<String> packages;

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
 
-/** Chooses what is named behind a broken limit. */
+/** Picks the methods or types that a report names as the cause of a change. */
 final class Rankings {
     private static final int MOST = 5;
 

@@ -10,7 +10,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
 
-/** Finds methods that are the same under another name, so that their whole cost seems neither to have come nor gone. */
+/** Pairs methods that were only renamed, so that their cost does not show up as both removed and added. */
 final class RenameDetector {
     /** What stands for all others of a package, where a baseline keeps no more. */
     private static final String ALL_OTHERS = "*";

@@ -1,7 +1,7 @@
 package dev.postage.report.verdict;
 
 /**
- * A limit of the configuration in whose place one of the command line stands.
+ * A limit from the configuration that a limit on the command line overrides.
  *
  * @param replaced the configuration's limit
  * @param by the command line's limit on the same measure

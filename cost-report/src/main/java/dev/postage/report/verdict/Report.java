@@ -5,7 +5,7 @@ import dev.postage.report.cost.Surcharge;
 import java.util.List;
 
 /**
- * What became of the scenarios of one measurement.
+ * The results of all scenarios that one command measured.
  *
  * @param results every scenario's result in the order to be shown
  * @param ratchet whether improvements have an exit code of their own

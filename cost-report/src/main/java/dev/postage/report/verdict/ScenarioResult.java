@@ -1,6 +1,6 @@
 package dev.postage.report.verdict;
 
-/** What came of one scenario. */
+/** The result of one scenario: judged, or failed. */
 public sealed interface ScenarioResult permits Judged, Failed {
 
     /** The scenario's name. */

@@ -11,7 +11,9 @@ import java.math.RoundingMode;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Limits for a program that has none, from what it costs: they hold at once, and break when a message makes one more object. */
+/**
+ * Suggests first limits from a measured cost. They pass today and fail as soon as a message allocates one more object.
+ */
 public final class SuggestedLimits {
     /** What compilers, libraries and updates of Java move without anybody's doing. */
     private static final BigDecimal ROOM = new BigDecimal("1.05");

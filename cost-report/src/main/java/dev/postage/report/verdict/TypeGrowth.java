@@ -4,7 +4,7 @@ import dev.postage.report.runs.Allocation;
 import dev.postage.report.runs.Counts;
 
 /**
- * A type of which more is allocated than in the baseline.
+ * How much of one type is allocated, in the baseline and now.
  *
  * @param type its name
  * @param before its steady difference in the baseline, over all messages; zero for a new type

@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** What is to be said of one scenario's cost. */
+/** The outcome of judging one scenario's cost. */
 public sealed interface Verdict {
 
     /** Every checked limit holds. */

@@ -1,6 +1,5 @@
 /**
- * Judges costs: limits, baselines, and what follows for the exit code. Holds numbers, never sentences.
- *
- * <p>May import: {@code cost}, {@code baseline}, and {@code runs} for the names and numbers a cost is made of.
+ * Judges costs against limits and baselines, and derives the exit code. Verdicts are plain values; the renderers put
+ * them into words.
  */
 package dev.postage.report.verdict;
