@@ -42,7 +42,7 @@ final class YamlReader {
         }
     }
 
-    /** Text from a web page may hold spaces that are none for YAML, and that nobody sees. */
+    /** Text from a web page may contain invisible characters that look like spaces but are not white space in YAML. */
     private static Optional<ConfigurationException> copied(String file, String text) {
         int space = text.indexOf('\u00a0');
         if (space < 0) {

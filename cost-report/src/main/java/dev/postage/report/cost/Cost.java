@@ -79,7 +79,7 @@ public record Cost(
                 List.of());
     }
 
-    /** A cost that is told by one number. */
+    /** A cost without a spread. */
     public Cost(
             Scenario scenario,
             Figures figures,
@@ -203,7 +203,7 @@ public record Cost(
     }
 
     /**
-     * What the chosen threads do for the messages when the last one has been handled, as with those that wait in a queue: what
+     * What the selected threads do for the messages when the last one has been handled, as with those that wait in a queue: what
      * a larger run has more of it, over the messages of the steady cost. The end of the program has a small part in it.
      */
     public Counts later() {

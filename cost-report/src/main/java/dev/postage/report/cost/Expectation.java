@@ -4,7 +4,7 @@ package dev.postage.report.cost;
 public enum Expectation {
     /** The same program gives the same integers every time; anything else is a finding. */
     EXACT,
-    /** Numbers move from run to run; they are reported and never held against exact ones. */
+    /** Numbers move from run to run; they are reported and never compared with exact ones. */
     VARIES,
     /** Nothing: numbers are exact where fresh JVMs agree, and otherwise judged by how far they are apart. */
     OPEN

@@ -27,7 +27,7 @@ final class NativeNondeterminismSources {
         this.called = called;
     }
 
-    /** Those that the methods of unknown cause may have called; where there are none, those anybody may have called. */
+    /** The sources that the unexplained methods may have called or, failing that, those that any method may have called. */
     List<Exactness.Suspect> of(List<MethodSpread> differing, Set<MethodKey> counted) {
         List<MethodKey> unexplained = differing.stream()
                 .filter(spread -> spread.cause() == Cause.UNKNOWN)

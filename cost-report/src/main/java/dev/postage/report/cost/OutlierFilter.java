@@ -28,7 +28,7 @@ public final class OutlierFilter {
         return runs.without(disturbed).filter(OutlierFilter::isControlled).filter(OutlierFilter::agreed);
     }
 
-    /** The smaller run is held against the first deliveries of the larger ones, where deliveries are seen. */
+    /** The smaller run is compared with the first deliveries of the larger ones, where deliveries are seen. */
     private static boolean isControlled(RunSet runs) {
         return runs.largest().size() > 1
                 && (runs.upper().window().isPresent()

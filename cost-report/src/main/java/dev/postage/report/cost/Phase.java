@@ -15,7 +15,7 @@ public enum Phase {
         this.prefix = prefix;
     }
 
-    /** What stands before a metric's label in limits and baselines; empty for the steady cost. */
+    /** The prefix of a metric's label in limits and baselines; empty for the steady cost. */
     public String prefix() {
         return prefix;
     }

@@ -25,7 +25,7 @@ public record Spread(Counts lowest, Counts highest, int jvms) {
     /**
      * The lowest that was measured.
      *
-     * @param otherwise tells what only one JVM has measured: the cold start and the largest run
+     * @param otherwise supplies the numbers that only one JVM measured: the cold start and the largest run
      */
     public Amount lowest(Measure measure, Figures otherwise) {
         return value(lowest, measure, otherwise);

@@ -8,7 +8,7 @@ import java.util.function.BiFunction;
 
 /** The counts of one run by call path, for the selected threads. Immutable; each tree is built on demand. */
 public final class CallPaths {
-    /** Stands at the begin of paths whose further methods are not told apart, because there were too many or too long ones. */
+    /** The root of the methods that were counted without their paths, because there were too many paths or too long ones. */
     public static final MethodKey LIMIT_REACHED = new MethodKey("postage", "paths beyond the limit", "");
 
     private final List<MethodKey> methods;
@@ -16,7 +16,7 @@ public final class CallPaths {
     private final boolean window;
     private final CountsDecoder decoder;
 
-    /** @param window whether deliveries were seen, so that their paths can be told from others */
+    /** @param window whether deliveries were seen, so that their paths can be separated from start-up and shutdown */
     CallPaths(RawCounts counts, ThreadFilter filter, boolean window) {
         this.methods = counts.paths().isEmpty()
                 ? List.of()
@@ -36,7 +36,7 @@ public final class CallPaths {
     }
 
     /**
-     * From the begin of the first delivery to the end of the last; the whole run where no deliveries are seen.
+     * From the start of the first delivery to the end of the last; the whole run where no deliveries are seen.
      *
      * @param byThread whether each path begins with the name of its thread, in which <code>#</code> stands for a number
      */

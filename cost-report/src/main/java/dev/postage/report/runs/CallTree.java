@@ -31,7 +31,7 @@ public record CallTree(List<Call> calls) {
     public record Call(int caller, MethodKey method, Counts self) {}
 
     /**
-     * @throws IllegalArgumentException if a call stands before its caller
+     * @throws IllegalArgumentException if a call comes before its caller
      */
     public CallTree {
         calls = Collections.unmodifiableList(new ArrayList<>(calls));
@@ -105,7 +105,7 @@ public record CallTree(List<Call> calls) {
         return new CallTree(left);
     }
 
-    /** The same with a method that is on a path already taken for the one that called it: recursion is one step deep. */
+    /** This tree with each recursive call folded into the first call of that method on its path. */
     public CallTree withoutRecursion() {
         CallTreeBuilder builder = new CallTreeBuilder();
         int[] places = new int[calls.size()];

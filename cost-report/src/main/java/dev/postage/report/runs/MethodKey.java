@@ -19,7 +19,7 @@ public record MethodKey(String className, String name, String descriptor) implem
     }
 
     /**
-     * What stands on call paths for objects of a type, behind the method that allocates them.
+     * The pseudo-method that represents an allocated type in a call path, below the method that allocates it.
      *
      * @param type its name, normalised, as the Java language writes it for arrays
      */

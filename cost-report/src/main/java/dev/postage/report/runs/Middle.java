@@ -8,7 +8,7 @@ import java.util.TreeMap;
  * The cost of the middle half of a run's deliveries, which neither start-up nor the end of the input affects.
  *
  * @param messages how many deliveries it holds, at least 1
- * @param tally what the chosen threads did meanwhile
+ * @param tally what the selected threads did meanwhile
  * @param end what they did afterwards, until the last delivery had ended
  * @param endMessages how many deliveries that were, at least 1
  * @param after what they did when the last delivery had ended, until the JVM did

@@ -15,16 +15,16 @@ import java.util.TreeMap;
  *
  * @param n deliveries asked for, at least 1
  * @param deliveries deliveries handled, equal to {@code n}
- * @param whole chosen threads from the start of counting to the end of the JVM
- * @param window chosen threads from the begin of the first delivery to the end of the last; empty without a delivery
+ * @param whole selected threads from the start of counting to the end of the JVM
+ * @param window selected threads from the start of the first delivery to the end of the last; empty without a delivery
  *     point
- * @param beginnings chosen threads from the begin of the first delivery to the end of the d-th, by d, for every d below
+ * @param beginnings selected threads from the start of the first delivery to the end of the d-th, by d, for every d below
  *     {@code n} after which the agent read its counters; empty without a delivery point
  * @param middle what lies between the first and the last quarter of the deliveries; empty without a delivery point and with
  *     less than four
  * @param windowBytes the bytes of the window beside what the VM says; empty without a delivery point
- * @param threads every thread by name, chosen or not
- * @param paths the same counts of chosen threads by call path; none unless they were asked for
+ * @param threads every thread by name, selected or not
+ * @param paths the same counts of selected threads by call path; none unless they were asked for
  * @param coverage what the numbers cover
  * @param fingerprint what they depend on
  * @param handovers work handed to other threads and not followed, by the number of deliveries that had ended

@@ -34,7 +34,7 @@ public final class RunException extends Exception {
     public enum Reason {
         /** The delivery point was not passed exactly as often as asked. */
         WRONG_DELIVERIES,
-        /** No chosen thread executed anything. */
+        /** No selected thread executed anything. */
         ZERO_COUNTS,
         /** The first delivery never began or the last one never ended. */
         NO_WINDOW,

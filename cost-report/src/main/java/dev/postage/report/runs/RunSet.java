@@ -113,7 +113,7 @@ public record RunSet(List<Run> runs, Optional<Run> further, List<Run> controls, 
     }
 
     /**
-     * The same without a run, in whose place stands one that repeats it.
+     * This set without a run; a control run of the same size takes its place.
      *
      * @return nothing when there is no such run
      */
@@ -143,7 +143,7 @@ public record RunSet(List<Run> runs, Optional<Run> further, List<Run> controls, 
     }
 
     /**
-     * The same with another run in the place of one that is left out.
+     * This set with a discarded run replaced by another.
      *
      * @param left one of {@link #all}
      * @throws RunException if the other was made under other conditions
@@ -163,7 +163,7 @@ public record RunSet(List<Run> runs, Optional<Run> further, List<Run> controls, 
         return repeated(upper());
     }
 
-    /** The run, and those that repeat it. */
+    /** The run and its control runs. */
     public List<Run> repeated(Run run) {
         return Stream.concat(Stream.of(run), controls.stream().filter(control -> control.n() == run.n()))
                 .toList();
@@ -198,7 +198,7 @@ public record RunSet(List<Run> runs, Optional<Run> further, List<Run> controls, 
         return Stream.concat(runs.stream(), further.stream()).toList();
     }
 
-    /** Every run, also those that only control others, and those that are left out. */
+    /** Every run that was made, including control runs and discarded ones. */
     public List<Run> made() {
         return Stream.of(all(), controls, disturbed).flatMap(List::stream).toList();
     }

@@ -26,7 +26,7 @@ final class SnapshotSums {
     /** Each is asked for several times; comparing two snapshots would take as long as adding one up. */
     private final IdentityHashMap<Snapshot, Sums> added = new IdentityHashMap<>();
 
-    /** The chosen threads of a snapshot, by the indexes of methods and types. */
+    /** The selected threads of a snapshot, by the indexes of methods and types. */
     private record Sums(Counts total, List<Counts> methods, List<Allocation> types) {}
 
     SnapshotSums(RawCounts counts, ThreadFilter filter) {
@@ -41,7 +41,7 @@ final class SnapshotSums {
         this.decoder = new CountsDecoder(counts);
     }
 
-    /** The chosen threads between two snapshots. */
+    /** The selected threads between two snapshots. */
     Tally window(Snapshot begin, Snapshot end) throws RunException {
         requireKeptNames(begin, end);
         Sums later = sums(end);
@@ -58,7 +58,7 @@ final class SnapshotSums {
         return window;
     }
 
-    /** The chosen threads from the start to a snapshot. */
+    /** The selected threads from the start to a snapshot. */
     Tally tally(Snapshot snapshot) throws RunException {
         Sums sums = sums(snapshot);
         return new Tally(sums.total(), methods.of(sums.methods()::get), types.of(sums.types()::get));

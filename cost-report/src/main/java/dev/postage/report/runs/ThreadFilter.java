@@ -79,7 +79,7 @@ public record ThreadFilter(List<Glob> globs, Optional<Set<String>> deliverers) {
         return globs.isEmpty() ? !isService(threadName) : globs.stream().anyMatch(glob -> glob.matches(threadName));
     }
 
-    /** Whether threads are chosen by whether they handle deliveries. */
+    /** Whether threads are selected by whether they handle deliveries. */
     public boolean isByDeliveries() {
         return deliverers.isPresent();
     }
@@ -94,7 +94,7 @@ public record ThreadFilter(List<Glob> globs, Optional<Set<String>> deliverers) {
         return SERVICE_THREADS.contains(threadName);
     }
 
-    /** Whether every thread of the program is chosen. */
+    /** Whether every thread of the program is selected. */
     public boolean isStandard() {
         return globs.isEmpty() && deliverers.filter(names -> !names.isEmpty()).isEmpty();
     }

@@ -35,7 +35,7 @@ public record Judged(
         return cost.scenario().name();
     }
 
-    /** What the baseline recorded, where the cost may be held against it. */
+    /** What the baseline recorded, where the cost may be compared with it. */
     public Optional<Recorded> comparable() {
         boolean doubtful = verdict instanceof Verdict.NotExact || verdict instanceof Verdict.NotComparable;
         return baseline.filter(known -> !doubtful)

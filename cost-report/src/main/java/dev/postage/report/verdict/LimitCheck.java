@@ -4,7 +4,7 @@ import dev.postage.report.cost.Amount;
 import java.util.Optional;
 
 /**
- * One limit held against one cost.
+ * The result of checking one limit against one cost.
  *
  * @param limit the limit
  * @param actual the cost's value

@@ -12,10 +12,10 @@ import java.util.function.BiFunction;
 
 /** Pairs methods that were only renamed, so that their cost does not show up as both removed and added. */
 final class RenameDetector {
-    /** What stands for all others of a package, where a baseline keeps no more. */
+    /** The method name under which a baseline sums up the remaining methods of a package. */
     private static final String ALL_OTHERS = "*";
 
-    /** What tells a method in which the surest way comes first; two that share it and nothing else has are one. */
+    /** Keys that identify a method, most reliable first. Two methods match if they alone share a key. */
     private static final List<BiFunction<MethodKey, Counts, String>> SIGNS = List.of(
             (method, cost) -> method.className() + " " + numberless(method.name()) + " " + method.descriptor(),
             (method, cost) -> method.className() + " " + method.name(),

@@ -30,7 +30,7 @@ public record Report(List<ScenarioResult> results, boolean ratchet) {
         return Surcharge.of(costs);
     }
 
-    /** What the process tells its caller. */
+    /** The exit code for these results. */
     public ExitCode exitCode() {
         return ExitCode.of(results, ratchet);
     }

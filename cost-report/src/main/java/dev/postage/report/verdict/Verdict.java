@@ -37,7 +37,7 @@ public sealed interface Verdict {
      * @param broken the broken limits, at least one
      * @param grown at most five methods whose steady cost grew most in the metrics of the broken limits; empty without
      *     a baseline and where only cold costs are over their limit
-     * @param types at most five allocated types that grew most, where a broken limit is on blocks or bytes; empty where the
+     * @param types at most five allocated types that grew most, where a broken limit is on objects or bytes; empty where the
      *     methods are, and where the baseline does not know its types
      */
     record Breach(List<LimitCheck> broken, List<MethodGrowth> grown, List<TypeGrowth> types) implements Verdict {
@@ -146,7 +146,7 @@ public sealed interface Verdict {
         record OtherUnit(Unit unit) implements Obstacle {}
 
         /**
-         * Threads that handle no deliveries work for each message too, and nobody has said whose work counts.
+         * Threads that handle no deliveries work for each message too, and the user has not chosen which threads to count.
          *
          * @param pools what they do for all messages, by the name of the threads with {@code #} for numbers
          * @param messages how many these are, at least 1

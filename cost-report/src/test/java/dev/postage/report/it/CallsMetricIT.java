@@ -1,0 +1,87 @@
+package dev.postage.report.it;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.postage.report.cost.Amount;
+import dev.postage.report.cost.MetricId;
+import dev.postage.report.document.Measured;
+import dev.postage.report.document.ReportDocument;
+import dev.postage.report.launch.programs.Till;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The first extra metric on its whole way, from a limit to the agent and back into baselines, reports and flame graphs. */
+final class CallsMetricIT {
+    private static final String TILL = Till.class.getName();
+    private static final String LOOK_UP = "calls(" + TILL + "$Prices#lookUp)";
+    private static final String DISCOUNT = "calls(" + TILL + "$Prices#discount)";
+
+    @TempDir
+    private Path folder;
+
+    @Test
+    void oneMoreCallBreaksItsLimitAndIsShownEverywhere() throws Exception {
+        configure(2);
+        run("bench-code", "--save-baseline", "main").ends(0);
+        assertThat(folder.resolve("baselines/main.txt")).content().contains(LOOK_UP, DISCOUNT);
+
+        configure(3);
+        CommandLineRun grown = run(
+                        "bench-code",
+                        "--baseline=main",
+                        "--limit=*:" + LOOK_UP + "<=+0%",
+                        "--json=cost.json",
+                        "--markdown=cost.md")
+                .ends(3);
+        Measured till = ReportDocument.read(Files.readString(folder.resolve("cost.json")))
+                .measured("till")
+                .orElseThrow();
+        assertThat(till.steady().of(metric(LOOK_UP))).isEqualTo(new Amount(30, 10));
+        assertThat(till.before().orElseThrow().of(metric(LOOK_UP))).isEqualTo(new Amount(20, 10));
+        assertThat(till.steady().of(metric(DISCOUNT))).isEqualTo(new Amount(0, 10));
+        assertThat(grown.out()).contains(LOOK_UP + "<=2", LOOK_UP + "<=+0%", "ListPrices.lookUp");
+        assertThat(folder.resolve("cost.md")).content().contains("Prices#lookUp)", "Prices#discount)");
+
+        run("flame", "till", "--metric", LOOK_UP, "-o", "calls.collapsed").ends(0);
+        assertThat(Files.readAllLines(folder.resolve("calls.collapsed")))
+                .singleElement()
+                .asString()
+                .contains("Till.handle(")
+                .endsWith("Till$ListPrices.lookUp(int) 30");
+    }
+
+    @Test
+    void aMisspeltMethodIsAnErrorAndNotZero() throws Exception {
+        configure(2);
+        CommandLineRun failed = run("bench-code", "--limit=*:calls(" + TILL + "$Prices#lookup)<=0")
+                .ends(1);
+        assertThat(failed.out() + failed.err()).contains("cannot count calls(" + TILL + "$Prices#lookup)", "lookUp");
+    }
+
+    private void configure(int articles) throws IOException {
+        Files.writeString(folder.resolve("postage.yaml"), """
+                schema: 2
+                messages: 10
+                classPath: %s
+                scenarios:
+                  - name: till
+                    main: %s
+                    arguments: ["%d", "{n}"]
+                    delivery: %2$s#handle
+                    limits: [%s<=2]
+                    metrics: %s
+                """.formatted(
+                        Path.of("target/test-classes").toAbsolutePath(), TILL, articles, LOOK_UP, DISCOUNT));
+    }
+
+    private CommandLineRun run(String... arguments) throws IOException {
+        return CommandLineRun.start(folder, arguments);
+    }
+
+    private static MetricId metric(String label) {
+        return MetricId.parse(label).orElseThrow();
+    }
+}
