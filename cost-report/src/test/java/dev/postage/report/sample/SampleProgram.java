@@ -1,9 +1,11 @@
 package dev.postage.report.sample;
 
+import dev.postage.agent.counts.CountedMetric;
 import dev.postage.agent.counts.Coverage;
 import dev.postage.agent.counts.Mark;
 import dev.postage.agent.counts.MethodCounts;
 import dev.postage.agent.counts.MethodName;
+import dev.postage.agent.counts.MetricCount;
 import dev.postage.agent.counts.RawCounts;
 import dev.postage.agent.counts.Snapshot;
 import dev.postage.agent.counts.ThreadCounts;
@@ -13,6 +15,7 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.IntStream;
 
 /** A program whose methods cost a fixed amount at the start, for each delivery, and at the end. */
 public final class SampleProgram {
@@ -23,6 +26,8 @@ public final class SampleProgram {
     private final List<ThreadCounts> otherThreads = new ArrayList<>();
     private final List<Coverage.Uncounted> excluded = new ArrayList<>();
     private final List<Coverage.Uncounted> failed = new ArrayList<>();
+    private final List<CountedMetric> metrics = new ArrayList<>();
+    private final List<long[]> metricsPerDelivery = new ArrayList<>();
     private String thread = "AMQP Connection 127.0.0.1:5672";
     private String type = "byte[]";
     private long vmBytes = 728;
@@ -44,6 +49,13 @@ public final class SampleProgram {
         names.add(new MethodName(className, name, descriptor));
         starts.add(start);
         deliveries.add(perDelivery);
+        return this;
+    }
+
+    /** Adds an extra metric, which the method that was added last counts this often for each delivery. */
+    public SampleProgram metric(String label, long perDelivery) {
+        metrics.add(new CountedMetric(label, ""));
+        metricsPerDelivery.add(new long[] {names.size() - 1, perDelivery});
         return this;
     }
 
@@ -137,7 +149,26 @@ public final class SampleProgram {
     public RawCounts raw(long handled, List<Snapshot> snapshots) {
         Coverage coverage = new Coverage(1024, 14_210, 81, hidden, excluded, failed);
         List<String> deliverers = handled == 0 ? List.of() : List.of(thread);
-        return new RawCounts(fingerprint, handled, coverage, names, List.of(type), snapshots, List.of(), deliverers);
+        return new RawCounts(
+                fingerprint,
+                handled,
+                coverage,
+                names,
+                List.of(type),
+                snapshots,
+                List.of(),
+                deliverers,
+                List.of(),
+                metrics);
+    }
+
+    private List<MetricCount> extra(int method, long handled) {
+        return IntStream.range(0, metrics.size())
+                .filter(metric -> metricsPerDelivery.get(metric)[0] == method)
+                .mapToObj(metric ->
+                        new MetricCount(metric, handled * metricsPerDelivery.get(metric)[1]))
+                .filter(count -> count.value() != 0)
+                .toList();
     }
 
     /** Counters after some deliveries. */
@@ -151,7 +182,7 @@ public final class SampleProgram {
                         starts.get(index)[metric] + handled * deliveries.get(index)[metric];
                 total[metric] += counts[metric];
             }
-            methods.add(new MethodCounts(index, counts[0], counts[1], counts[2]));
+            methods.add(new MethodCounts(index, counts[0], counts[1], counts[2], extra(index, handled)));
         }
         List<ThreadCounts> threads = new ArrayList<>();
         threads.add(new ThreadCounts(
