@@ -4,7 +4,7 @@ import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.PrintStream;
 
-/** Puts text where the person who started the build sees it. Threads: any. */
+/** Prints text so that it shows in the build's console. Thread-safe. */
 final class BuildLog {
     /** Gradle hides what tests print and the messages of their failures, but shows what reaches the process's own output. */
     static final boolean GRADLE = System.getProperty("org.gradle.test.worker") != null;

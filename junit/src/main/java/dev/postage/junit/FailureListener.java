@@ -9,7 +9,7 @@ import org.junit.platform.engine.TestExecutionResult;
 import org.junit.platform.launcher.TestExecutionListener;
 import org.junit.platform.launcher.TestIdentifier;
 
-/** Watches the messages in the measured JVM, and explains the first thing that went wrong. Threads: one. */
+/** Watches the messages in the measured JVM, and explains the first thing that went wrong. Not thread-safe. */
 final class FailureListener implements TestExecutionListener {
     // The test JVM looks for these two in the answer, to decide whether another attempt can help.
     /** Part of the explanation if no message passed. */

@@ -21,7 +21,7 @@ import org.junit.platform.launcher.core.LauncherConfig;
 import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
 import org.junit.platform.launcher.core.LauncherFactory;
 
-/** The program that is measured: one test, run once for each message. */
+/** The main class of the measured JVM. It runs one test, once for each message. */
 public final class MeasuredTest {
     // Frameworks such as Quarkus load the extension in a class loader of their own, so it is told through system
     // properties.

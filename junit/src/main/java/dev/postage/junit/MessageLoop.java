@@ -12,7 +12,7 @@ import org.junit.jupiter.api.extension.ExtensionContext.Namespace;
 import org.junit.jupiter.api.extension.TestTemplateInvocationContext;
 
 /**
- * In the measured JVM, runs the selected invocation of a test once for each message, and skips all others. Threads: one, because
+ * In the measured JVM, runs the selected invocation of a test once for each message, and skips all others. Not thread-safe, because
  * parallel execution is off there.
  */
 final class MessageLoop {

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Finds the baseline entries whose test was renamed, moved or deleted. In doubt, an entry is not obsolete. Threads: one. */
+/** Finds the baseline entries whose test was renamed, moved or deleted. In doubt, an entry is not obsolete. Not thread-safe. */
 final class ObsoleteEntries {
     private final Class<?> anyTest;
     private final SourceClasses sources = new SourceClasses();

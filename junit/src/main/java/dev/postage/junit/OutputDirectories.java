@@ -6,20 +6,20 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Folders of the project whose tests run, which is the current one for every build and IDE. */
+/** Where baselines and results go. Builds and IDEs run tests in the directory of their project. */
 final class OutputDirectories {
     private static final int LONGEST = 80;
 
     private OutputDirectories() {}
 
-    /** Where recorded costs lie, to be committed: beside the tests. */
+    /** The folder of the baselines, next to the tests so that it gets committed. */
     static Path baselines() {
         Path project = Path.of("").toAbsolutePath();
         Path tests = project.resolve(Path.of("src", "test"));
         return Files.isDirectory(tests) ? tests.resolve("postage") : project.resolve("postage");
     }
 
-    /** A name that every file system takes, and that still tells the class: most are their own. */
+    /** A file name that every file system accepts. Most class names stay as they are. */
     static String fileName(String name) {
         if (name.matches("[A-Za-z0-9][A-Za-z0-9._-]{0,99}")) {
             return name;

@@ -11,7 +11,7 @@ import java.util.HexFormat;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** The command {@code postage}, which lies in the jar of this class and is kept as a file from one build to the next. */
+/** Extracts the {@code postage.jar} that this library embeds into a cache, where later builds find it. */
 final class PostageJar {
     private static final String RESOURCE = "/META-INF/postage/postage.jar";
 
@@ -25,8 +25,8 @@ final class PostageJar {
     static Path file(Map<String, String> environment) throws IOException {
         try (InputStream in = PostageJar.class.getResourceAsStream(RESOURCE)) {
             if (in == null) {
-                throw new IOException("no " + RESOURCE + " found on the class path, expected it in postage-junit.jar:"
-                        + " use the jar as it was published");
+                throw new IOException(RESOURCE + " is missing from the class path. Use postage-junit.jar"
+                        + " as it was published, without repackaging it");
             }
             byte[] content = in.readAllBytes();
             Path folder = folder(environment);
@@ -41,7 +41,7 @@ final class PostageJar {
         }
     }
 
-    /** Where Postage keeps what it needs again, else a folder for temporary files. */
+    /** Postage's cache folder; below the temporary folder if the user has no home. */
     private static Path folder(Map<String, String> environment) {
         String named = environment.getOrDefault("POSTAGE_CACHE", "");
         if (!named.isEmpty() && !named.equals("off")) {

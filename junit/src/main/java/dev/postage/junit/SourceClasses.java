@@ -12,7 +12,7 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The classes that the project's source files declare, found by their text at the first question. Threads: one. */
+/** The classes that the project's source files declare. The sources are scanned on first use. Not thread-safe. */
 final class SourceClasses {
     private static final Pattern SOURCE = Pattern.compile(".*\\.(java|kt|groovy|scala)");
     private static final Pattern PACKAGE = Pattern.compile("(?m)^\\s*package\\s+([^\\s;]+)");

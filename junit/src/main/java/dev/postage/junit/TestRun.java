@@ -17,7 +17,7 @@ import org.junit.jupiter.api.extension.ExtensionContext.Store.CloseableResource;
 
 /**
  * What the measured tests of one run have in common. When the run ends, it names the baseline entries that are left without a test,
- * or removes them if baselines are being renewed. Not earlier, because a renamed test may still claim one. Threads: any.
+ * or removes them if baselines are being renewed. Not earlier, because a renamed test may still claim one. Thread-safe.
  */
 final class TestRun implements CloseableResource, AutoCloseable {
     private final List<String> obsolete;

@@ -11,7 +11,7 @@ import java.util.Set;
  * @param folder where it is, and where its tests run
  * @param output where the build writes, such as {@code target}
  * @param testClasses folders of compiled tests
- * @param classPath of its tests: folders and jars
+ * @param classPath the folders and jars that its tests run with
  * @param declared artifact IDs that its build file names
  */
 public record BuiltModule(

@@ -9,25 +9,24 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 
 /**
- * The compiler of a JDK.
+ * Runs a JDK's {@code javac}.
  *
  * @param home folder of the JDK
- * @param directory what names of sources are relative to
+ * @param directory the base of relative source paths
  */
 public record Compiler(Path home, Path directory) {
 
     /**
      * Compiles Java sources into a folder.
      *
-     * @param sources files, and folders with all that is in them
+     * @param sources files, and folders to search recursively
      * @param classPath files and folders
-     * @param of what it is done for, for error messages
+     * @param release the release that the sources are compiled against, for error messages
      * @throws LaunchException when a source is missing, or does not compile
      */
-    public void compile(List<String> sources, List<String> classPath, Path classes, String of, Cleanup cleanup)
+    public void compile(List<String> sources, List<String> classPath, Path classes, String release, Cleanup cleanup)
             throws LaunchException, InterruptedException {
         Path javac = home.resolve("bin").resolve("javac");
         List<String> command = new ArrayList<>(List.of(
@@ -41,12 +40,10 @@ public record Compiler(Path home, Path directory) {
                 String.join(File.pathSeparator, classPath)));
         command.addAll(files(sources));
         ExternalTool.Result result = new ExternalTool(
-                        directory,
-                        Map.of(),
-                        "no compiler found in " + home + ", expected a JDK there: name one with --java")
+                        directory, Map.of(), home + " has no javac. Name a JDK with --java")
                 .run(command, cleanup);
         if (result.exitCode() != 0) {
-            throw new LaunchException("with " + of + " the sources do not compile: "
+            throw new LaunchException("with " + release + " the sources do not compile: "
                     + result.text()
                             .lines()
                             .filter(line -> line.contains("error: "))
@@ -59,19 +56,20 @@ public record Compiler(Path home, Path directory) {
         List<String> files = new ArrayList<>();
         for (String source : sources) {
             Path place = directory.resolve(source);
-            try (Stream<Path> found = Files.walk(place)) {
-                found.filter(Files::isRegularFile)
-                        .filter(file -> file.equals(place) || file.toString().endsWith(".java"))
-                        .map(Path::toString)
-                        .sorted()
-                        .forEach(files::add);
+            if (!Files.exists(place)) {
+                throw new LaunchException(
+                        "--sources " + source + " does not exist. Name a Java file or a folder of them");
+            }
+            try {
+                (Files.isDirectory(place) ? FileTree.files(place, "*.java") : List.of(place))
+                        .forEach(file -> files.add(file.toString()));
             } catch (IOException e) {
-                throw new LaunchException("no sources " + source + " found, expected a Java file or a folder of them");
+                throw new LaunchException("--sources " + source + " cannot be read: " + e.getMessage());
             }
         }
         if (files.isEmpty()) {
-            throw new LaunchException(
-                    "no Java file found in " + String.join(", ", sources) + ", expected the program's sources");
+            throw new LaunchException("there is no Java file in " + String.join(", ", sources)
+                    + ". Give --sources the program's sources");
         }
         return files;
     }

@@ -10,11 +10,11 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * A program of the user's that helps to build another: Maven, Gradle, Git, a compiler, a shell.
+ * Runs one of the user's own tools, such as Maven, Gradle, Git, javac or a shell.
  *
  * @param directory where it runs
- * @param variables of its environment, beside those that the command has
- * @param missing what is to be said when it cannot be started
+ * @param variables added to the environment that it inherits
+ * @param missing the error message if it cannot be started
  */
 public record ExternalTool(Path directory, Map<String, String> variables, String missing) {
 
@@ -23,10 +23,10 @@ public record ExternalTool(Path directory, Map<String, String> variables, String
     }
 
     /**
-     * How it ended.
+     * The exit code and output of a tool.
      *
-     * @param exitCode 0 when all went well
-     * @param text all that it printed
+     * @param exitCode 0 on success
+     * @param text standard output and standard error together
      */
     public record Result(int exitCode, String text) {
         private static final int SUMMARY_LINES = 3;
@@ -45,7 +45,7 @@ public record ExternalTool(Path directory, Map<String, String> variables, String
     /**
      * Runs it to its end, without input.
      *
-     * @throws LaunchException when it cannot be started, or was cut off
+     * @throws LaunchException if it cannot be started, or its output cannot be read
      */
     public Result run(List<String> command, Cleanup cleanup) throws LaunchException, InterruptedException {
         try (Cleanup.Held<Process> held = cleanup.hold(() -> started(command), Process::destroy)) {
@@ -54,7 +54,7 @@ public record ExternalTool(Path directory, Map<String, String> variables, String
             String text = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
             return new Result(process.waitFor(), text);
         } catch (IOException e) {
-            throw new LaunchException(command.get(0) + " was cut off: " + e.getMessage());
+            throw new LaunchException(command.get(0) + " ended unexpectedly: " + e.getMessage());
         }
     }
 

@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The Maven that a person's builds use, with its settings, mirrors and local repository.
+ * The user's Maven, with its settings, mirrors and local repository.
  *
  * @param command starts it
  * @param directory where it runs
@@ -72,31 +72,31 @@ public record Maven(List<String> command, Path directory) {
     }
 
     /** Whether the output says that the repositories answered, but lack a file. */
-    static boolean lacksFile(String said) {
-        return MISSING.matcher(said).find() && !UNREACHED.matcher(said).find();
+    static boolean lacksFile(String output) {
+        return MISSING.matcher(output).find() && !UNREACHED.matcher(output).find();
     }
 
-    /** One sentence of the many that Maven says. */
-    static String reason(String wanted, String said) {
-        Matcher unreached = UNREACHED.matcher(said);
+    /** Condenses Maven's output into one sentence on why a file is not available. */
+    static String reason(String wanted, String output) {
+        Matcher unreached = UNREACHED.matcher(output);
         if (unreached.find()) {
             return wanted + " cannot be had, because the repository '" + unreached.group(1) + "' (" + unreached.group(2)
                     + ") does not answer: " + unreached.group(3).replaceAll(" -> \\[Help.*", "");
         }
-        if (lacksFile(said)) {
+        if (lacksFile(output)) {
             return "no " + wanted + " found in the repositories of your Maven. Check the version; if the library has"
                     + " moved, write the release as GROUP:ARTIFACT:VERSION";
         }
-        return wanted + " cannot be had: " + firstError(said);
+        return wanted + " cannot be had: " + firstError(output);
     }
 
-    static String firstError(String said) {
-        return errors(said).findFirst().orElse(said.strip());
+    static String firstError(String output) {
+        return errors(output).findFirst().orElse(output.strip());
     }
 
     /** The error lines of its output, without their prefix. */
-    static Stream<String> errors(String said) {
-        return said.lines()
+    static Stream<String> errors(String output) {
+        return output.lines()
                 .map(line -> line.replaceAll("\u001b\\[[0-9;]*m", ""))
                 .filter(line -> line.startsWith(ERROR))
                 .map(line -> line.substring(ERROR.length())

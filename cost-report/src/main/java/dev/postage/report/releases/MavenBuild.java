@@ -50,7 +50,7 @@ record MavenBuild(Maven maven, Cleanup cleanup) implements Build {
             throw new LaunchException(name + " does not build: " + errors(result));
         }
         List<BuiltModule> modules = new ArrayList<>();
-        for (Path file : files(maven.directory(), Pattern.quote(CLASS_PATH))) {
+        for (Path file : FileTree.files(maven.directory(), CLASS_PATH)) {
             modules.add(module(file.getParent()));
         }
         return modules;
@@ -91,7 +91,7 @@ record MavenBuild(Maven maven, Cleanup cleanup) implements Build {
                 cleanup);
         List<Outcome> outcomes = new ArrayList<>();
         for (BuiltModule module : modules) {
-            for (Path report : files(module.output(), "TEST-.*\\.xml")) {
+            for (Path report : FileTree.files(module.output(), "TEST-*.xml")) {
                 XmlFile.root(report).stream()
                         .flatMap(suite -> XmlFile.children(suite, "testcase").stream())
                         .forEach(test -> outcomes.add(outcome(module, test)));
@@ -118,17 +118,6 @@ record MavenBuild(Maven maven, Cleanup cleanup) implements Build {
                 .filter(part -> !part.isEmpty())
                 .collect(Collectors.joining(": "));
         return new Outcome(module.folder(), test.getAttribute("classname"), test.getAttribute("name"), status, message);
-    }
-
-    private static List<Path> files(Path folder, String pattern) throws IOException {
-        if (!Files.isDirectory(folder)) {
-            return List.of();
-        }
-        try (Stream<Path> files = Files.walk(folder)) {
-            return files.filter(file -> file.getFileName().toString().matches(pattern))
-                    .sorted()
-                    .toList();
-        }
     }
 
     /** A wrapper that cannot download Maven prints no line in Maven's format. */

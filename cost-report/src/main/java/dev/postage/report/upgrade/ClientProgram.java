@@ -7,22 +7,23 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * A program that is measured with releases of a library. <code>{version}</code> stands for the release in all its words.
+ * A program that uses a library and is measured with several of its releases. <code>{version}</code> in its arguments, sources
+ * and preparation is replaced by the release.
  *
- * @param library that changes
- * @param plan the program without it
+ * @param library the library whose release changes
+ * @param plan how the program runs, without the library on its class path
  * @param sources files and folders with sources of the program, compiled for each release
- * @param preparation what a shell runs before each release is measured, such as a generator of code for it
+ * @param preparation a shell command that runs before each release is measured, such as a code generator
  */
 public record ClientProgram(Library library, ScenarioPlan plan, List<String> sources, Optional<String> preparation) {
-    /** Stands for the release. */
+    /** The placeholder for the release. */
     public static final String VERSION = "{version}";
 
     public ClientProgram {
         sources = List.copyOf(sources);
     }
 
-    /** The same with the release in all words. */
+    /** The same program with the placeholder replaced. */
     ClientProgram with(String version) {
         return new ClientProgram(
                 library,

@@ -8,6 +8,7 @@ import dev.postage.report.launch.Cleanup;
 import dev.postage.report.launch.LaunchException;
 import dev.postage.report.releases.Build;
 import dev.postage.report.releases.BuiltModule;
+import dev.postage.report.releases.FileTree;
 import dev.postage.report.releases.Jar;
 import dev.postage.report.releases.WorkingCopy;
 import dev.postage.report.verdict.ScopedLimit;
@@ -42,7 +43,7 @@ public final class CommitComparison {
      * Builds and measures both.
      *
      * @param base names the commit
-     * @param limits besides those of the scenarios
+     * @param limits in addition to those of the scenarios
      * @param setupHelp a command that explains how to write a first scenario
      * @throws LaunchException if one of them does not build, or if there is nothing to measure
      * @throws ConfigurationException if a {@code postage.yaml} is invalid
@@ -55,20 +56,20 @@ public final class CommitComparison {
         ProjectTests tests = new ProjectTests(base, folder.resolve("tests"));
         try {
             List<Jar> jars;
-            try (Cleanup.Held<Path> place = checkedOut(before)) {
-                Build build = build(base, place.value());
+            try (Cleanup.Held<Path> checkout = checkedOut(before)) {
+                Build build = build(base, checkout.value());
                 List<BuiltModule> modules = compiled(build, base);
-                scenarios.record(modules);
-                tests.record(build, modules);
-                jars = libraries(modules, place.value());
+                scenarios.measureBase(modules);
+                tests.measureBase(build, modules);
+                jars = libraries(modules, checkout.value());
             }
-            try (Cleanup.Held<Path> place = checkedOut(now)) {
-                Build build = build(NOW, place.value());
+            try (Cleanup.Held<Path> checkout = checkedOut(now)) {
+                Build build = build(NOW, checkout.value());
                 List<BuiltModule> modules = compiled(build, NOW);
-                Map<String, ReportDocument> all = new LinkedHashMap<>(scenarios.compared(modules));
-                all.putAll(tests.compared(build, modules));
+                Map<String, ReportDocument> all = new LinkedHashMap<>(scenarios.compare(modules));
+                all.putAll(tests.compare(build, modules));
                 requireSome(all, tests.notes(), setupHelp);
-                JarChanges changes = new JarChanges(jars, libraries(modules, place.value()));
+                JarChanges changes = new JarChanges(jars, libraries(modules, checkout.value()));
                 return ReportDocument.merged(all)
                         .of(new Upgrade(
                                 changes.list(artifact -> modules.stream()
@@ -98,11 +99,11 @@ public final class CommitComparison {
         return repository.checkOut(commit, folder.resolve("project"));
     }
 
-    private Build build(String name, Path place) throws LaunchException, IOException, InterruptedException {
+    private Build build(String name, Path checkout) throws LaunchException, IOException, InterruptedException {
         Path scratch = folder.resolve("build");
         FileTree.delete(scratch);
         return Build.in(
-                        place.resolve(repository.prefix()),
+                        checkout.resolve(repository.prefix()),
                         repository.directory(),
                         Files.createDirectory(scratch),
                         cleanup)

@@ -1,6 +1,7 @@
 package dev.postage.report.upgrade;
 
 import dev.postage.report.releases.BuiltModule;
+import dev.postage.report.releases.FileTree;
 import dev.postage.report.releases.Jar;
 import java.io.File;
 import java.io.IOException;
@@ -28,7 +29,7 @@ final class CostTestFinder {
         try (ClassDeclarations classes =
                 new ClassDeclarations(module.classPath().stream().map(Jar::file).toList())) {
             for (Path folder : module.testClasses()) {
-                for (Path file : FileTree.files(folder, CLASS)) {
+                for (Path file : FileTree.files(folder, "*" + CLASS)) {
                     String path = folder.relativize(file).toString().replace(File.separatorChar, '/');
                     classes.read(path.substring(0, path.length() - CLASS.length()))
                             .filter(ClassDeclarations.Type::standalone)

@@ -1,6 +1,7 @@
 package dev.postage.report.upgrade;
 
 import dev.postage.report.jvm.JavaArguments;
+import dev.postage.report.releases.FileTree;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -8,12 +9,11 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 
-/** Finds classes of a program that a generator has made for one release of the library, and that stay as they are with another. */
+/** Warns about classes that a code generator made for one release of the library, and that stay the same for the other. */
 final class GeneratedCode {
-    /** What generated classes name, by the group of the library that they are made for. */
-    private static final Map<String, String> SIGNS = Map.of(
+    /** A class that generated code refers to, by the library's group ID. */
+    private static final Map<String, String> MARKERS = Map.of(
             "com.google.protobuf", "com/google/protobuf/GeneratedMessage",
             "io.grpc", "io/grpc/stub/annotations/GrpcGenerated",
             "org.apache.avro", "org/apache/avro/specific/SpecificRecordBase",
@@ -21,42 +21,34 @@ final class GeneratedCode {
 
     private GeneratedCode() {}
 
-    /** One sentence where there are some and nothing makes them anew. */
-    static List<String> notes(ClientProgram user) {
-        String sign = SIGNS.get(user.library().group());
-        if (sign == null || user.preparation().isPresent()) {
+    /** One sentence if there are such classes and no {@code --prepare} regenerates them; otherwise none. */
+    static List<String> notes(ClientProgram program) {
+        String marker = MARKERS.get(program.library().group());
+        if (marker == null || program.preparation().isPresent()) {
             return List.of();
         }
-        Path directory = user.plan().program().directory();
-        return new JavaArguments(user.plan().program().words())
+        Path directory = program.plan().program().directory();
+        return new JavaArguments(program.plan().program().words())
                 .classPath().stream()
                         .map(directory::resolve)
-                        .filter(Files::isDirectory)
-                        .flatMap(folder -> find(folder, sign).stream())
+                        .flatMap(folder -> find(folder, marker).stream())
                         .findFirst()
                         .map(file -> List.of(directory.relativize(file) + " was generated for one release of "
-                                + user.library().group()
+                                + program.library().group()
                                 + " and is the same on both sides: --prepare generates it for each."))
                         .orElse(List.of());
     }
 
-    private static Optional<Path> find(Path folder, String sign) {
-        try (Stream<Path> files = Files.walk(folder)) {
-            return files.filter(file -> file.toString().endsWith(".class"))
-                    .filter(file -> names(file, sign))
-                    .sorted()
-                    .findFirst();
-        } catch (IOException unreadable) {
-            // what cannot be read does not run either, and that is told by who runs it
-            return Optional.empty();
-        }
-    }
-
-    private static boolean names(Path file, String sign) {
+    private static Optional<Path> find(Path folder, String marker) {
         try {
-            return new String(Files.readAllBytes(file), StandardCharsets.ISO_8859_1).contains(sign);
+            for (Path file : FileTree.files(folder, "*.class")) {
+                if (Files.readString(file, StandardCharsets.ISO_8859_1).contains(marker)) {
+                    return Optional.of(file);
+                }
+            }
         } catch (IOException unreadable) {
-            return false;
+            // the program cannot load these classes either, and its run reports that
         }
+        return Optional.empty();
     }
 }

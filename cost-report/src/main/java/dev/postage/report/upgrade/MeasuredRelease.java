@@ -6,13 +6,13 @@ import dev.postage.report.releases.Jar;
 import java.util.List;
 
 /**
- * A release with which a program was measured.
+ * A release of a library, and what the program cost with it.
  *
  * @param version of the library
- * @param jars it brings
+ * @param jars the library and its dependencies
  * @param plan how the program ran with them
  * @param cost of a message
- * @param printed what the program said, each line once
+ * @param printed the distinct lines of the program's output
  */
 public record MeasuredRelease(String version, List<Jar> jars, ScenarioPlan plan, Cost cost, List<String> printed) {
 

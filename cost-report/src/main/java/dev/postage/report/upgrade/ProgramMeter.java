@@ -8,11 +8,11 @@ import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.List;
 
-/** Measures one program as its user has asked for: in which JVM, at which numbers of messages, for how long. */
+/** Measures a program with the JVM, numbers of messages and time limit that the user chose. */
 public interface ProgramMeter {
 
     /**
-     * Measures without a limit.
+     * Measures without checking any limit.
      *
      * @param printed gets what the program prints
      * @throws LaunchException when nothing can be measured; a program that fails is a result

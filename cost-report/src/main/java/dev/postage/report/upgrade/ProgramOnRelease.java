@@ -16,7 +16,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** A program on the jars of a release, before its own classes: what a fat jar holds of the library must not win. */
+/** Puts the jars of a release on a program's class path. They come first, so that a copy of the library in a fat jar does not win. */
 final class ProgramOnRelease {
     private final ScenarioPlan plan;
     private final JavaArguments java;
@@ -29,9 +29,9 @@ final class ProgramOnRelease {
     }
 
     /**
-     * All that it needs, jars first.
+     * The whole class path.
      *
-     * @throws LaunchException when another release of one of the jars is there already
+     * @throws LaunchException if the program's own class path has another release of one of the jars
      */
     List<String> classPath() throws LaunchException {
         Set<String> brought = jars.stream().map(Jar::artifact).collect(Collectors.toSet());
@@ -50,16 +50,17 @@ final class ProgramOnRelease {
     }
 
     /**
-     * How it is run.
+     * The plan that runs the program with a class path.
      *
      * @param classPath files and folders
-     * @throws LaunchException when it is no class
+     * @throws LaunchException if the program is not started by its main class
      */
     ScenarioPlan on(List<String> classPath) throws LaunchException {
         String main = java.mainClass()
-                .orElseThrow(() -> new LaunchException("no main class found behind '--', expected the program's own"
-                        + " classes, as in: -cp target/classes com.example.Main {n}; of a jar that is started by itself"
-                        + " no other library can take the place"));
+                .orElseThrow(
+                        () -> new LaunchException("the library cannot be replaced in a program that has no main class"
+                                + " on its command line. After '--', give the program's own classes, as in:"
+                                + " -cp target/classes com.example.Main {n}"));
         List<String> words = new ArrayList<>(java.otherOptions());
         words.addAll(List.of("-cp", String.join(File.pathSeparator, classPath), main));
         words.addAll(java.arguments());
@@ -67,7 +68,7 @@ final class ProgramOnRelease {
         return plan.running(new Program(words, program.directory(), program.inputs()));
     }
 
-    /** The entries with the jars of a folder in the place of its wildcard. */
+    /** Replaces each wildcard with the jars of its folder. */
     private List<String> expanded(List<String> classPath) throws LaunchException {
         List<String> entries = new ArrayList<>();
         for (String entry : classPath) {

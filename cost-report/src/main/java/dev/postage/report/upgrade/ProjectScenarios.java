@@ -25,17 +25,17 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** The configured scenarios of a project, held against what they cost at an earlier commit. Threads: one. */
+/** Compares the scenarios of a project's {@code postage.yaml} files with their cost at an earlier commit. Not thread-safe. */
 final class ProjectScenarios {
     private final String before;
     private final ScenarioMeter meter;
     private final List<ScopedLimit> limits;
-    private final Map<String, BaselineFile> recorded = new LinkedHashMap<>();
+    private final Map<String, BaselineFile> baselines = new LinkedHashMap<>();
     private final List<String> notes = new ArrayList<>();
 
     /**
-     * @param before what the earlier commit is called
-     * @param limits besides those of the scenarios
+     * @param before the name of the earlier commit
+     * @param limits in addition to those of the scenarios
      */
     ProjectScenarios(String before, ScenarioMeter meter, List<ScopedLimit> limits) {
         this.before = before;
@@ -43,16 +43,16 @@ final class ProjectScenarios {
         this.limits = limits;
     }
 
-    /** Sentences on scenarios that cannot be held against anything. */
+    /** Sentences about scenarios that have nothing to be compared with. */
     List<String> notes() {
         return notes;
     }
 
     /** Measures the earlier commit. */
-    void record(List<BuiltModule> modules) throws LaunchException, ConfigurationException, InterruptedException {
+    void measureBase(List<BuiltModule> modules) throws LaunchException, ConfigurationException, InterruptedException {
         for (BuiltModule module : modules) {
             if (Files.isRegularFile(file(module))) {
-                recorded.put(module.name(), BaselineFile.of(before, costs(module)));
+                baselines.put(module.name(), BaselineFile.of(before, costs(module)));
             }
         }
     }
@@ -70,7 +70,7 @@ final class ProjectScenarios {
     }
 
     /** Measures the later commit: one report for each module that has scenarios. */
-    Map<String, ReportDocument> compared(List<BuiltModule> modules)
+    Map<String, ReportDocument> compare(List<BuiltModule> modules)
             throws LaunchException, ConfigurationException, InterruptedException {
         Map<String, ReportDocument> all = new LinkedHashMap<>();
         for (BuiltModule module : modules) {
@@ -84,25 +84,25 @@ final class ProjectScenarios {
                 all.put(module.label("scenarios"), ReportDocument.of(new Report(results, false)));
             }
         }
-        requireFitting(all.values().stream()
+        requireMatchingLimits(all.values().stream()
                 .flatMap(report -> report.scenarios().stream())
                 .map(ReportDocument.Entry::name)
                 .toList());
         return all;
     }
 
-    private void requireFitting(List<String> names) throws LaunchException {
+    private void requireMatchingLimits(List<String> names) throws LaunchException {
         for (ScopedLimit limit : limits) {
             if (limit.fitsNone(names)) {
-                throw new LaunchException("a --limit fits no scenario of a postage.yaml, expected a pattern for one of "
-                        + String.join(", ", names) + "; tests say their limits themselves");
+                throw new LaunchException("a --limit matches no scenario of a postage.yaml. The scenarios are "
+                        + String.join(", ", names) + "; tests set their limits in @MessageCost");
             }
         }
     }
 
     private Judged judged(Cost cost, BuiltModule module, Configuration configuration) {
         String name = cost.scenario().name();
-        Optional<BaselineFile> baseline = Optional.ofNullable(recorded.get(module.name()))
+        Optional<BaselineFile> baseline = Optional.ofNullable(baselines.get(module.name()))
                 .filter(file -> file.scenarios().containsKey(name));
         List<Limit> configured = configuration.scenarios().stream()
                 .filter(scenario -> scenario.name().equals(name))

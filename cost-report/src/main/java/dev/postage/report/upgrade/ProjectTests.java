@@ -6,6 +6,7 @@ import dev.postage.report.document.ReportDocument;
 import dev.postage.report.launch.LaunchException;
 import dev.postage.report.releases.Build;
 import dev.postage.report.releases.BuiltModule;
+import dev.postage.report.releases.FileTree;
 import dev.postage.report.releases.TestResults;
 import dev.postage.report.verdict.Failed;
 import dev.postage.report.verdict.Report;
@@ -30,8 +31,8 @@ final class ProjectTests {
     private final List<String> notes = new ArrayList<>();
 
     /**
-     * @param before what the earlier commit is called
-     * @param kept a folder for the baselines that are recorded there
+     * @param before the name of the earlier commit
+     * @param kept a folder for the baselines that are saved at that commit
      */
     ProjectTests(String before, Path kept) {
         this.before = before;
@@ -44,7 +45,7 @@ final class ProjectTests {
     }
 
     /** Measures the earlier commit. Committed baselines are ignored, since they may be from any machine and time. */
-    void record(Build build, List<BuiltModule> modules) throws IOException, LaunchException, InterruptedException {
+    void measureBase(Build build, List<BuiltModule> modules) throws IOException, LaunchException, InterruptedException {
         Map<BuiltModule, List<CostTest>> tests = find(modules);
         if (tests.isEmpty()) {
             return;
@@ -63,7 +64,7 @@ final class ProjectTests {
     }
 
     /** Measures the later commit: one report for each invocation of a test that was not skipped. */
-    Map<String, ReportDocument> compared(Build build, List<BuiltModule> modules)
+    Map<String, ReportDocument> compare(Build build, List<BuiltModule> modules)
             throws IOException, DocumentException, LaunchException, InterruptedException {
         Map<BuiltModule, List<CostTest>> tests = find(modules);
         if (tests.isEmpty()) {
@@ -80,13 +81,13 @@ final class ProjectTests {
         TestResults run = build.test(modules, classes(tests), "compare");
         Map<String, ReportDocument> all = new LinkedHashMap<>();
         for (Map.Entry<BuiltModule, List<CostTest>> entry : tests.entrySet()) {
-            audited(entry.getKey(), entry.getValue(), run)
+            checkedResults(entry.getKey(), entry.getValue(), run)
                     .forEach((name, result) -> all.put(entry.getKey().label(name), result));
         }
         return all;
     }
 
-    private Map<String, ReportDocument> audited(BuiltModule module, List<CostTest> tests, TestResults run)
+    private Map<String, ReportDocument> checkedResults(BuiltModule module, List<CostTest> tests, TestResults run)
             throws IOException, DocumentException {
         Map<String, ReportDocument> results = results(module);
         results.values().stream()
@@ -96,7 +97,7 @@ final class ProjectTests {
                 .map(Measured::name)
                 .forEach(name -> notes.add(
                         name + " was not measured with " + before + ": there is nothing to compare it with."));
-        MissingResultCheck audit = new MissingResultCheck(
+        MissingResultCheck check = new MissingResultCheck(
                 List.copyOf(results.values()),
                 run.outcomes().stream()
                         .filter(outcome -> outcome.module().equals(module.folder()))
@@ -104,8 +105,8 @@ final class ProjectTests {
                 run.breakdown());
         for (CostTest test : tests) {
             // an overload may have a result under the same name
-            audit.failure(test).ifPresent(failure -> results.put(test.name() + " ", report(failure)));
-            audit.note(test).ifPresent(notes::add);
+            check.failure(test).ifPresent(failure -> results.put(test.name() + " ", report(failure)));
+            check.note(test).ifPresent(notes::add);
         }
         return results;
     }
@@ -114,13 +115,13 @@ final class ProjectTests {
     private Map<String, ReportDocument> results(BuiltModule module) throws IOException, DocumentException {
         Map<String, ReportDocument> results = new TreeMap<>();
         for (Path folder : resultFolders(module)) {
-            for (Path file : FileTree.files(folder, ".json")) {
+            for (Path file : FileTree.files(folder, "*.json")) {
                 ReportDocument result = ReportDocument.read(Files.readString(file));
                 if (result.scenarios().size() == 1) {
                     results.put(result.scenarios().get(0).name(), result.against(before));
                 }
             }
-            for (Path file : FileTree.files(folder, ".failed")) {
+            for (Path file : FileTree.files(folder, "*.failed")) {
                 List<String> lines = Files.readString(file).strip().lines().toList();
                 if (lines.size() > 1 && lines.get(lines.size() - 1).startsWith(TEST_NAME)) {
                     String name = lines.get(lines.size() - 1).substring(TEST_NAME.length());

@@ -14,24 +14,24 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What an upgrade costs.
+ * The comparison of two releases of a library. The default limits are today's, because both sides are measured now.
  *
  * @param before the earlier release
  * @param after the later one
- * @param document the later cost, held against the earlier one
+ * @param document the later cost, with the earlier one as its baseline
  */
 public record ReleaseComparison(MeasuredRelease before, MeasuredRelease after, ReportDocument document) {
 
     /**
      * Measures both.
      *
-     * @param limits on the later one; without any those of a comparison with a baseline
-     * @throws LaunchException when a release cannot be had or measured
+     * @param limits on the later release, in addition to the default limits
+     * @throws LaunchException when a release cannot be downloaded or measured
      */
     public static ReleaseComparison of(
             ReleaseMeasurements releases, String before, String after, List<ScopedLimit> limits)
             throws LaunchException, InterruptedException {
-        // a release that is not there is told before the other one has been measured
+        // report a missing release before spending time on the other one
         releases.jars(before);
         releases.jars(after);
         MeasuredRelease old = releases.release(before);
@@ -42,7 +42,7 @@ public record ReleaseComparison(MeasuredRelease before, MeasuredRelease after, R
         List<String> notes = new ArrayList<>(changes.notes());
         variants(new Version(releases.version(before)), new Version(releases.version(after)))
                 .ifPresent(notes::add);
-        notes.addAll(GeneratedCode.notes(releases.user()));
+        notes.addAll(GeneratedCode.notes(releases.program()));
         notes.addAll(new UpgradeWarnings(old, present).sentences());
         // the library comes first on the class path, under its new name if it was relocated
         List<String> named =

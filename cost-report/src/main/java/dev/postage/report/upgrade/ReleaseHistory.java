@@ -13,14 +13,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** What a message cost with several releases of a library, each beside the one before. */
+/** Measures several releases of a library, and compares each with the one before. */
 public final class ReleaseHistory {
     private ReleaseHistory() {}
 
     /**
-     * Measures them all. One that cannot be had or measured is a result too, and so is what is there when this is interrupted.
+     * Measures them all. A release that fails is listed as failed. An interrupt ends the list early.
      *
-     * @param versions in ascending order; scenarios are called by them
+     * @param versions in ascending order; they become the names of the scenarios
      */
     public static ReportDocument of(ReleaseMeasurements releases, List<String> versions) throws InterruptedException {
         List<ScenarioResult> results = new ArrayList<>();
@@ -28,7 +28,7 @@ public final class ReleaseHistory {
         for (String version : versions) {
             try {
                 MeasuredRelease release = releases.release(version);
-                results.add(beside(before, release));
+                results.add(compared(before, release));
                 before = Optional.of(release);
             } catch (LaunchException e) {
                 results.add(new Failed(version, e.getMessage()));
@@ -43,8 +43,8 @@ public final class ReleaseHistory {
         return ReportDocument.of(new Report(results, false));
     }
 
-    /** No limit is meant here: that a release costs more is no fault of who looks at it. */
-    private static Judged beside(Optional<MeasuredRelease> before, MeasuredRelease release) {
+    /** A history only informs, so it has no limits and every release passes. */
+    private static Judged compared(Optional<MeasuredRelease> before, MeasuredRelease release) {
         Optional<Baseline> earlier =
                 before.map(known -> new Baseline.Present(known.version(), Recorded.of(known.cost())));
         return new Judged(release.cost(), earlier, Optional.empty(), List.of(), List.of(), new Verdict.Pass());

@@ -25,9 +25,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Measures one program with releases of a library, each once. Threads: one. */
+/** Measures one program with releases of a library, and remembers the results. Not thread-safe. */
 public final class ReleaseMeasurements {
-    private final ClientProgram user;
+    private final ClientProgram program;
     private final Repositories repositories;
     private final ProgramMeter meter;
     private final Path folder;
@@ -35,10 +35,10 @@ public final class ReleaseMeasurements {
     private final Map<String, List<Jar>> resolved = new HashMap<>();
     private final Map<String, MeasuredRelease> measured = new HashMap<>();
 
-    /** @param folder for classes that are compiled */
+    /** @param folder for the compiled classes */
     public ReleaseMeasurements(
-            ClientProgram user, Repositories repositories, ProgramMeter meter, Path folder, Cleanup cleanup) {
-        this.user = user;
+            ClientProgram program, Repositories repositories, ProgramMeter meter, Path folder, Cleanup cleanup) {
+        this.program = program;
         this.repositories = repositories;
         this.meter = meter;
         this.folder = folder;
@@ -46,11 +46,11 @@ public final class ReleaseMeasurements {
     }
 
     Library library() {
-        return user.library();
+        return program.library();
     }
 
-    ClientProgram user() {
-        return user;
+    ClientProgram program() {
+        return program;
     }
 
     /** The version in the name of a release, see {@link Dependency#release}. */
@@ -76,7 +76,7 @@ public final class ReleaseMeasurements {
     }
 
     /**
-     * What a release brings, so that one that is not there is told before another has been measured.
+     * The jars of a release and its dependencies.
      *
      * @throws LaunchException as {@link Repositories#jars}
      */
@@ -90,7 +90,7 @@ public final class ReleaseMeasurements {
     /**
      * What a message costs with a release.
      *
-     * @throws LaunchException when it cannot be had, and when the program cannot be measured with it
+     * @throws LaunchException if it cannot be downloaded, or the program cannot be measured with it
      */
     public MeasuredRelease release(String version) throws LaunchException, InterruptedException {
         if (!measured.containsKey(version)) {
@@ -101,7 +101,7 @@ public final class ReleaseMeasurements {
 
     private MeasuredRelease measure(String version) throws LaunchException, InterruptedException {
         List<Jar> jars = jars(version);
-        ScenarioPlan plan = plan(user.with(version(version)), jars, version);
+        ScenarioPlan plan = plan(program.with(version(version)), jars, version);
         ByteArrayOutputStream printed = new ByteArrayOutputStream();
         ScenarioResult result = meter.measure(plan, new PrintStream(printed, true, StandardCharsets.UTF_8));
         if (!(result instanceof Judged judged)) {
@@ -119,8 +119,8 @@ public final class ReleaseMeasurements {
     private ScenarioPlan plan(ClientProgram filled, List<Jar> jars, String version)
             throws LaunchException, InterruptedException {
         prepare(version);
-        ProgramOnRelease program = new ProgramOnRelease(filled.plan(), jars);
-        List<String> classPath = new ArrayList<>(program.classPath());
+        ProgramOnRelease onRelease = new ProgramOnRelease(filled.plan(), jars);
+        List<String> classPath = new ArrayList<>(onRelease.classPath());
         if (!filled.sources().isEmpty()) {
             Path classes = classes(version);
             new Compiler(meter.javaHome(), filled.plan().program().directory())
@@ -128,22 +128,22 @@ public final class ReleaseMeasurements {
             // before what an earlier build may have left among the program's own classes
             classPath.add(jars.size(), classes.toString());
         }
-        return program.on(classPath);
+        return onRelease.on(classPath);
     }
 
     /**
-     * Runs what the user wants to be run before a release is measured. Whoever runs one again has to do this again: what another one
-     * has left behind may be in its place.
+     * Runs the user's preparation command for a release. Call it again before each later run of that release, because the
+     * preparation for another one may have overwritten its output.
      */
     public void prepare(String version) throws LaunchException, InterruptedException {
-        Optional<String> asked = user.with(version(version)).preparation();
+        Optional<String> asked = program.with(version(version)).preparation();
         if (asked.isEmpty()) {
             return;
         }
         String command = asked.get();
-        Path directory = user.plan().program().directory();
+        Path directory = program.plan().program().directory();
         ExternalTool.Result result = new ExternalTool(
-                        directory, Map.of(), "no sh found, expected a shell for --prepare")
+                        directory, Map.of(), "--prepare needs sh, which is not on the PATH")
                 .run(List.of("sh", "-c", command), cleanup);
         if (result.exitCode() != 0) {
             throw new LaunchException("for " + named(version) + " '" + command + "' ended with exit code "
@@ -152,8 +152,8 @@ public final class ReleaseMeasurements {
     }
 
     /**
-     * The folder's name has the same length for each release, and the end that builds give it, so that programs which look at their
-     * class path do the same.
+     * The folder's name has the same length for each release, and ends as in a build, so that a program which inspects its
+     * class path does the same work.
      */
     private Path classes(String version) throws LaunchException {
         try {

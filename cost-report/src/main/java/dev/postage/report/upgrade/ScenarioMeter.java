@@ -6,12 +6,12 @@ import dev.postage.report.launch.LaunchException;
 import dev.postage.report.verdict.Report;
 import java.util.List;
 
-/** Measures configured scenarios as its user has asked for. */
+/** Measures scenarios of a {@code postage.yaml} with the options that the user chose. */
 @FunctionalInterface
 public interface ScenarioMeter {
 
     /**
-     * Measures without a limit.
+     * Measures without checking any limit.
      *
      * @throws LaunchException when nothing can be measured; a program that fails is a result
      */

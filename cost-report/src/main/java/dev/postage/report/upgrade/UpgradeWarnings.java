@@ -1,15 +1,15 @@
 package dev.postage.report.upgrade;
 
 import dev.postage.report.cost.Cost;
-import dev.postage.report.cost.Metric;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** What may make a program do other work with another release, or hide why it is slower. */
+/** Warns that a program may do different work with two releases, or that counts cannot explain a slowdown. */
 final class UpgradeWarnings {
     private static final int LONGEST = 200;
 
@@ -21,20 +21,20 @@ final class UpgradeWarnings {
         this.after = after;
     }
 
-    /** Sentences, none where there is nothing to say. */
+    /** One sentence for each warning. */
     List<String> sentences() {
         List<String> all = new ArrayList<>();
         List<String> more = without(after.printed(), before.printed());
         List<String> less = without(before.printed(), after.printed());
         if (!more.isEmpty() || !less.isEmpty()) {
-            all.add("The program does not print the same with both, so that it may do other work: "
+            all.add("The program's output differs, so it may do different work: "
                     + Stream.of(quoted(less, before), quoted(more, after))
                             .filter(text -> !text.isEmpty())
                             .collect(Collectors.joining(", "))
                     + ".");
         }
-        thrown(after, before).ifSome(all);
-        thrown(before, after).ifSome(all);
+        exceptionsOnlyWith(after, before).ifPresent(all::add);
+        exceptionsOnlyWith(before, after).ifPresent(all::add);
         if (!grew(before.cost(), after.cost())) {
             all.add(
                     "No count has grown. If the new release is slower anyway, its threads probably wait or contend, which"
@@ -58,20 +58,14 @@ final class UpgradeWarnings {
                 + release.version();
     }
 
-    /** Exceptions that only one of them makes for each message. */
-    private static Thrown thrown(MeasuredRelease one, MeasuredRelease other) {
+    /** Names the exceptions that messages create with one release but not with the other. */
+    private static Optional<String> exceptionsOnlyWith(MeasuredRelease one, MeasuredRelease other) {
         Set<String> types = exceptions(one);
         types.removeAll(exceptions(other));
-        return new Thrown(one.version(), types);
-    }
-
-    private record Thrown(String version, Set<String> types) {
-        void ifSome(List<String> sentences) {
-            if (!types.isEmpty()) {
-                sentences.add("Made for messages with " + version + " alone, so that it may do other work: "
-                        + String.join(", ", types) + ".");
-            }
-        }
+        return types.isEmpty()
+                ? Optional.empty()
+                : Optional.of("Only with " + one.version() + " do messages create " + String.join(", ", types)
+                        + ", so the program may do different work.");
     }
 
     private static Set<String> exceptions(MeasuredRelease release) {
@@ -81,7 +75,7 @@ final class UpgradeWarnings {
     }
 
     private static boolean grew(Cost before, Cost after) {
-        return Stream.of(Metric.values())
+        return after.metrics().stream()
                 .anyMatch(metric ->
                         after.steady(metric).minus(before.steady(metric)).difference() > 0);
     }

@@ -1,18 +1,19 @@
-package dev.postage.report.upgrade;
+package dev.postage.report.releases;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.PathMatcher;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Folders with all that is in them. */
-final class FileTree {
+/** Copies, deletes and searches folders recursively. */
+public final class FileTree {
     private FileTree() {}
 
-    /** Copies a folder to where there is none. */
-    static void copy(Path from, Path to) throws IOException {
+    /** Copies a folder to a path that does not exist yet. */
+    public static void copy(Path from, Path to) throws IOException {
         Files.createDirectories(to.getParent());
         try (Stream<Path> all = Files.walk(from)) {
             for (Path each : all.toList()) {
@@ -22,7 +23,7 @@ final class FileTree {
     }
 
     /** Deletes a folder, if there is one. */
-    static void delete(Path folder) throws IOException {
+    public static void delete(Path folder) throws IOException {
         if (!Files.isDirectory(folder)) {
             return;
         }
@@ -33,13 +34,14 @@ final class FileTree {
         }
     }
 
-    /** The files in and below a folder that have this ending, sorted; none if there is no such folder. */
-    static List<Path> files(Path folder, String ending) throws IOException {
+    /** The files in and below a folder whose names match a glob, sorted; empty if there is no such folder. */
+    public static List<Path> files(Path folder, String glob) throws IOException {
         if (!Files.isDirectory(folder)) {
             return List.of();
         }
+        PathMatcher names = folder.getFileSystem().getPathMatcher("glob:" + glob);
         try (Stream<Path> files = Files.walk(folder)) {
-            return files.filter(file -> file.toString().endsWith(ending))
+            return files.filter(file -> Files.isRegularFile(file) && names.matches(file.getFileName()))
                     .sorted()
                     .toList();
         }
