@@ -41,10 +41,10 @@ public sealed interface MetricId permits Metric, ExtraMetric {
         return Stream.concat(standard().stream(), extra).distinct().toList();
     }
 
-    /** The labels of those metrics that the agent only counts on request. */
+    /** The labels of the extra metrics among these, which the agent only counts on request. */
     static List<String> requested(Collection<MetricId> metrics) {
         return metrics.stream()
-                .filter(metric -> metric.type().onRequest())
+                .filter(metric -> metric instanceof ExtraMetric)
                 .map(MetricId::label)
                 .toList();
     }

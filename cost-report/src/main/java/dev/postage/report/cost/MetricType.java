@@ -30,7 +30,7 @@ public enum MetricType {
         this.defaultLimit = defaultLimit;
     }
 
-    /** What a label holds in parentheses. A metric with an argument is only counted on request. */
+    /** What a label holds in parentheses.  */
     enum Argument {
         NONE("", ""),
         METHOD(
@@ -69,11 +69,6 @@ public enum MetricType {
     /** How users write it, such as {@code calls(package.Class#method)}. */
     public String syntax() {
         return (this == OBJECTS ? plural : key) + argument.syntax;
-    }
-
-    /** Whether the agent counts it only when asked to. */
-    public boolean onRequest() {
-        return argument != Argument.NONE;
     }
 
     boolean matches(String label) {
