@@ -27,10 +27,11 @@ public record Counts(long instructions, long blocks, long bytes, SortedMap<Strin
     /** Zero in every metric. */
     public static final Counts ZERO = new Counts(0, 0, 0);
 
-    /** Orders by instructions, then by objects, then by bytes. */
+    /** Orders by instructions, then by objects, then by bytes, then by the extra metrics in the order of their labels. */
     public static final Comparator<Counts> BY_COST = Comparator.comparingLong(Counts::instructions)
             .thenComparingLong(Counts::blocks)
-            .thenComparingLong(Counts::bytes);
+            .thenComparingLong(Counts::bytes)
+            .thenComparing(Counts::compareExtra);
 
     public Counts {
         extra = extra.isEmpty() ? NO_EXTRA : withoutZeros(extra);
@@ -45,6 +46,13 @@ public record Counts(long instructions, long blocks, long bytes, SortedMap<Strin
         TreeMap<String, Long> copy = new TreeMap<>(extra);
         copy.values().removeIf(value -> value == 0);
         return Collections.unmodifiableSortedMap(copy);
+    }
+
+    private static int compareExtra(Counts one, Counts other) {
+        return one.minus(other).extra.values().stream()
+                .findFirst()
+                .map(Long::signum)
+                .orElse(0);
     }
 
     /** The value of an extra metric; 0 if it has no entry. */

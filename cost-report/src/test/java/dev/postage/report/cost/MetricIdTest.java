@@ -65,6 +65,13 @@ final class MetricIdTest {
     }
 
     @Test
+    void anExtraMetricOrdersCountsThatAreOtherwiseEqual() {
+        assertThat(List.of(Counts.ZERO, CALLS.counts(1), CALLS.counts(2), new Counts(1, 0, 0)))
+                .isSortedAccordingTo(Counts.BY_COST);
+        assertThat(Counts.BY_COST.compare(CALLS.counts(2), CALLS.counts(1))).isPositive();
+    }
+
+    @Test
     void anExtraMetricIsNeverMistakenForAStandardOne() {
         assertThatIllegalStateException()
                 .isThrownBy(() -> Measure.steady(CALLS).metric())
