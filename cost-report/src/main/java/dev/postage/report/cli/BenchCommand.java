@@ -7,6 +7,7 @@ import dev.postage.report.bench.result.Ledger;
 import dev.postage.report.bench.result.Results;
 import dev.postage.report.config.Configuration;
 import dev.postage.report.config.ConfigurationException;
+import dev.postage.report.console.Console;
 import dev.postage.report.launch.Cleanup;
 import dev.postage.report.launch.JavaHome;
 import dev.postage.report.launch.LaunchException;

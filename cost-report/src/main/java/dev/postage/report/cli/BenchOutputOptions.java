@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import dev.postage.report.bench.page.ThroughputPage;
 import dev.postage.report.bench.page.ThroughputTable;
 import dev.postage.report.bench.result.Results;
+import dev.postage.report.console.Console;
 import dev.postage.report.files.OutputFile;
 import dev.postage.report.files.TextFile;
 import java.io.IOException;

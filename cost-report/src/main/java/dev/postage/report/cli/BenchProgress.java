@@ -1,10 +1,8 @@
 package dev.postage.report.cli;
 
 import dev.postage.report.bench.ProgressListener;
-import me.tongfei.progressbar.ConsoleProgressBarConsumer;
+import dev.postage.report.console.Console;
 import me.tongfei.progressbar.ProgressBar;
-import me.tongfei.progressbar.ProgressBarBuilder;
-import me.tongfei.progressbar.ProgressBarStyle;
 
 /** Tells a person how far throughput runs are, and how much time is left; nothing where nobody looks. */
 interface BenchProgress extends ProgressListener, AutoCloseable {
@@ -33,17 +31,10 @@ interface BenchProgress extends ProgressListener, AutoCloseable {
 
     /** Draws. */
     final class Bar implements BenchProgress {
-        private static final int REDRAWN_EVERY_MS = 500;
         private final ProgressBar bar;
 
         private Bar(Console console) {
-            bar = new ProgressBarBuilder()
-                    .setTaskName("runs")
-                    .setStyle(ProgressBarStyle.ASCII)
-                    .setUpdateIntervalMillis(REDRAWN_EVERY_MS)
-                    .clearDisplayOnFinish()
-                    .setConsumer(new ConsoleProgressBarConsumer(console.err(), console.width()))
-                    .build();
+            bar = console.progressBar(-1);
         }
 
         @Override

@@ -3,6 +3,7 @@ package dev.postage.report.cli;
 import dev.postage.report.config.Configuration;
 import dev.postage.report.config.ConfigurationException;
 import dev.postage.report.config.ConfiguredScenario;
+import dev.postage.report.console.Console;
 import dev.postage.report.measure.Broker;
 import java.nio.file.Path;
 import java.util.List;

@@ -1,15 +1,13 @@
 package dev.postage.report.cli;
 
+import dev.postage.report.console.Console;
 import dev.postage.report.measure.Listener;
 import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
-import me.tongfei.progressbar.ConsoleProgressBarConsumer;
 import me.tongfei.progressbar.ProgressBar;
-import me.tongfei.progressbar.ProgressBarBuilder;
-import me.tongfei.progressbar.ProgressBarStyle;
 
 /**
  * Tells on {@code err} what is going on: to a person each run, to a log each of several scenarios, and to everybody what a
@@ -54,7 +52,7 @@ class ConsoleProgress implements Listener, AutoCloseable {
 
     @Override
     public void failed(String scenario, List<String> lastLines) {
-        FailureHandler.lastLines(console.err(), lastLines);
+        Console.quote(console.err(), lastLines);
     }
 
     @Override
@@ -94,7 +92,6 @@ class ConsoleProgress implements Listener, AutoCloseable {
 
     /** Draws. */
     private static final class Bar extends ConsoleProgress {
-        private static final int REDRAWN_EVERY_MS = 500;
         private volatile Optional<ProgressBar> bar = Optional.empty();
 
         private Bar(Console console) {
@@ -104,14 +101,7 @@ class ConsoleProgress implements Listener, AutoCloseable {
         @Override
         public void begins(int runs) {
             close();
-            bar = Optional.of(new ProgressBarBuilder()
-                    .setTaskName("runs")
-                    .setInitialMax(runs)
-                    .setStyle(ProgressBarStyle.ASCII)
-                    .setUpdateIntervalMillis(REDRAWN_EVERY_MS)
-                    .clearDisplayOnFinish()
-                    .setConsumer(new ConsoleProgressBarConsumer(console.err(), console.width()))
-                    .build());
+            bar = Optional.of(console.progressBar(runs));
         }
 
         @Override

@@ -1,6 +1,7 @@
 package dev.postage.report.cli;
 
 import dev.postage.report.baseline.Baselines;
+import dev.postage.report.console.Console;
 import dev.postage.report.cost.Expectation;
 import dev.postage.report.cost.Owners;
 import dev.postage.report.cost.Scenario;
@@ -10,6 +11,7 @@ import dev.postage.report.launch.ScenarioPlan;
 import dev.postage.report.measure.Engine;
 import dev.postage.report.measure.PlannedScenario;
 import dev.postage.report.measure.Request;
+import dev.postage.report.output.ReportWriter;
 import dev.postage.report.runs.Fingerprint;
 import dev.postage.report.verdict.Judge;
 import dev.postage.report.verdict.Report;

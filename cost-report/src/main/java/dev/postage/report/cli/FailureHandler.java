@@ -1,12 +1,14 @@
 package dev.postage.report.cli;
 
 import dev.postage.report.config.ConfigurationException;
+import dev.postage.report.console.Console;
+import dev.postage.report.console.UsageException;
+import dev.postage.report.console.UserLocale;
 import dev.postage.report.launch.LaunchException;
 import dev.postage.report.verdict.ExitCode;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.InvalidPathException;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
@@ -24,21 +26,27 @@ final class FailureHandler implements IParameterExceptionHandler, IExecutionExce
     /** Of a process that Ctrl-C has ended. */
     private static final int INTERRUPTED = 128 + 2;
 
+    private final Console console;
     private final PrintStream err;
 
     FailureHandler(Console console) {
-        this.err = console.err();
+        this.console = console;
+ this.err = console.err();
     }
 
     @Override
     public int handleParseException(ParameterException failure, String[] arguments) {
         CommandLine command = failure.getCommandLine();
         if (failure instanceof UnmatchedArgumentException unmatched && isCommand(unmatched)) {
-            say("no command '" + unmatched.getUnmatched().get(0) + "' found, expected one of " + commands(command));
+            console.note("no command '" + unmatched.getUnmatched().get(0) + "' found, expected one of " + commands(command));
         } else {
-            say(failure.getMessage());
+            console.note(failure.getMessage());
             showUsage(failure, command);
         }
+        return wrongUsage(command);
+    }
+
+    private int wrongUsage(CommandLine command) {
         err.println("'" + command.getCommandSpec().qualifiedName() + " --help' tells more.");
         return ExitCode.WRONG_USAGE.code();
     }
@@ -84,21 +92,25 @@ final class FailureHandler implements IParameterExceptionHandler, IExecutionExce
             // a signal ends this process, and which of two threads gives it its exit code may be chance
             return INTERRUPTED;
         }
-        if (failure instanceof ConfigurationException) {
-            say(failure.getMessage());
+        if (failure instanceof UsageException) {
+ console.note(failure.getMessage());
+ return wrongUsage(command);
+}
+ if (failure instanceof ConfigurationException) {
+            console.note(failure.getMessage());
             return ExitCode.WRONG_USAGE.code();
         }
         if (failure instanceof InvalidPathException path) {
-            say(UserLocale.explained(path, UserLocale.encoding()));
+            console.note(UserLocale.explained(path, UserLocale.encoding()));
             return ExitCode.WRONG_USAGE.code();
         }
         if (failure instanceof LaunchException launch) {
-            say(launch.getMessage());
-            lastLines(err, launch.lastLines());
+            console.note(launch.getMessage());
+            Console.quote(err, launch.lastLines());
         } else if (failure instanceof IOException) {
-            say(sentence(failure));
+            console.note(sentence(failure));
         } else {
-            say("this is a fault of Postage itself, please report it with the lines below");
+            console.note("this is a fault of Postage itself, please report it with the lines below");
             failure.printStackTrace(err);
         }
         return ExitCode.FAILED.code();
@@ -111,12 +123,5 @@ final class FailureHandler implements IParameterExceptionHandler, IExecutionExce
                 : failure.getMessage();
     }
 
-    /** Shows the end of what a program printed. */
-    static void lastLines(PrintStream err, List<String> lines) {
-        lines.forEach(line -> err.println("  | " + line));
-    }
 
-    private void say(String sentence) {
-        err.println("postage: " + sentence);
-    }
 }

@@ -4,14 +4,16 @@ import dev.postage.report.baseline.Baselines;
 import dev.postage.report.baseline.CallTreeFile;
 import dev.postage.report.baseline.RecordedTree;
 import dev.postage.report.baseline.StoredTree;
-import dev.postage.report.cli.FlameOutput.Named;
 import dev.postage.report.config.ConfigurationException;
+import dev.postage.report.console.Console;
 import dev.postage.report.cost.Owners;
 import dev.postage.report.files.OutputFile;
 import dev.postage.report.launch.Cleanup;
 import dev.postage.report.launch.LaunchException;
 import dev.postage.report.launch.ScenarioPlan;
 import dev.postage.report.measure.Engine;
+import dev.postage.report.output.FlameOutput;
+import dev.postage.report.output.FlameOutput.Named;
 import dev.postage.report.render.flame.LargestGrowth;
 import dev.postage.report.verdict.ExitCode;
 import java.io.IOException;
@@ -125,7 +127,7 @@ final class FlameCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws ConfigurationException, LaunchException, IOException, InterruptedException {
-        FlameOutput file = FlameOutput.of(console.directory().resolve(output), spec.commandLine());
+        FlameOutput file = FlameOutput.of(console.directory().resolve(output));
         if (compared.isEmpty()) {
             measure(file);
         } else {

@@ -1,5 +1,6 @@
 package dev.postage.report.cli;
 
+import dev.postage.report.console.Console;
 import dev.postage.report.cost.Expectation;
 import dev.postage.report.cost.Owners;
 import dev.postage.report.cost.Scenario;

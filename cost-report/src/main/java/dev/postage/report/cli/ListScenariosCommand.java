@@ -2,6 +2,7 @@ package dev.postage.report.cli;
 
 import dev.postage.report.config.ConfigurationException;
 import dev.postage.report.config.ConfiguredScenario;
+import dev.postage.report.console.Console;
 import dev.postage.report.launch.Program;
 import dev.postage.report.launch.ScenarioPlan;
 import java.io.File;

@@ -1,9 +1,11 @@
 package dev.postage.report.cli;
 
+import dev.postage.report.console.Console;
 import dev.postage.report.document.DocumentException;
 import dev.postage.report.document.ReportDocument;
 import dev.postage.report.files.OutputFile;
 import dev.postage.report.files.TextFile;
+import dev.postage.report.output.JobSummary;
 import dev.postage.report.render.chart.CostChart;
 import dev.postage.report.render.ci.BenchmarkJson;
 import dev.postage.report.render.ci.JUnitXml;

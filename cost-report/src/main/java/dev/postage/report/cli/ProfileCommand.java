@@ -1,6 +1,7 @@
 package dev.postage.report.cli;
 
 import dev.postage.report.config.ConfigurationException;
+import dev.postage.report.console.Console;
 import dev.postage.report.launch.Cleanup;
 import dev.postage.report.launch.LaunchException;
 import dev.postage.report.launch.PlainRunner;

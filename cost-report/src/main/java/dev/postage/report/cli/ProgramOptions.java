@@ -1,5 +1,6 @@
 package dev.postage.report.cli;
 
+import dev.postage.report.console.Console;
 import dev.postage.report.jvm.JavaArguments;
 import dev.postage.report.launch.Clock;
 import dev.postage.report.launch.Inputs;

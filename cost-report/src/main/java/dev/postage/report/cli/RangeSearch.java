@@ -1,5 +1,7 @@
 package dev.postage.report.cli;
 
+import dev.postage.report.console.Console;
+import dev.postage.report.console.Invocation;
 import dev.postage.report.cost.Metric;
 import dev.postage.report.launch.LaunchException;
 import dev.postage.report.releases.Version;

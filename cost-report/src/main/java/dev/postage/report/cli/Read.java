@@ -1,9 +1,12 @@
 package dev.postage.report.cli;
 
 import dev.postage.report.baseline.Baselines;
+import dev.postage.report.console.Console;
 import dev.postage.report.cost.Metric;
 import dev.postage.report.cost.Phase;
 import dev.postage.report.files.OutputFile;
+import dev.postage.report.output.JobSummary;
+import dev.postage.report.output.ReportWriter;
 import dev.postage.report.points.CountedPoints;
 import dev.postage.report.points.PointBaseline;
 import dev.postage.report.points.PointBaselineFile;

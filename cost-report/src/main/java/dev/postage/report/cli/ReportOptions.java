@@ -2,9 +2,11 @@ package dev.postage.report.cli;
 
 import dev.postage.report.baseline.BaselineFile;
 import dev.postage.report.baseline.Baselines;
+import dev.postage.report.console.Console;
 import dev.postage.report.cost.MetricId;
 import dev.postage.report.files.OutputFile;
 import dev.postage.report.measure.RunSeries;
+import dev.postage.report.output.ReportWriter;
 import dev.postage.report.verdict.Judge;
 import dev.postage.report.verdict.LimitException;
 import dev.postage.report.verdict.ScopedLimit;

@@ -4,6 +4,7 @@ import dev.postage.report.baseline.Baselines;
 import dev.postage.report.config.Configuration;
 import dev.postage.report.config.ConfigurationException;
 import dev.postage.report.config.ConfiguredScenario;
+import dev.postage.report.console.Console;
 import dev.postage.report.cost.Owners;
 import java.util.List;
 import java.util.Optional;

@@ -1,5 +1,7 @@
 package dev.postage.report.cli;
 
+import dev.postage.report.console.BuildServer;
+import dev.postage.report.console.Console;
 import dev.postage.report.document.ReportDocument;
 import dev.postage.report.files.OutputFile;
 import dev.postage.report.junit.AnnotatedTest;
@@ -87,7 +89,7 @@ final class TestMethod implements Callable<Integer> {
         }
         console.out().print(TestOutput.render(document));
         printBaselineNotes(outcome, document.exitCode() == 0, asked.directory(), buildServer);
-        FailureHandler.lastLines(console.out(), meter.lastLines());
+        Console.quote(console.out(), meter.lastLines());
         TestOutput.settings(outcome.settings(), !test.settings().isEmpty()).ifPresent(console.out()::println);
         console.out().flush();
         return document.exitCode();

@@ -1,6 +1,8 @@
 package dev.postage.report.cli;
 
 import dev.postage.report.config.ConfigurationException;
+import dev.postage.report.console.Console;
+import dev.postage.report.console.Invocation;
 import dev.postage.report.cost.Metric;
 import dev.postage.report.document.ReportDocument;
 import dev.postage.report.launch.Cleanup;
@@ -8,6 +10,7 @@ import dev.postage.report.launch.LaunchException;
 import dev.postage.report.launch.ScenarioPlan;
 import dev.postage.report.launch.TempFolder;
 import dev.postage.report.measure.RunSeries;
+import dev.postage.report.output.FlameOutput;
 import dev.postage.report.releases.WorkingCopy;
 import dev.postage.report.render.markdown.MarkdownReport;
 import dev.postage.report.render.terminal.TerminalReport;
@@ -182,7 +185,7 @@ final class UpgradeCommand implements Callable<Integer> {
         ScenarioPlan plan = jvmOptions.clock().map(asked::timed).orElse(asked);
         List<ScopedLimit> parsed = limits(Optional.of(plan.name()));
         if (flame.isPresent()) {
-            FlameOutput.of(console.directory().resolve(flame.get()), spec.commandLine());
+            FlameOutput.of(console.directory().resolve(flame.get()));
             program.middle();
         }
         List<String> ends = range ? ends(names.get(1)) : names.subList(1, 3);
@@ -224,7 +227,7 @@ final class UpgradeCommand implements Callable<Integer> {
 
     private Invocation invocation() {
         CommandLine line = spec.root().commandLine();
-        return Invocation.of(console.environment(), line.getParseResult().expandedArgs());
+        return Invocation.of(console.environment(), Main.class, line.getParseResult().expandedArgs());
     }
 
     private ReportDocument ofProject(String commit)

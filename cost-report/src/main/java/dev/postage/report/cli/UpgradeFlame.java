@@ -1,11 +1,13 @@
 package dev.postage.report.cli;
 
 import dev.postage.report.baseline.RecordedTree;
+import dev.postage.report.console.Console;
 import dev.postage.report.cost.Metric;
 import dev.postage.report.launch.Cleanup;
 import dev.postage.report.launch.LaunchException;
 import dev.postage.report.measure.Engine;
 import dev.postage.report.measure.TreeShape;
+import dev.postage.report.output.FlameOutput;
 import dev.postage.report.upgrade.MeasuredRelease;
 import dev.postage.report.upgrade.ReleaseComparison;
 import dev.postage.report.upgrade.ReleaseMeasurements;
@@ -21,7 +23,7 @@ record UpgradeFlame(ReleaseMeasurements releases, JvmOptions jvm, Console consol
     /** @param messages the costs are for */
     void draw(ReleaseComparison bill, Path file, Metric metric, long messages)
             throws LaunchException, IOException, InterruptedException {
-        FlameOutput output = FlameOutput.of(console.directory().resolve(file), line);
+        FlameOutput output = FlameOutput.of(console.directory().resolve(file));
         RecordedTree before = tree(bill.before(), messages);
         RecordedTree after = tree(bill.after(), messages);
         output.write(

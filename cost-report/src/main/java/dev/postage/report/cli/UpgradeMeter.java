@@ -2,6 +2,7 @@ package dev.postage.report.cli;
 
 import dev.postage.report.config.Configuration;
 import dev.postage.report.config.ConfiguredScenario;
+import dev.postage.report.console.Console;
 import dev.postage.report.cost.Expectation;
 import dev.postage.report.cost.Owners;
 import dev.postage.report.cost.Scenario;

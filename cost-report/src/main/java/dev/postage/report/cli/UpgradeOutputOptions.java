@@ -1,7 +1,9 @@
 package dev.postage.report.cli;
 
+import dev.postage.report.console.Console;
 import dev.postage.report.document.ReportDocument;
 import dev.postage.report.files.OutputFile;
+import dev.postage.report.output.JobSummary;
 import dev.postage.report.render.chart.CostChart;
 import dev.postage.report.render.html.HtmlReport;
 import java.io.IOException;

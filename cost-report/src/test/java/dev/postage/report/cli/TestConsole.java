@@ -1,5 +1,6 @@
 package dev.postage.report.cli;
 
+import dev.postage.report.console.Console;
 import dev.postage.report.launch.Cleanup;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
@@ -8,16 +9,16 @@ import java.nio.file.Path;
 import java.util.Map;
 
 /** A console whose streams are kept. */
-final class TestConsole {
+public final class TestConsole {
     private final ByteArrayOutputStream out = new ByteArrayOutputStream();
     private final ByteArrayOutputStream err = new ByteArrayOutputStream();
     private final Console console;
 
-    TestConsole(Path directory, Map<String, String> environment) {
+    public TestConsole(Path directory, Map<String, String> environment) {
         this(directory, environment, false);
     }
 
-    TestConsole(Path directory, Map<String, String> environment, boolean terminal) {
+    public TestConsole(Path directory, Map<String, String> environment, boolean terminal) {
         console = new Console(stream(out), stream(err), terminal, terminal, environment, directory);
     }
 
@@ -25,7 +26,7 @@ final class TestConsole {
         return new PrintStream(octets, true, StandardCharsets.UTF_8);
     }
 
-    Console console() {
+    public Console console() {
         return console;
     }
 
@@ -33,11 +34,11 @@ final class TestConsole {
         return Postage.execute(console, new Cleanup(), arguments);
     }
 
-    String out() {
+    public String out() {
         return out.toString(StandardCharsets.UTF_8);
     }
 
-    String err() {
+    public String err() {
         return err.toString(StandardCharsets.UTF_8);
     }
 }

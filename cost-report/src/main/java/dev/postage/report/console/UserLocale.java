@@ -1,4 +1,4 @@
-package dev.postage.report.cli;
+package dev.postage.report.console;
 
 import java.nio.charset.Charset;
 import java.nio.file.InvalidPathException;
@@ -12,7 +12,7 @@ import java.util.stream.Stream;
  * By the locale of its environment the JVM reads words and names of files. The start script replaces a locale that knows
  * ASCII alone; without the script, letters are lost.
  */
-final class UserLocale {
+public final class UserLocale {
     /** What the start script has replaced: {@code NAME=VALUE}, or {@code NAME} of a variable that was not there. */
     private static final String REPLACED = "postage.replaced";
 
@@ -47,7 +47,7 @@ final class UserLocale {
      * @param folder in which the process runs
      * @param encoding by which the JVM has read the words and the folder
      */
-    static Optional<String> loss(String[] words, String folder, String encoding) {
+    public static Optional<String> loss(String[] words, String folder, String encoding) {
         if (encoding.equals("UTF-8")) {
             return Optional.empty();
         }
@@ -60,14 +60,14 @@ final class UserLocale {
     }
 
     /** What may be behind a failure, when the process runs in a folder whose name it cannot tell. */
-    static Optional<String> hint(String folder, String encoding) {
+    public static Optional<String> hint(String folder, String encoding) {
         return !encoding.equals("UTF-8") && isDamaged(folder)
                 ? Optional.of("the name of the folder '" + folder + "'" + because(encoding))
                 : Optional.empty();
     }
 
     /** Why there can be no file of this name. */
-    static String explained(InvalidPathException failure, String encoding) {
+    public static String explained(InvalidPathException failure, String encoding) {
         return Charset.forName(encoding).newEncoder().canEncode(failure.getInput())
                 ? "'" + failure.getInput() + "' found, expected the name of a file: " + failure.getReason()
                 : "the name of the file '" + failure.getInput() + "' has letters that the encoding of this locale, "
@@ -75,7 +75,7 @@ final class UserLocale {
     }
 
     /** That of the words and the names of files, for the JVM. */
-    static String encoding() {
+    public static String encoding() {
         return System.getProperty("sun.jnu.encoding", "UTF-8");
     }
 

@@ -1,7 +1,8 @@
-package dev.postage.report.cli;
+package dev.postage.report.output;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.postage.report.cli.TestConsole;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;

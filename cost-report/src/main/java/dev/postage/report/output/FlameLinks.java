@@ -1,4 +1,4 @@
-package dev.postage.report.cli;
+package dev.postage.report.output;
 
 import dev.postage.report.document.Measured;
 import dev.postage.report.document.ReportDocument;
@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Finds the flame graphs of scenarios: files whose names begin with that of the scenario. */
-final class FlameLinks {
+public final class FlameLinks {
     private static final String ENDING = ".html";
 
     private FlameLinks() {}
@@ -27,7 +27,7 @@ final class FlameLinks {
      * @param page the file that will link to them
      * @throws IOException when the folder cannot be read
      */
-    static List<FlameLink> links(Optional<Path> folder, Path page, ReportDocument report) throws IOException {
+    public static List<FlameLink> links(Optional<Path> folder, Path page, ReportDocument report) throws IOException {
         if (folder.isEmpty()) {
             return List.of();
         }

@@ -1,4 +1,4 @@
-package dev.postage.report.cli;
+package dev.postage.report.console;
 
 import dev.postage.report.releases.ShellQuoting;
 import java.io.File;
@@ -15,10 +15,10 @@ import java.util.stream.Stream;
  * @param launcher the words that start Postage
  * @param arguments the words after them
  */
-record Invocation(List<String> launcher, List<String> arguments) {
+public record Invocation(List<String> launcher, List<String> arguments) {
 
     /** Starts with {@code postage} if that is on the {@code PATH}, and otherwise names this JVM and its jar. */
-    static Invocation of(Map<String, String> environment, List<String> arguments) {
+    public static Invocation of(Map<String, String> environment, Class<?> mainClass, List<String> arguments) {
         boolean installed = Stream.of(environment.getOrDefault("PATH", "").split(File.pathSeparator, -1))
                 .map(folder -> Path.of(folder, "postage"))
                 .anyMatch(file -> Files.isRegularFile(file) && Files.isExecutable(file));
@@ -29,18 +29,18 @@ record Invocation(List<String> launcher, List<String> arguments) {
         String classPath = System.getProperty("java.class.path");
         return new Invocation(
                 classPath.contains(File.pathSeparator)
-                        ? List.of(java, "-cp", classPath, Main.class.getName())
+                        ? List.of(java, "-cp", classPath, mainClass.getName())
                         : List.of(java, "-jar", classPath),
                 arguments);
     }
 
     /** Another command of Postage. */
-    Invocation running(String... words) {
+    public Invocation running(String... words) {
         return new Invocation(launcher, List.of(words));
     }
 
     /** With other words in place of an argument. */
-    Invocation replacing(String word, String... replacement) {
+    public Invocation replacing(String word, String... replacement) {
         List<String> words = new ArrayList<>(arguments);
         int index = words.indexOf(word);
         if (index >= 0) {
@@ -51,7 +51,7 @@ record Invocation(List<String> launcher, List<String> arguments) {
     }
 
     /** Without an option that takes one value. */
-    Invocation without(String option) {
+    public Invocation without(String option) {
         List<String> words = new ArrayList<>(arguments);
         for (int i = endOfOptions() - 1; i >= 0; i--) {
             if (words.get(i).equals(option)) {
@@ -64,7 +64,7 @@ record Invocation(List<String> launcher, List<String> arguments) {
     }
 
     /** With this value for an option. */
-    Invocation with(String option, String value) {
+    public Invocation with(String option, String value) {
         Invocation others = without(option);
         List<String> words = new ArrayList<>(others.arguments);
         words.addAll(others.endOfOptions(), List.of(option, value));

@@ -1,7 +1,8 @@
-package dev.postage.report.cli;
+package dev.postage.report.output;
 
 import dev.postage.report.baseline.BaselineFile;
 import dev.postage.report.baseline.Baselines;
+import dev.postage.report.console.Console;
 import dev.postage.report.cost.Cost;
 import dev.postage.report.document.ReportDocument;
 import dev.postage.report.files.OutputFile;
@@ -18,8 +19,8 @@ import java.util.List;
 import java.util.Optional;
 
 /** Puts a report where it was asked for. */
-final class ReportWriter {
-    static final String STANDARD_OUTPUT = "-";
+public final class ReportWriter {
+    public static final String STANDARD_OUTPUT = "-";
 
     private final Console console;
     private final Baselines baselines;
@@ -33,14 +34,14 @@ final class ReportWriter {
      * @param baseline the baseline to save
      * @param renews whether what it says before and after is shown
      */
-    record Wanted(Optional<String> json, Optional<String> markdown, Optional<String> baseline, boolean renews) {}
+    public record Wanted(Optional<String> json, Optional<String> markdown, Optional<String> baseline, boolean renews) {}
 
     /**
      * @param console where the table goes
      * @param baselines where a baseline is saved
      * @param wanted what else is written
      */
-    ReportWriter(Console console, Baselines baselines, Wanted wanted) {
+    public ReportWriter(Console console, Baselines baselines, Wanted wanted) {
         this.console = console;
         this.baselines = baselines;
         this.wanted = wanted;
@@ -52,7 +53,7 @@ final class ReportWriter {
      * @return the exit code
      * @throws IOException when a file cannot be written; what was there before is untouched
      */
-    int write(Report report) throws IOException {
+    public int write(Report report) throws IOException {
         ReportDocument document = ReportDocument.of(report);
         boolean jsonOnOut = wanted.json().filter(STANDARD_OUTPUT::equals).isPresent();
         PrintStream table = jsonOnOut ? console.err() : console.out();

@@ -1,4 +1,4 @@
-package dev.postage.report.cli;
+package dev.postage.report.console;
 
 import static dev.postage.report.sample.Samples.consumer;
 import static dev.postage.report.sample.Samples.cost;

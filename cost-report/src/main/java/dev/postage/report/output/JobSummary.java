@@ -1,5 +1,6 @@
-package dev.postage.report.cli;
+package dev.postage.report.output;
 
+import dev.postage.report.console.Console;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -8,7 +9,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
 /** The summary that GitHub Actions shows for a job: a file named by the environment, to which each command of a step adds. */
-final class JobSummary {
+public final class JobSummary {
     /** GitHub shows nothing of a step's summary that is longer. */
     static final long MOST_BYTES = 1024 * 1024;
 
@@ -16,12 +17,12 @@ final class JobSummary {
 
     private final Console console;
 
-    JobSummary(Console console) {
+    public JobSummary(Console console) {
         this.console = console;
     }
 
     /** Adds markdown where there is a summary; one that cannot be written is said on {@code err} and fails nothing. */
-    void add(String markdown) {
+    public void add(String markdown) {
         String name = console.environment().getOrDefault(VARIABLE, "");
         if (name.isEmpty()) {
             return;
@@ -29,7 +30,7 @@ final class JobSummary {
         try {
             add(console.directory().resolve(name), ("\n" + markdown).getBytes(StandardCharsets.UTF_8));
         } catch (IOException | InvalidPathException e) {
-            warn(name + " of " + VARIABLE + " cannot be written ("
+            console.note(name + " of " + VARIABLE + " cannot be written ("
                     + e.getClass().getSimpleName() + "), expected a file: the job's summary lacks this report");
         }
     }
@@ -37,14 +38,11 @@ final class JobSummary {
     private void add(Path file, byte[] text) throws IOException {
         long before = Files.exists(file) ? Files.size(file) : 0;
         if (before + text.length > MOST_BYTES) {
-            warn("the job's summary has " + before + " bytes already and GitHub shows at most " + MOST_BYTES
+            console.note("the job's summary has " + before + " bytes already and GitHub shows at most " + MOST_BYTES
                     + ": it lacks this report, write it with --markdown");
             return;
         }
         Files.write(file, text, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
     }
 
-    private void warn(String sentence) {
-        console.err().println("postage: " + sentence);
-    }
 }

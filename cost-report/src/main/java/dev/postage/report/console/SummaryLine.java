@@ -1,4 +1,4 @@
-package dev.postage.report.cli;
+package dev.postage.report.console;
 
 import java.io.PrintStream;
 import java.util.Optional;
@@ -8,7 +8,7 @@ import java.util.regex.Pattern;
  * Holds back the last line of a report, which names the exit code, until the command has ended: writing a file afterwards may
  * still fail and change the code. Used by the command's thread only.
  */
-final class SummaryLine {
+public final class SummaryLine {
     private static final Pattern EXIT_CODE = Pattern.compile(" \\(exit code [0-9]+\\)");
 
     private Optional<Pending> pending = Optional.empty();
@@ -16,7 +16,7 @@ final class SummaryLine {
     private record Pending(PrintStream stream, String text) {}
 
     /** @param report ends with a blank line and the summary line */
-    void printAllButLastLine(PrintStream stream, String report) {
+    public void printAllButLastLine(PrintStream stream, String report) {
         int start = report.lastIndexOf("\n\n") + 1;
         stream.print(report.substring(0, start));
         stream.flush();
@@ -24,7 +24,7 @@ final class SummaryLine {
     }
 
     /** Prints the line, if one is held back. It names no exit code if a signal is ending the process, which then decides it. */
-    void print(int exitCode) {
+    public void print(int exitCode) {
         pending.ifPresent(line -> {
             String suffix = isShuttingDown() ? " (stopped)" : " (exit code " + exitCode + ")";
             line.stream().print(EXIT_CODE.matcher(line.text()).replaceFirst(suffix));

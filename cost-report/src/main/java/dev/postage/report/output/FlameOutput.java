@@ -1,7 +1,8 @@
-package dev.postage.report.cli;
+package dev.postage.report.output;
 
 import dev.postage.report.baseline.CallTreeFile;
 import dev.postage.report.baseline.RecordedTree;
+import dev.postage.report.console.UsageException;
 import dev.postage.report.cost.Metric;
 import dev.postage.report.cost.Owners;
 import dev.postage.report.files.OutputFile;
@@ -16,8 +17,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import picocli.CommandLine;
-import picocli.CommandLine.ParameterException;
 
 /**
  * Where a graph goes, and as what.
@@ -25,13 +24,13 @@ import picocli.CommandLine.ParameterException;
  * @param file its name says it
  * @param format empty for call paths that are kept to compare others with
  */
-record FlameOutput(Path file, Optional<FlameFormat> format) {
+public record FlameOutput(Path file, Optional<FlameFormat> format) {
     /**
      * Checks the name and the folder before anything is measured.
      *
      * @throws IOException when no file can be written there
      */
-    static FlameOutput of(Path file, CommandLine line) throws IOException {
+    public static FlameOutput of(Path file) throws IOException {
         String name = file.toString();
         Optional<FlameFormat> format = FlameFormat.of(name);
         if (format.isEmpty() && !name.endsWith(CallTreeFile.ENDING)) {
@@ -39,8 +38,7 @@ record FlameOutput(Path file, Optional<FlameFormat> format) {
                             Arrays.stream(FlameFormat.values()).map(FlameFormat::ending),
                             Stream.of(CallTreeFile.ENDING))
                     .collect(Collectors.joining(", "));
-            throw new ParameterException(
-                    line, "-o " + file.getFileName() + " found, expected a name that ends with one of " + endings);
+            throw new UsageException( "-o " + file.getFileName() + " found, expected a name that ends with one of " + endings);
         }
         OutputFile.require(file);
         return new FlameOutput(file, format);
@@ -53,7 +51,7 @@ record FlameOutput(Path file, Optional<FlameFormat> format) {
      * @param owners who pays for which class, if frames are coloured by it
      * @throws IOException when the file cannot be written
      */
-    void write(RecordedTree tree, Metric metric, Optional<Named> earlier, Optional<Owners> owners, List<String> notes)
+    public void write(RecordedTree tree, Metric metric, Optional<Named> earlier, Optional<Owners> owners, List<String> notes)
             throws IOException {
         if (format.isEmpty()) {
             OutputFile.write(file, out -> CallTreeFile.write(tree, out));
@@ -70,5 +68,5 @@ record FlameOutput(Path file, Optional<FlameFormat> format) {
     }
 
     /** An earlier measurement and what it is called. */
-    record Named(String name, RecordedTree tree) {}
+    public record Named(String name, RecordedTree tree) {}
 }
