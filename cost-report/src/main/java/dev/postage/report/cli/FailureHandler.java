@@ -31,14 +31,15 @@ final class FailureHandler implements IParameterExceptionHandler, IExecutionExce
 
     FailureHandler(Console console) {
         this.console = console;
- this.err = console.err();
+        this.err = console.err();
     }
 
     @Override
     public int handleParseException(ParameterException failure, String[] arguments) {
         CommandLine command = failure.getCommandLine();
         if (failure instanceof UnmatchedArgumentException unmatched && isCommand(unmatched)) {
-            console.note("no command '" + unmatched.getUnmatched().get(0) + "' found, expected one of " + commands(command));
+            console.note(
+                    "no command '" + unmatched.getUnmatched().get(0) + "' found, expected one of " + commands(command));
         } else {
             console.note(failure.getMessage());
             showUsage(failure, command);
@@ -93,10 +94,10 @@ final class FailureHandler implements IParameterExceptionHandler, IExecutionExce
             return INTERRUPTED;
         }
         if (failure instanceof UsageException) {
- console.note(failure.getMessage());
- return wrongUsage(command);
-}
- if (failure instanceof ConfigurationException) {
+            console.note(failure.getMessage());
+            return wrongUsage(command);
+        }
+        if (failure instanceof ConfigurationException) {
             console.note(failure.getMessage());
             return ExitCode.WRONG_USAGE.code();
         }
@@ -122,6 +123,4 @@ final class FailureHandler implements IParameterExceptionHandler, IExecutionExce
                 ? failure.getClass().getSimpleName().replace("Exception", "") + ": " + failure.getMessage()
                 : failure.getMessage();
     }
-
-
 }

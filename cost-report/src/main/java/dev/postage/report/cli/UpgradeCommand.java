@@ -227,7 +227,8 @@ final class UpgradeCommand implements Callable<Integer> {
 
     private Invocation invocation() {
         CommandLine line = spec.root().commandLine();
-        return Invocation.of(console.environment(), Main.class, line.getParseResult().expandedArgs());
+        return Invocation.of(
+                console.environment(), Main.class, line.getParseResult().expandedArgs());
     }
 
     private ReportDocument ofProject(String commit)

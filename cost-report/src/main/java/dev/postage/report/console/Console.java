@@ -126,7 +126,7 @@ public record Console(
     }
 
     /** The number of columns of the terminal that {@code err} goes to. */
-    int width() {
+    public int width() {
         // shells keep the variable to themselves, and others set it for what they start
         return columns(environment.getOrDefault("COLUMNS", ""))
                 .or(() -> errIsTerminal ? columns(StandardStream.ERR.size()) : Optional.empty())

@@ -38,7 +38,7 @@ final class ExactnessCheck {
         if (measurements.size() == 1
                 && measurements.get(0).oneJvm()
                 && measurements.get(0).controls().isEmpty()) {
-            return Parts.exactness(measurements.get(0).upper());
+            return Segments.exactness(measurements.get(0).upper());
         }
         OptionalLong deliveries = commonDeliveries();
         boolean repeated = measurements.size() > 1;

@@ -41,12 +41,12 @@ public final class Engine implements AutoCloseable {
         begin(request.plans(), request.runs(), listener);
         PartialResults finished = new PartialResults(request);
         try (Cleanup.Held<Cleanup> call = cleanup.hold(Cleanup::new, Cleanup::close)) {
-            List<ScenarioRunner> lanes = new ArrayList<>();
-            while (lanes.size() < request.lanes()) {
-                lanes.add(runners.counting(request.plans(), call.value()));
+            List<ScenarioRunner> workers = new ArrayList<>();
+            while (workers.size() < request.workers()) {
+                workers.add(runners.counting(request.plans(), call.value()));
             }
             Scheduler schedule = new Scheduler(request, listener, result -> closed ? result : finished.add(result));
-            Report report = new Report(schedule.results(lanes), request.ratchet());
+            Report report = new Report(schedule.results(workers), request.ratchet());
             requireOpen();
             return report;
         } catch (InterruptedException e) {

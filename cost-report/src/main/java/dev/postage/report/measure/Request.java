@@ -53,7 +53,7 @@ public record Request(
     }
 
     /** How many scenarios really are measured at once. */
-    int lanes() {
+    int workers() {
         return Math.min(jobs, scenarios.size());
     }
 
@@ -64,8 +64,7 @@ public record Request(
     /** How many runs there are in all. */
     int runs() {
         return scenarios.stream()
-                .mapToInt(each ->
-                        series.runs(each.scenario().expectation(), each.plan().hasDeliveryPoint()))
+                .mapToInt(each -> Strategies.of(series, each).withoutRetries().expectedRuns())
                 .sum();
     }
 }

@@ -75,7 +75,7 @@ final class Scheduler {
         }
         begin(planned);
         return runner.withOneDate(
-                        planned.plan(), () -> new ScenarioMeasurement(runner, request, listener).ifExact(planned))
+                        planned.plan(), new ScenarioMeasurement(runner, request, planned, listener)::resultIfExact)
                 .map(finished);
     }
 
@@ -96,7 +96,7 @@ final class Scheduler {
 
     private ScenarioResult measured(ScenarioRunner runner, PlannedScenario planned) throws InterruptedException {
         return finished.apply(runner.withOneDate(
-                planned.plan(), () -> new ScenarioMeasurement(runner, request, listener).of(planned)));
+                planned.plan(), new ScenarioMeasurement(runner, request, planned, listener)::result));
     }
 
     private void begin(PlannedScenario planned) {

@@ -38,7 +38,8 @@ public record FlameOutput(Path file, Optional<FlameFormat> format) {
                             Arrays.stream(FlameFormat.values()).map(FlameFormat::ending),
                             Stream.of(CallTreeFile.ENDING))
                     .collect(Collectors.joining(", "));
-            throw new UsageException( "-o " + file.getFileName() + " found, expected a name that ends with one of " + endings);
+            throw new UsageException(
+                    "-o " + file.getFileName() + " found, expected a name that ends with one of " + endings);
         }
         OutputFile.require(file);
         return new FlameOutput(file, format);
@@ -51,7 +52,8 @@ public record FlameOutput(Path file, Optional<FlameFormat> format) {
      * @param owners who pays for which class, if frames are coloured by it
      * @throws IOException when the file cannot be written
      */
-    public void write(RecordedTree tree, Metric metric, Optional<Named> earlier, Optional<Owners> owners, List<String> notes)
+    public void write(
+            RecordedTree tree, Metric metric, Optional<Named> earlier, Optional<Owners> owners, List<String> notes)
             throws IOException {
         if (format.isEmpty()) {
             OutputFile.write(file, out -> CallTreeFile.write(tree, out));

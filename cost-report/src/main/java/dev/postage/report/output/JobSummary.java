@@ -44,5 +44,4 @@ public final class JobSummary {
         }
         Files.write(file, text, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
     }
-
 }

@@ -30,7 +30,7 @@ public final class TestConsole {
         return console;
     }
 
-    int execute(String... arguments) {
+    public int execute(String... arguments) {
         return Postage.execute(console, new Cleanup(), arguments);
     }
 

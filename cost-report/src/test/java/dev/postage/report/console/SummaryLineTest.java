@@ -4,6 +4,7 @@ import static dev.postage.report.sample.Samples.consumer;
 import static dev.postage.report.sample.Samples.cost;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.postage.report.cli.TestConsole;
 import dev.postage.report.document.ReportDocument;
 import dev.postage.report.verdict.Judge;
 import dev.postage.report.verdict.Judged;

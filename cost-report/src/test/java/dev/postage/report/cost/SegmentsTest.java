@@ -1,4 +1,4 @@
-package dev.postage.report.measure;
+package dev.postage.report.cost;
 
 import static dev.postage.report.sample.Samples.consumer;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -16,14 +16,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-final class SteadyPartsTest {
+final class SegmentsTest {
 
     private static Run run(long n, SampleProgram program) throws RunException {
         return Run.withDeliveryPoint(n, program.counts(n), ThreadFilter.standard());
     }
 
     private static boolean agree(Run smaller, Run larger) throws RunException {
-        return SteadyParts.agree(List.of(run(1, consumer(100, 1, 16)), smaller, larger));
+        return Segments.confirmEachOther(List.of(run(1, consumer(100, 1, 16)), smaller, larger));
     }
 
     private static boolean agree(long smaller, long larger) throws RunException {

@@ -1,0 +1,31 @@
+package dev.postage.report.strategy;
+
+import dev.postage.report.runner.ScenarioRunner.Start;
+import java.util.List;
+
+/**
+ * The sizes of a scenario's runs.
+ *
+ * @param counts two or more, ascending; usually 1, N and 2N
+ * @param oneJvm whether the smaller runs are read from the beginning of the largest, and have no JVM of their own
+ */
+public record Deliveries(List<Long> counts, boolean oneJvm) {
+
+    long largest() {
+        return counts.get(counts.size() - 1);
+    }
+
+    long secondLargest() {
+        return counts.get(counts.size() - 2);
+    }
+
+    /**
+     * A run of a measurement. The two that are subtracted must start with the same classes, so they reuse those of the first
+     * run only if there is a separate one before them.
+     *
+     * @param index its position in the measurement, from 0
+     */
+    RunStrategy.Next run(long deliveries, int index) {
+        return new RunStrategy.Next(deliveries, index == 0 || counts.size() == 2 || oneJvm ? Start.FRESH : Start.REUSE);
+    }
+}

@@ -1,0 +1,41 @@
+package dev.postage.report.strategy;
+
+import dev.postage.report.runner.ScenarioRunner.Start;
+import dev.postage.report.runs.Run;
+import dev.postage.report.runs.RunException;
+import dev.postage.report.runs.RunSet;
+import java.util.List;
+
+/** Decides, from the runs of a scenario that have been made so far, what to run next. Implementations are immutable. */
+public interface RunStrategy {
+
+    /**
+     * The next step.
+     *
+     * @param made the runs that this strategy has asked for, in order; runs that others asked for afterwards may follow
+     * @throws RunException if the runs do not belong together, for example because their conditions differ
+     */
+    Step next(List<Run> made) throws RunException;
+
+    /** How many runs to announce in a progress display. Retries add to them, and a control run may be skipped. */
+    int expectedRuns();
+
+    /** Either another run or the result. */
+    sealed interface Step {}
+
+    /** Start another JVM, which handles this many deliveries. */
+    record Next(long deliveries, Start start) implements Step {}
+
+    /**
+     * No more runs are needed.
+     *
+     * @param measurements one or more
+     * @param runsUsed how many runs the strategy has asked for
+     */
+    record Done(List<RunSet> measurements, int runsUsed) implements Step {
+
+        Done(RunSet measurement, int runsUsed) {
+            this(List.of(measurement), runsUsed);
+        }
+    }
+}

@@ -1,0 +1,185 @@
+package dev.postage.report.measure;
+
+import static dev.postage.report.cost.Expectation.EXACT;
+import static dev.postage.report.cost.Expectation.OPEN;
+import static dev.postage.report.cost.Expectation.VARIES;
+import static dev.postage.report.runner.ScenarioRunner.Start.FRESH;
+import static dev.postage.report.runner.ScenarioRunner.Start.REUSE;
+import static dev.postage.report.sample.Samples.consumer;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.postage.agent.counts.RawCounts;
+import dev.postage.report.cost.Cost;
+import dev.postage.report.cost.Expectation;
+import dev.postage.report.cost.Owners;
+import dev.postage.report.cost.Scenario;
+import dev.postage.report.runs.Run;
+import dev.postage.report.runs.RunException;
+import dev.postage.report.runs.RunSet;
+import dev.postage.report.runs.ThreadFilter;
+import dev.postage.report.strategy.RunStrategy;
+import dev.postage.report.verdict.Judge;
+import dev.postage.report.verdict.Limit;
+import dev.postage.report.verdict.LimitException;
+import dev.postage.report.verdict.Origin;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.IntUnaryOperator;
+import org.junit.jupiter.api.Test;
+
+/** Drives each strategy with the counts of a sample program, without starting a JVM. */
+final class StrategiesTest {
+    private static final List<Long> USUAL = List.of(1L, 1_000L, 2_000L);
+
+    /** Its segments cannot be compared, because four does not divide N. */
+    private static final List<Long> SHORT = List.of(1L, 10L, 20L);
+
+    private static final IntUnaryOperator CALM = jvm -> 100;
+    private static final IntUnaryOperator RESTLESS = jvm -> 100 + jvm;
+
+    private final List<RunStrategy.Next> asked = new ArrayList<>();
+    private List<RunSet> measurements = List.of();
+    private boolean hasDeliveryPoint = true;
+    private List<Limit> limits = List.of();
+
+    @Test
+    void skipsTheControlRunIfTheSegmentsAgree() throws RunException {
+        assertThat(runs(new RunSeries(USUAL, false, 1), EXACT, CALM)).containsExactly(1L, 1_000L, 2_000L);
+        assertThat(new Strategies(new RunSeries(USUAL, false, 1), EXACT, true)
+                        .withoutRetries()
+                        .expectedRuns())
+                .isEqualTo(4);
+    }
+
+    @Test
+    void otherwiseRepeatsTheLargestRunUnlessTheNumbersMayVary() throws RunException {
+        assertThat(runs(new RunSeries(SHORT, false, 1), EXACT, CALM)).containsExactly(1L, 10L, 20L, 20L);
+        assertThat(runs(new RunSeries(SHORT, false, 1), VARIES, RESTLESS)).containsExactly(1L, 10L, 20L);
+    }
+
+    @Test
+    void repeatsBothRunsIfTheLargerCannotConfirmTheSmaller() throws RunException {
+        assertThat(runs(new RunSeries(List.of(1L, 10L, 25L), false, 1), EXACT, CALM))
+                .containsExactly(1L, 10L, 25L, 10L, 25L);
+        assertThat(runs(new RunSeries(List.of(1L, 2L), false, 1), EXACT, CALM)).containsExactly(1L, 2L, 1L, 2L);
+        hasDeliveryPoint = false;
+        assertThat(runs(new RunSeries(USUAL, false, 1), EXACT, CALM))
+                .containsExactly(1L, 1_000L, 2_000L, 1_000L, 2_000L);
+    }
+
+    @Test
+    void severalMeasurementsNeedNoControlsAndNoRetries() throws RunException {
+        assertThat(runs(new RunSeries(SHORT, false, 2), EXACT, RESTLESS)).containsExactly(1L, 10L, 20L, 1L, 10L, 20L);
+        assertThat(measurements).hasSize(2);
+    }
+
+    @Test
+    void aBaselineOfVaryingNumbersTakesThreeMeasurements() throws RunException {
+        assertThat(runs(new RunSeries(SHORT, false, 1).withConfirmation(), VARIES, RESTLESS))
+                .hasSize(9);
+        assertThat(measurements).hasSize(3);
+    }
+
+    @Test
+    void oneJvmIsEnoughUnlessABaselineIsRecorded() throws RunException {
+        // the sample program has a mark after a quarter of its deliveries
+        RunSeries series = new RunSeries(List.of(1L, 500L, 2_000L), false, 1, true);
+        assertThat(runs(series, OPEN, CALM)).containsExactly(2_000L);
+        assertThat(runs(series.withConfirmation(), OPEN, CALM)).containsExactly(2_000L, 2_000L);
+        assertThat(asked).extracting(RunStrategy.Next::start).containsOnly(FRESH);
+    }
+
+    @Test
+    void aProofExtendsTheSeriesByItsLastStep() throws RunException {
+        assertThat(runs(new RunSeries(SHORT, true, 2), EXACT, CALM))
+                .containsExactly(1L, 10L, 20L, 30L, 1L, 10L, 20L, 30L);
+        assertThat(runs(new RunSeries(List.of(5L, 7L), true, 2), EXACT, CALM)).containsExactly(5L, 7L, 9L, 5L, 7L, 9L);
+        assertThat(new Strategies(new RunSeries(SHORT, true, 3), EXACT, true)
+                        .withoutRetries()
+                        .expectedRuns())
+                .isEqualTo(12);
+    }
+
+    @Test
+    void runsThatAreSubtractedStartAlike() throws RunException {
+        runs(new RunSeries(SHORT, true, 2), EXACT, CALM);
+        assertThat(asked)
+                .extracting(RunStrategy.Next::start)
+                .containsExactly(FRESH, REUSE, REUSE, REUSE, FRESH, REUSE, REUSE, REUSE);
+        runs(new RunSeries(List.of(10L, 20L), true, 2), EXACT, CALM);
+        assertThat(asked).extracting(RunStrategy.Next::start).containsOnly(FRESH);
+    }
+
+    @Test
+    void aProofReplacesOneDisturbedRun() throws RunException {
+        assertThat(runs(new RunSeries(SHORT, true, 2), EXACT, disturbed(2)))
+                .hasSize(9)
+                .endsWith(30L, 20L);
+        assertThat(measurements).extracting(set -> set.disturbed().size()).containsExactly(1, 0);
+    }
+
+    @Test
+    void retriesTheLargestRunToExposeAnOutlier() throws RunException {
+        assertThat(runs(new RunSeries(SHORT, false, 1), EXACT, disturbed(2))).containsExactly(1L, 10L, 20L, 20L, 20L);
+        assertThat(measurements.get(0).disturbed()).extracting(Run::n).containsExactly(20L);
+    }
+
+    @Test
+    void retriesTheSmallerRunIfOnlyThatOneDiffers() throws RunException {
+        assertThat(runs(new RunSeries(SHORT, false, 1), EXACT, disturbed(1))).containsExactly(1L, 10L, 20L, 20L, 10L);
+        assertThat(measurements.get(0).disturbed()).extracting(Run::n).containsExactly(10L);
+    }
+
+    @Test
+    void retriesBothRunsWithoutADeliveryPoint() throws RunException {
+        hasDeliveryPoint = false;
+        assertThat(runs(new RunSeries(SHORT, false, 1), EXACT, disturbed(1)))
+                .containsExactly(1L, 10L, 20L, 10L, 20L, 10L, 20L);
+        assertThat(measurements.get(0).disturbed()).hasSize(1);
+    }
+
+    @Test
+    void stopsAtThreeJvmsThatDisagree() throws RunException {
+        assertThat(runs(new RunSeries(SHORT, false, 1), EXACT, RESTLESS)).containsExactly(1L, 10L, 20L, 20L, 20L);
+        assertThat(runs(new RunSeries(SHORT, false, 1), OPEN, RESTLESS)).containsExactly(1L, 10L, 20L, 20L, 20L);
+    }
+
+    @Test
+    void goesOnToSixJvmsWhileAVaryingNumberSeemsToBreakALimit() throws RunException, LimitException {
+        limits = List.of(Limit.parse("instructions<=50", new Origin.ConfigurationLine("postage.yaml", 1)));
+        assertThat(runs(new RunSeries(SHORT, false, 1), OPEN, RESTLESS))
+                .containsExactly(1L, 10L, 20L, 20L, 20L, 20L, 20L, 20L);
+    }
+
+    /** @param which of the JVMs, counted from 0 */
+    private static IntUnaryOperator disturbed(int which) {
+        return jvm -> jvm == which ? 101 : 100;
+    }
+
+    /**
+     * The sizes of the runs that the series asks for.
+     *
+     * @param instructions what a message costs in each JVM
+     */
+    private List<Long> runs(RunSeries series, Expectation expectation, IntUnaryOperator instructions)
+            throws RunException {
+        RunStrategy strategy = new Strategies(series, expectation, hasDeliveryPoint)
+                .withRetries(set -> new Judge(Optional.empty(), List.of())
+                        .judge(Cost.of(Scenario.of("sample", expectation), List.of(set), Owners.standard()), limits));
+        List<Run> made = new ArrayList<>();
+        asked.clear();
+        while (strategy.next(made) instanceof RunStrategy.Next next) {
+            long n = next.deliveries();
+            RawCounts counts =
+                    consumer(instructions.applyAsInt(made.size()), 1, 16).counts(n);
+            made.add(
+                    hasDeliveryPoint
+                            ? Run.withDeliveryPoint(n, counts, ThreadFilter.standard())
+                            : Run.whole(n, counts, ThreadFilter.standard()));
+            asked.add(next);
+        }
+        measurements = ((RunStrategy.Done) strategy.next(made)).measurements();
+        return made.stream().map(Run::n).toList();
+    }
+}
