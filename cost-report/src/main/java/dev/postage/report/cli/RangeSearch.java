@@ -2,7 +2,7 @@ package dev.postage.report.cli;
 
 import dev.postage.report.console.Console;
 import dev.postage.report.console.Invocation;
-import dev.postage.report.cost.Metric;
+import dev.postage.report.cost.MetricId;
 import dev.postage.report.launch.LaunchException;
 import dev.postage.report.releases.Version;
 import dev.postage.report.render.text.Numbers;
@@ -25,7 +25,7 @@ record RangeSearch(String first, String last, Invocation typed, Console console)
      *
      * @throws LaunchException if the range is reversed or not listed; the message has a command that works instead
      */
-    Bisection.Found search(ReleaseMeasurements releases, Optional<Metric> metric)
+    Bisection.Found search(ReleaseMeasurements releases, Optional<MetricId> metric)
             throws LaunchException, InterruptedException {
         requireAscending(new Version(releases.version(first)), new Version(releases.version(last)));
         List<String> all = releases.between(first, last);
@@ -54,7 +54,7 @@ record RangeSearch(String first, String last, Invocation typed, Console console)
     }
 
     @Override
-    public void measured(MeasuredRelease release, Metric metric) {
+    public void measured(MeasuredRelease release, MetricId metric) {
         console.err()
                 .println(release.version() + ": "
                         + Numbers.perMessage(release.cost().steady(metric)) + " " + metric.displayName()

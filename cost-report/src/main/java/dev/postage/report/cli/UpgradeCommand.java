@@ -4,6 +4,7 @@ import dev.postage.report.config.ConfigurationException;
 import dev.postage.report.console.Console;
 import dev.postage.report.console.Invocation;
 import dev.postage.report.cost.Metric;
+import dev.postage.report.cost.MetricId;
 import dev.postage.report.document.ReportDocument;
 import dev.postage.report.launch.Cleanup;
 import dev.postage.report.launch.LaunchException;
@@ -19,6 +20,7 @@ import dev.postage.report.upgrade.CommitComparison;
 import dev.postage.report.upgrade.ReleaseComparison;
 import dev.postage.report.upgrade.ReleaseMeasurements;
 import dev.postage.report.verdict.ExitCode;
+import dev.postage.report.verdict.Limit;
 import dev.postage.report.verdict.LimitException;
 import dev.postage.report.verdict.ScopedLimit;
 import java.io.IOException;
@@ -80,11 +82,10 @@ final class UpgradeCommand implements Callable<Integer> {
     @Option(
             names = "--bisect",
             paramLabel = "METRIC",
-            converter = TreeOptions.MetricConverter.class,
-            description =
-                    "Find the release between two that changed this most: instructions, objects or bytes. Default: what"
-                            + " has changed most.")
-    private Optional<Metric> bisected = Optional.empty();
+            converter = MetricIdConverter.class,
+            description = "Find the release between two that changed this most: instructions, objects, bytes or"
+                    + " calls(package.Class#method). Default: what has changed most.")
+    private Optional<MetricId> bisected = Optional.empty();
 
     @Option(
             names = "--base",
@@ -189,7 +190,11 @@ final class UpgradeCommand implements Callable<Integer> {
             program.middle();
         }
         List<String> ends = range ? ends(names.get(1)) : names.subList(1, 3);
-        ReleaseMeasurements releases = library.releases(names.get(0), ends, plan, meter(), console, cleanup);
+        ScenarioPlan counting = plan.withMetrics(
+                        MetricId.requested(bisected.stream().toList()))
+                .withMetrics(Limit.requestedMetrics(
+                        parsed.stream().map(ScopedLimit::limit).toList()));
+        ReleaseMeasurements releases = library.releases(names.get(0), ends, counting, meter(), console, cleanup);
         Bisection.Found pair = new Bisection.Found(ends.get(0), ends.get(1), Metric.INSTRUCTIONS);
         Invocation command = invocation();
         if (range) {
@@ -198,13 +203,13 @@ final class UpgradeCommand implements Callable<Integer> {
             command = search.comparing(pair.before(), pair.after());
             console.err().println((pair.after().contains(":") ? "" : names.get(0) + " ") + pair.after() + " did it.");
         }
-        ReleaseComparison bill = ReleaseComparison.of(releases, pair.before(), pair.after(), parsed);
+        ReleaseComparison comparison = ReleaseComparison.of(releases, pair.before(), pair.after(), parsed);
         if (flame.isEmpty()) {
-            return report(bill.document(), Optional.of(withFlame(command)));
+            return report(comparison.document(), Optional.of(withFlame(command)));
         }
         new UpgradeFlame(releases, jvmOptions, console, cleanup, spec.commandLine())
-                .draw(bill, flame.get(), pair.metric(), program.middle());
-        return report(bill.document(), Optional.empty());
+                .draw(comparison, flame.get(), pair.metric(), program.middle());
+        return report(comparison.document(), Optional.empty());
     }
 
     private List<String> ends(String range) {

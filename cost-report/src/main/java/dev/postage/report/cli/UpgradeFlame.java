@@ -2,7 +2,7 @@ package dev.postage.report.cli;
 
 import dev.postage.report.baseline.RecordedTree;
 import dev.postage.report.console.Console;
-import dev.postage.report.cost.Metric;
+import dev.postage.report.cost.MetricId;
 import dev.postage.report.launch.Cleanup;
 import dev.postage.report.launch.LaunchException;
 import dev.postage.report.measure.Engine;
@@ -21,15 +21,15 @@ import picocli.CommandLine;
 record UpgradeFlame(ReleaseMeasurements releases, JvmOptions jvm, Console console, Cleanup cleanup, CommandLine line) {
 
     /** @param messages the costs are for */
-    void draw(ReleaseComparison bill, Path file, Metric metric, long messages)
+    void draw(ReleaseComparison comparison, Path file, MetricId metric, long messages)
             throws LaunchException, IOException, InterruptedException {
         FlameOutput output = FlameOutput.of(console.directory().resolve(file));
-        RecordedTree before = tree(bill.before(), messages);
-        RecordedTree after = tree(bill.after(), messages);
+        RecordedTree before = tree(comparison.before(), messages);
+        RecordedTree after = tree(comparison.after(), messages);
         output.write(
                 after,
                 metric,
-                Optional.of(new FlameOutput.Named(bill.before().version(), before)),
+                Optional.of(new FlameOutput.Named(comparison.before().version(), before)),
                 Optional.empty(),
                 List.of());
         console.err().println("Wrote " + file);

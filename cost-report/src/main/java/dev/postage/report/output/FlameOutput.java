@@ -4,6 +4,7 @@ import dev.postage.report.baseline.CallTreeFile;
 import dev.postage.report.baseline.RecordedTree;
 import dev.postage.report.console.UsageException;
 import dev.postage.report.cost.Metric;
+import dev.postage.report.cost.MetricId;
 import dev.postage.report.cost.Owners;
 import dev.postage.report.files.OutputFile;
 import dev.postage.report.render.flame.Caption;
@@ -53,7 +54,7 @@ public record FlameOutput(Path file, Optional<FlameFormat> format) {
      * @throws IOException when the file cannot be written
      */
     public void write(
-            RecordedTree tree, Metric metric, Optional<Named> earlier, Optional<Owners> owners, List<String> notes)
+            RecordedTree tree, MetricId metric, Optional<Named> earlier, Optional<Owners> owners, List<String> notes)
             throws IOException {
         if (format.isEmpty()) {
             OutputFile.write(file, out -> CallTreeFile.write(tree, out));

@@ -3,34 +3,32 @@ package dev.postage.report.upgrade;
 import dev.postage.report.baseline.Recorded;
 import dev.postage.report.cost.Amount;
 import dev.postage.report.cost.Measure;
-import dev.postage.report.cost.Metric;
-import dev.postage.report.cost.Phase;
+import dev.postage.report.cost.MetricId;
 import dev.postage.report.launch.LaunchException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
-/** Finds the release that changed what a message costs. */
+/** Searches a range of releases for the one that changed what a message costs. */
 public final class Bisection {
     private final ReleaseMeasurements releases;
     private final Steps steps;
 
-    /** Is told each release that has been measured. */
+    /** Is notified of each step of the search. */
     public interface Steps {
         /**
-         * One has been.
+         * A release was measured.
          *
-         * @param metric the one that is looked at
+         * @param metric the metric that the search follows
          */
-        void measured(MeasuredRelease release, Metric metric);
+        void measured(MeasuredRelease release, MetricId metric);
 
-        /** One could not be, and is left out. */
+        /** A release could not be measured, and is left out. */
         void failed(String version, String reason);
     }
 
-    /** Two releases of which the later one did it, and what it changed most. */
-    public record Found(String before, String after, Metric metric) {}
+    /** The release that changed the metric, and the one before it. */
+    public record Found(String before, String after, MetricId metric) {}
 
     public Bisection(ReleaseMeasurements releases, Steps steps) {
         this.releases = releases;
@@ -38,17 +36,17 @@ public final class Bisection {
     }
 
     /**
-     * The release by which a metric went more than half of the way between two others: smaller steps, and differences between
-     * neighbours, are not taken for it.
+     * Finds the release at which the metric crosses the midpoint between the first release and the last, so that small steps and
+     * noise do not mislead the search.
      *
      * @param all the releases to search, in ascending order
-     * @param asked the metric; without it the one that moved most between the two
-     * @throws LaunchException also where the two cost the same
+     * @param asked the metric to follow; by default the one that changed most between the first release and the last
+     * @throws LaunchException if the first or last release cannot be measured, or if they cost the same
      */
-    public Found among(List<String> all, Optional<Metric> asked) throws LaunchException, InterruptedException {
+    public Found among(List<String> all, Optional<MetricId> asked) throws LaunchException, InterruptedException {
         MeasuredRelease lowest = releases.release(all.get(0));
         MeasuredRelease highest = releases.release(all.get(all.size() - 1));
-        Metric metric = asked.orElseGet(() -> most(lowest, highest));
+        MetricId metric = asked.orElseGet(() -> most(lowest, highest));
         steps.measured(lowest, metric);
         steps.measured(highest, metric);
         requireStep(lowest, highest, metric);
@@ -67,7 +65,7 @@ public final class Bisection {
         return new Found(left.get(0), left.get(1), metric);
     }
 
-    /** A release in the middle may not run with the program: its neighbours tell as much. */
+    /** The program may fail with a release in the middle; the search goes on with its neighbours. */
     private Optional<MeasuredRelease> tried(String version) throws InterruptedException {
         try {
             return Optional.of(releases.release(version));
@@ -77,33 +75,32 @@ public final class Bisection {
         }
     }
 
-    /** What a message costs with two releases may differ by no more than it varies with one. */
-    private static void requireStep(MeasuredRelease lowest, MeasuredRelease highest, Metric metric)
+    /** A difference within the spread of either release is not a step. */
+    private static void requireStep(MeasuredRelease lowest, MeasuredRelease highest, MetricId metric)
             throws LaunchException {
-        boolean moved =
-                Recorded.of(lowest.cost()).movedTo(Recorded.of(highest.cost()), new Measure(Phase.STEADY, metric)) != 0;
+        boolean moved = Recorded.of(lowest.cost()).movedTo(Recorded.of(highest.cost()), Measure.steady(metric)) != 0;
         if (!moved) {
             throw new LaunchException("a message costs as many " + metric.displayName() + " with " + lowest.version()
                     + " as with " + highest.version() + ": there is no step to find");
         }
     }
 
-    private static long distance(MeasuredRelease one, MeasuredRelease other, Metric metric) {
+    private static long distance(MeasuredRelease one, MeasuredRelease other, MetricId metric) {
         return Math.abs(more(one, other, metric).difference());
     }
 
-    private static Amount more(MeasuredRelease one, MeasuredRelease other, Metric metric) {
+    private static Amount more(MeasuredRelease one, MeasuredRelease other, MetricId metric) {
         return other.cost().steady(metric).minus(one.cost().steady(metric));
     }
 
-    /** The metric that moved most, measured by what it was. */
-    private static Metric most(MeasuredRelease lowest, MeasuredRelease highest) {
-        return Stream.of(Metric.values())
+    /** The metric with the largest relative change. */
+    private static MetricId most(MeasuredRelease lowest, MeasuredRelease highest) {
+        return lowest.cost().metrics().stream()
                 .max((one, other) -> Double.compare(growth(lowest, highest, one), growth(lowest, highest, other)))
-                .orElse(Metric.INSTRUCTIONS);
+                .orElseThrow();
     }
 
-    private static double growth(MeasuredRelease lowest, MeasuredRelease highest, Metric metric) {
+    private static double growth(MeasuredRelease lowest, MeasuredRelease highest, MetricId metric) {
         long before = Math.max(1, lowest.cost().steady(metric).difference());
         return (double) distance(lowest, highest, metric) / before;
     }

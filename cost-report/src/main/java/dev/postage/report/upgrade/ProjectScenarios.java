@@ -7,6 +7,7 @@ import dev.postage.report.config.ConfiguredScenario;
 import dev.postage.report.cost.Cost;
 import dev.postage.report.document.ReportDocument;
 import dev.postage.report.launch.LaunchException;
+import dev.postage.report.launch.ScenarioPlan;
 import dev.postage.report.releases.BuiltModule;
 import dev.postage.report.verdict.Failed;
 import dev.postage.report.verdict.Judge;
@@ -120,7 +121,17 @@ final class ProjectScenarios {
                 configuration,
                 configuration.scenarios().stream()
                         .filter(ConfiguredScenario::byDefault)
+                        .map(this::withLimitedMetrics)
                         .toList());
+    }
+
+    /** The meter checks no limits, so it has to be asked for the metrics that they name. */
+    private ConfiguredScenario withLimitedMetrics(ConfiguredScenario scenario) {
+        ScenarioPlan plan = scenario.plan()
+                .withMetrics(Limit.requestedMetrics(scenario.limits()))
+                .withMetrics(new Judge(Optional.empty(), limits).requestedMetrics(scenario.name()));
+        return new ConfiguredScenario(
+                scenario.scenario(), plan, scenario.limits(), scenario.byDefault(), scenario.clock());
     }
 
     private static Configuration configuration(BuiltModule module) throws ConfigurationException {

@@ -110,17 +110,17 @@ final class ProjectUpgradeIT {
     }
 
     @Test
-    void anUpgradeGetsItsBill() throws Exception {
+    void comparesAnUpgradeWithTheCommitBeforeIt() throws Exception {
         write("text/pom.xml", MODULE.formatted("text", "org.yaml", "snakeyaml", "2.3"));
         CommandLineRun run = CommandLineRun.start(
-                project, "upgrade", "--base", "HEAD", "--markdown", "../bill.md", "-o", "../bill.html");
+                project, "upgrade", "--base", "HEAD", "--markdown", "../comparison.md", "-o", "../comparison.html");
         assertThat(run.ends(3).out())
                 .startsWith("  snakeyaml 2.2 -> 2.3\n")
                 .contains("objects<=+0%")
                 .contains("app, postage.yaml:8")
                 .contains("Against baseline HEAD");
-        assertThat(folder.resolve("bill.md")).content().contains("**`snakeyaml 2.2 -> 2.3`**");
-        assertThat(folder.resolve("bill.html")).content().contains("Jars that differ");
+        assertThat(folder.resolve("comparison.md")).content().contains("**`snakeyaml 2.2 -> 2.3`**");
+        assertThat(folder.resolve("comparison.html")).content().contains("Jars that differ");
         // the project is left as it was
         try (Stream<Path> files = Files.list(project)) {
             assertThat(files.map(file -> file.getFileName().toString())).doesNotContain("target");

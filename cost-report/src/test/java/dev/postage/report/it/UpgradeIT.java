@@ -41,7 +41,8 @@ final class UpgradeIT {
 
     @Test
     void saysWhatAMessageCostsMoreOrLess() throws Exception {
-        String out = upgrade("org.yaml:snakeyaml", "2.1", "2.2", "--markdown", "bill.md", "--json", "bill.json")
+        String out = upgrade(
+                        "org.yaml:snakeyaml", "2.1", "2.2", "--markdown", "comparison.md", "--json", "comparison.json")
                 .ends(0)
                 .out();
         assertThat(out)
@@ -50,8 +51,8 @@ final class UpgradeIT {
                 .contains("org.yaml.snakeyaml.representer.BaseRepresenter.representScalar")
                 .containsPattern("\n    instructions +[0-9,.]+ +[0-9,.]+ +-2\\.0 ")
                 .contains("No count has grown.");
-        assertThat(folder.resolve("bill.md")).content().contains("\n- **`snakeyaml 2.1 -> 2.2`**\n");
-        assertThat(ReportDocument.read(Files.readString(folder.resolve("bill.json")))
+        assertThat(folder.resolve("comparison.md")).content().contains("\n- **`snakeyaml 2.1 -> 2.2`**\n");
+        assertThat(ReportDocument.read(Files.readString(folder.resolve("comparison.json")))
                         .upgrade()
                         .orElseThrow()
                         .jars())
