@@ -5,36 +5,35 @@ import dev.postage.report.config.Configuration;
 import dev.postage.report.config.ConfigurationException;
 import dev.postage.report.config.ConfiguredScenario;
 import dev.postage.report.console.Console;
-import dev.postage.report.cost.Expectation;
-import dev.postage.report.cost.Scenario;
 import dev.postage.report.launch.Cleanup;
+import dev.postage.report.launch.Clock;
 import dev.postage.report.launch.LaunchException;
 import dev.postage.report.measure.Broker;
 import dev.postage.report.measure.Engine;
 import dev.postage.report.measure.PlannedScenario;
 import dev.postage.report.measure.Request;
+import dev.postage.report.measure.RunSeries;
 import dev.postage.report.measure.StoppedException;
 import dev.postage.report.output.ReportWriter;
 import dev.postage.report.runs.Fingerprint;
+import dev.postage.report.session.Requests;
+import dev.postage.report.session.ScenarioSelection;
+import dev.postage.report.session.Session;
 import dev.postage.report.verdict.Judge;
 import dev.postage.report.verdict.Report;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** Measures configured scenarios. */
 @Command(
         name = "bench-code",
         description = "Measures the scenarios of postage.yaml: what one message costs each, steady and at the start.",
-        mixinStandardHelpOptions = true,
         footer = {
             "  postage bench-code",
             "  postage bench-code 2000 --scenario 'raw*' --broker rabbitmq",
@@ -42,12 +41,7 @@ import picocli.CommandLine.Spec;
             "  postage bench-code --baseline main --limit 'raw:instructions<=+0.2%%'",
             "  postage bench-code --json result.json"
         })
-final class BenchCodeCommand implements Callable<Integer> {
-    private final Console console;
-    private final Cleanup cleanup;
-
-    @Spec
-    private CommandSpec spec;
+final class BenchCodeCommand extends LaunchingCommand {
 
     @Parameters(
             arity = "0..1",
@@ -79,8 +73,7 @@ final class BenchCodeCommand implements Callable<Integer> {
     private JvmOptions jvmOptions = new JvmOptions();
 
     BenchCodeCommand(Console console, Cleanup cleanup) {
-        this.console = console;
-        this.cleanup = cleanup;
+        super(console, cleanup);
     }
 
     @Override
@@ -97,54 +90,38 @@ final class BenchCodeCommand implements Callable<Integer> {
      */
     Report written(String example) throws ConfigurationException, LaunchException, IOException, InterruptedException {
         Configuration configuration = source.configuration(console, example);
-        List<ConfiguredScenario> chosen =
-                new Choice(spec.commandLine()).scenarios(configuration.scenarios(), scenarios);
+        ScenarioSelection selection = ScenarioSelection.all(configuration).matching(scenarios);
         Baselines baselines = Baselines.nextTo(configuration.file());
-        Request request = request(configuration, chosen, baselines);
-        Optional<Broker> broker = source.broker(configuration, chosen, spec.commandLine());
+        Judge judge = reporting.judge(baselines, selection.names());
+        BaselineConditions conditions = BaselineConditions.of(spec, baselines);
+        Session session = jvmOptions.session(console, cleanup);
+        RunSeries series = reporting.series(Requests.deliveries(messages.orElse(configuration.messages())), judge);
+        Request request = selection.request(
+                scenario -> planned(scenario, conditions, session.settings().clock()),
+                series,
+                jobs,
+                judge,
+                reporting.ratchet());
+        Optional<Broker> broker = selection.brokerIfNeeded(source.broker());
         ReportWriter writer = reporting.writer(console, baselines);
-        Engine engine = jvmOptions.engine(
-                console, configuration.timeLimit(), broker, request.judge().condition(Fingerprint.MODE), cleanup);
-        Report report = measured(engine, request);
+        Engine engine = session.engine(configuration.timeLimit(), broker, judge.condition(Fingerprint.MODE));
+        Report report = reportEvenIfStopped(session, engine, request);
         writer.write(report);
         return report;
     }
 
-    private Request request(Configuration configuration, List<ConfiguredScenario> chosen, Baselines baselines)
-            throws IOException {
-        Choice choice = new Choice(spec.commandLine());
-        Judge judge = reporting.judge(
-                baselines, chosen.stream().map(ConfiguredScenario::name).toList());
-        BaselineConditions conditions = BaselineConditions.of(spec, baselines);
-        Request request = new Request(
-                chosen.stream().map(scenario -> planned(scenario, conditions)).toList(),
-                reporting.series(choice.deliveries(messages.orElse(configuration.messages())), judge),
-                choice.jobs(jobs.orElse(configuration.jobs())),
-                configuration.owners(),
-                judge,
-                reporting.ratchet());
-        return jobs.isEmpty() ? DefaultParallelism.byDefault(request, configuration) : request;
-    }
-
-    private PlannedScenario planned(ConfiguredScenario configured, BaselineConditions conditions) {
+    private PlannedScenario planned(
+            ConfiguredScenario configured, BaselineConditions conditions, Optional<Clock> clock) {
         PlannedScenario planned = configured.planned().withMetrics(reporting.metrics());
         return new PlannedScenario(
-                scenario(planned.scenario()),
-                conditions.in(planned.plan(), jvmOptions.clock().or(configured::clock)),
-                planned.limits());
+                planned.scenario(), conditions.in(planned.plan(), clock.or(configured::clock)), planned.limits());
     }
 
-    /** A proof demands exact numbers of what may vary otherwise. */
-    private Scenario scenario(Scenario scenario) {
-        return reporting.prove() && scenario.expectation() == Expectation.OPEN
-                ? new Scenario(scenario.name(), Expectation.EXACT, scenario.placement())
-                : scenario;
-    }
-
-    /** What is there when a signal comes is written like a whole report; the exit code is that of the signal. */
-    private Report measured(Engine engine, Request request) throws LaunchException, InterruptedException {
-        try (ConsoleProgress progress = jvmOptions.progress(console)) {
-            return engine.report(request, progress);
+    /** After a signal, the scenarios that are done are written like a complete report. The signal decides the exit code. */
+    private static Report reportEvenIfStopped(Session session, Engine engine, Request request)
+            throws LaunchException, InterruptedException {
+        try {
+            return session.report(engine, request);
         } catch (StoppedException e) {
             return e.report();
         }

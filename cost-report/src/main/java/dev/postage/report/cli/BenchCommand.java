@@ -1,32 +1,22 @@
 package dev.postage.report.cli;
 
 import dev.postage.report.bench.BenchSettings;
-import dev.postage.report.bench.Capabilities;
-import dev.postage.report.bench.ThroughputBenchmark;
-import dev.postage.report.bench.result.Ledger;
-import dev.postage.report.bench.result.Results;
-import dev.postage.report.config.Configuration;
+import dev.postage.report.bench.run.ThroughputRun;
+import dev.postage.report.bench.run.ThroughputWriter;
 import dev.postage.report.config.ConfigurationException;
 import dev.postage.report.console.Console;
+import dev.postage.report.console.UsageException;
 import dev.postage.report.launch.Cleanup;
-import dev.postage.report.launch.JavaHome;
 import dev.postage.report.launch.LaunchException;
-import dev.postage.report.launch.PlainJvm;
-import dev.postage.report.launch.TempFolder;
-import dev.postage.report.measure.Broker;
-import dev.postage.report.runs.Glob;
 import dev.postage.report.verdict.ExitCode;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** Measures throughput. */
 @Command(
@@ -34,23 +24,15 @@ import picocli.CommandLine.Spec;
         description =
                 "Measures how many messages a second a plain client, a library and a framework handle, and whether"
                         + " they differ. Takes six minutes, more with several kinds of queues.",
-        mixinStandardHelpOptions = true,
-        footerHeading = "%nExamples:%n",
         footer = {
             "  postage bench",
             "  postage bench --broker rabbitmq --scenario classic --json results.json",
             "  postage bench --from results.json --markdown throughput.md"
         })
-final class BenchCommand implements Callable<Integer> {
+final class BenchCommand extends LaunchingCommand {
     private static final int MOST_PREFETCH = 65_535;
     private static final int MOST_ROUNDS = 1_000;
     private static final int MOST_SECONDS = 600;
-
-    private final Console console;
-    private final Cleanup cleanup;
-
-    @Spec
-    private CommandSpec spec;
 
     @Mixin
     private ConfigOptions source = new ConfigOptions();
@@ -83,86 +65,41 @@ final class BenchCommand implements Callable<Integer> {
             description = "How many messages may be on their way to the consumer. Default: ${DEFAULT-VALUE}.")
     private int prefetch;
 
-    @Mixin
-    private BenchOutputOptions output = new BenchOutputOptions();
+    @Option(names = "--json", paramLabel = "FILE", description = "Writes all samples and what follows from them.")
+    private Optional<Path> json = Optional.empty();
+
+    @Option(names = "--markdown", paramLabel = "FILE", description = "Writes a page with tables and a chart.")
+    private Optional<Path> markdown = Optional.empty();
+
+    @Option(
+            names = "--from",
+            paramLabel = "FILE",
+            description = "Measures nothing and shows what --json has written; may be given several times.")
+    private List<Path> from = new ArrayList<>();
 
     BenchCommand(Console console, Cleanup cleanup) {
-        this.console = console;
-        this.cleanup = cleanup;
+        super(console, cleanup);
     }
 
     @Override
     public Integer call() throws ConfigurationException, LaunchException, IOException, InterruptedException {
-        if (output.readsOnly()) {
-            output.writeRead(console);
-            return ExitCode.WITHIN_LIMITS.code();
+        ThroughputWriter writer = new ThroughputWriter(console, json, markdown);
+        if (from.isEmpty()) {
+            console.requireWritable(List.of(json, markdown));
+            new ThroughputRun(settings(), scenarios, console, cleanup)
+                    .measure(source.configuration(console), source.broker(), writer);
+        } else if (json.isEmpty()) {
+            writer.writeSaved(from);
+        } else {
+            throw new UsageException("--json beside --from found, expected --markdown or neither");
         }
-        output.requireFolders(console);
-        BenchSettings effort = effort();
-        Configuration configuration = source.configuration(console);
-        PlainJvm jvm = new PlainJvm(java(), console.environment(), TempFolder.make(cleanup));
-        Broker broker = source.broker(configuration, spec.commandLine());
-        measure(ThroughputStage.start(configuration, broker, jvm, cleanup, spec.commandLine()), effort);
-        return (output.failed() ? ExitCode.FAILED : ExitCode.WITHIN_LIMITS).code();
+        return (writer.failed() ? ExitCode.FAILED : ExitCode.WITHIN_LIMITS).code();
     }
 
-    private JavaHome java() {
-        try {
-            return JavaHome.choose(Optional.empty(), console.environment());
-        } catch (LaunchException e) {
-            throw new ParameterException(spec.commandLine(), e.getMessage());
-        }
-    }
-
-    private BenchSettings effort() {
-        require("--prefetch", prefetch, MOST_PREFETCH);
-        require("--seconds", seconds, MOST_SECONDS);
-        rounds.ifPresent(wanted -> require("--rounds", wanted, MOST_ROUNDS));
+    private BenchSettings settings() {
+        UsageException.requireRange("--prefetch", prefetch, 1, MOST_PREFETCH);
+        UsageException.requireRange("--seconds", seconds, 1, MOST_SECONDS);
+        rounds.ifPresent(wanted -> UsageException.requireRange("--rounds", wanted, 1, MOST_ROUNDS));
         return new BenchSettings(rounds, seconds, prefetch);
-    }
-
-    private void require(String option, int found, int most) {
-        if (found < 1 || found > most) {
-            throw new ParameterException(
-                    spec.commandLine(), option + " " + found + " found, expected a number from 1 to " + most);
-        }
-    }
-
-    private void measure(ThroughputStage stage, BenchSettings effort)
-            throws LaunchException, IOException, InterruptedException {
-        Capabilities offer = stage.stage().offer();
-        List<Capabilities.Scenario> chosen = chosen(offer.scenarios());
-        Ledger ledger = new Ledger(stage.conditions(offer, effort));
-        // Whatever ends the command, what was measured is written, once, and before the process ends.
-        try (Cleanup.Held<Ledger> results = cleanup.hold(() -> ledger, this::write);
-                BenchProgress progress = BenchProgress.of(console)) {
-            new ThroughputBenchmark(stage.stage(), offer, effort, results.value(), progress).measure(chosen);
-        }
-    }
-
-    private void write(Ledger ledger) {
-        Optional<Results> results = ledger.results();
-        if (results.isPresent()) {
-            output.write(console, results.get());
-        }
-    }
-
-    private List<Capabilities.Scenario> chosen(List<Capabilities.Scenario> all) {
-        List<Capabilities.Scenario> chosen = all.stream()
-                .filter(scenario -> scenarios.isEmpty()
-                        ? scenario.usual()
-                        : scenarios.stream().anyMatch(pattern -> new Glob(pattern).matches(scenario.name())))
-                .toList();
-        if (chosen.isEmpty()) {
-            throw new ParameterException(
-                    spec.commandLine(),
-                    "--scenario " + String.join(" ", scenarios) + " fits none, this broker has "
-                            + String.join(
-                                    ", ",
-                                    all.stream()
-                                            .map(Capabilities.Scenario::name)
-                                            .toList()));
-        }
-        return chosen;
     }
 }

@@ -2,24 +2,17 @@ package dev.postage.report.cli;
 
 import dev.postage.report.config.Configuration;
 import dev.postage.report.config.ConfigurationException;
-import dev.postage.report.config.ConfiguredScenario;
 import dev.postage.report.console.Console;
-import dev.postage.report.measure.Broker;
+import dev.postage.report.console.UsageException;
+import dev.postage.report.session.GraphSubject;
+import dev.postage.report.session.ScenarioSelection;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Optional;
-import picocli.CommandLine;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** Options on where scenarios come from and where their messages do. */
 final class ConfigOptions {
     private static final String INIT = "postage init -- -cp app.jar com.example.Main {n}";
-
-    @Spec(Spec.Target.MIXEE)
-    private CommandSpec command;
 
     @Option(
             names = "--config",
@@ -72,20 +65,33 @@ final class ConfigOptions {
         try {
             Configuration.find(console.directory());
         } catch (ConfigurationException e) {
-            throw new ParameterException(
-                    command.commandLine(),
+            throw new UsageException(
                     e.getMessage() + ". A program needs none:\n  " + example + "\nThis writes one for it:\n  " + INIT);
         }
     }
 
-    /** The broker asked for; what is wrong with it is said by the command. */
-    Broker broker(Configuration configuration, CommandLine command) {
-        return BrokerChoice.of(configuration, broker, command);
+    /** The value of {@code --broker}. */
+    Optional<String> broker() {
+        return broker;
     }
 
-    /** The same if one of these scenarios needs it. */
-    Optional<Broker> broker(Configuration configuration, List<ConfiguredScenario> chosen, CommandLine command) {
-        boolean needed = chosen.stream().anyMatch(scenario -> scenario.plan().needsBroker());
-        return needed ? Optional.of(broker(configuration, command)) : Optional.empty();
+    /**
+     * The scenario or program that {@code SCENARIO [N]} or {@code [N] -- PROGRAM} names.
+     *
+     * @throws ConfigurationException if a scenario is named and the configuration is invalid
+     */
+    GraphSubject subject(PositionalArguments arguments, ProgramOptions program, Console console)
+            throws ConfigurationException {
+        if (arguments.program().isPresent()) {
+            return GraphSubject.ofProgram(program.plan(arguments.program().get(), console), program.middle());
+        }
+        program.requireNone();
+        Configuration configuration = configuration(console, program.example());
+        if (arguments.names().isEmpty()) {
+            throw new UsageException("no scenario found, expected one of "
+                    + String.join(", ", ScenarioSelection.all(configuration).names()) + ", or a program, as in: "
+                    + program.example());
+        }
+        return GraphSubject.ofScenario(configuration, arguments.names().get(0), broker);
     }
 }

@@ -2,6 +2,7 @@ package dev.postage.report.cli;
 
 import dev.postage.codec.amqp.cli.Main;
 import dev.postage.codec.gmq.cli.GmqMain;
+import dev.postage.report.bench.run.CodecBenchmarks;
 import dev.postage.report.console.Console;
 import dev.postage.report.launch.Cleanup;
 import java.io.BufferedOutputStream;

@@ -1,5 +1,6 @@
 package dev.postage.report.cli;
 
+import dev.postage.report.console.UsageException;
 import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine;
@@ -22,5 +23,26 @@ record PositionalArguments(List<String> names, Optional<List<String>> program) {
         int names = words.size() - (all.size() - dashes - 1);
         return new PositionalArguments(
                 List.copyOf(words.subList(0, names)), Optional.of(List.copyOf(all.subList(dashes + 1, all.size()))));
+    }
+
+    /**
+     * The N of {@code SCENARIO [N]} or {@code [N] -- PROGRAM}.
+     *
+     * @throws UsageException if it is no number, or if something follows it
+     */
+    Optional<Long> messages() {
+        int index = program.isPresent() ? 0 : 1;
+        if (names.size() <= index) {
+            return Optional.empty();
+        }
+        if (names.size() > index + 1) {
+            throw new UsageException("'" + names.get(index + 1) + "' found, expected nothing behind N");
+        }
+        String text = names.get(index);
+        if (!text.matches("[0-9]{1,18}")) {
+            throw new UsageException("'" + text + "' found, expected N, a number of messages"
+                    + (index == 0 ? ": a program stands behind '--' and a scenario alone" : ""));
+        }
+        return Optional.of(Long.valueOf(text));
     }
 }

@@ -2,16 +2,13 @@ package dev.postage.report.cli;
 
 import dev.postage.report.config.ConfigurationException;
 import dev.postage.report.console.Console;
+import dev.postage.report.console.UsageException;
 import dev.postage.report.launch.Cleanup;
 import dev.postage.report.launch.LaunchException;
-import dev.postage.report.launch.PlainRunner;
-import dev.postage.report.launch.ScenarioPlan;
-import dev.postage.report.measure.Engine;
-import dev.postage.report.measure.ExactCost;
-import dev.postage.report.profile.Profiler;
-import dev.postage.report.profile.SampledProfile;
-import dev.postage.report.profile.Sampler;
-import dev.postage.report.runs.ThreadFilter;
+import dev.postage.report.output.FlameOutput;
+import dev.postage.report.profile.ProfiledEvent;
+import dev.postage.report.profile.report.ProfileRun;
+import dev.postage.report.session.Requests;
 import dev.postage.report.verdict.ExitCode;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -19,13 +16,10 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** Shows by call path where a scenario spends time or allocates when nothing counts it. */
 @Command(
@@ -34,21 +28,15 @@ import picocli.CommandLine.Spec;
                 "Draws a flame graph of samples, which show time instead of counts: the program runs as its users run it. Samples"
                         + " are taken by async-profiler, or by the JDK's Flight Recorder where that does not run.",
         customSynopsis = {"postage profile [OPTIONS] SCENARIO [N]", "       postage profile [OPTIONS] [N] -- PROGRAM"},
-        mixinStandardHelpOptions = true,
         sortOptions = false,
-        footerHeading = "%nExamples:%n",
         footer = {
             "  postage profile -- -cp app.jar com.example.Import {n}",
             "  postage profile framework -o cpu.html",
             "  postage profile framework --event alloc --seconds 5 -o alloc.html",
             "  postage profile framework-threads --event lock -o lock.collapsed"
         })
-final class ProfileCommand implements Callable<Integer> {
-    private final Console console;
-    private final Cleanup cleanup;
-
-    @Spec
-    private CommandSpec spec;
+final class ProfileCommand extends LaunchingCommand {
+    private static final int MAX_SECONDS = 600;
 
     @Parameters(
             arity = "0..*",
@@ -70,8 +58,24 @@ final class ProfileCommand implements Callable<Integer> {
             })
     private Path output = Path.of("profile.html");
 
-    @Mixin
-    private SamplingOptions sampling = new SamplingOptions();
+    @Option(
+            names = "--event",
+            paramLabel = "cpu|alloc|wall|lock",
+            description =
+                    "What is sampled: where threads use a processor, allocate, are at any time, or wait for locks."
+                            + " Default: cpu.")
+    private ProfiledEvent event = ProfiledEvent.CPU;
+
+    @Option(
+            names = "--seconds",
+            paramLabel = "S",
+            description = "How long samples are taken, about, after the warm-up. Default: 10.")
+    private int seconds = 10;
+
+    @Option(
+            names = "--flight-recorder",
+            description = "Sample with the JDK's Flight Recorder, also where async-profiler runs.")
+    private boolean flightRecorder;
 
     @Option(
             names = "--sampled-only",
@@ -88,47 +92,22 @@ final class ProfileCommand implements Callable<Integer> {
     private JvmOptions jvmOptions = new JvmOptions();
 
     ProfileCommand(Console console, Cleanup cleanup) {
-        this.console = console;
-        this.cleanup = cleanup;
+        super(console, cleanup);
     }
 
     @Override
     public Integer call() throws ConfigurationException, LaunchException, IOException, InterruptedException {
-        ProfileOutput file = ProfileOutput.of(console.directory().resolve(output), spec.commandLine());
-        Duration time = sampling.time();
-        GraphSubject subject = new SubjectResolver(spec.commandLine(), program, source).of(words, console);
-        Optional<Long> messages = subject.wanted();
-        messages.ifPresent(new Choice(spec.commandLine())::deliveries);
-        Engine engine = jvmOptions.engine(console, subject.timeLimit(), subject.broker(), Optional.empty(), cleanup);
-        // samples know nothing of deliveries, and are held against the same threads
-        ScenarioPlan counted = subject.plan().threads().isByDeliveries()
-                ? subject.plan().counting(ThreadFilter.standard())
-                : subject.plan();
-        ScenarioPlan plan = jvmOptions.clock().map(counted::timed).orElse(counted);
-        Profiler profiling = profiling(engine.uncounted(plan, time.multipliedBy(3)), plan);
-        SampledProfile profile = messages.isPresent() ? profiling.of(messages.get()) : profiling.lasting(time);
-        Optional<ExactCost> exact = sampledOnly ? Optional.empty() : Optional.of(exact(engine, plan, subject.usual()));
-        ProfileReport report = ProfileReport.of(plan.name(), profile, subject.owners(), exact);
-        file.write(report);
-        new ProfileNotes(report).sentences().forEach(console.out()::println);
+        FlameOutput file = FlameOutput.of(console.directory().resolve(output), ProfileRun.RECORDING);
+        UsageException.requireRange("--seconds", seconds, 1, MAX_SECONDS);
+        PositionalArguments arguments = PositionalArguments.of(spec.commandLine(), words);
+        Optional<Long> messages = arguments.messages().map(Requests::checked);
+        new ProfileRun(event, Duration.ofSeconds(seconds), flightRecorder, !sampledOnly)
+                .write(
+                        jvmOptions.session(console, cleanup),
+                        source.subject(arguments, program, console),
+                        messages,
+                        file);
         console.err().println("Wrote " + output);
         return ExitCode.WITHIN_LIMITS.code();
-    }
-
-    private Profiler profiling(PlainRunner runner, ScenarioPlan plan) throws LaunchException, InterruptedException {
-        Sampler sampler =
-                sampling.sampler().isPresent() ? sampling.sampler().get() : Sampler.choose(sampling.event(), runner);
-        return new Profiler(runner, plan, sampling.event(), sampler, number -> {
-            if (console.showsProgress()) {
-                console.err().println("sampling " + plan.name() + " with n = " + number);
-            }
-        });
-    }
-
-    private ExactCost exact(Engine engine, ScenarioPlan plan, long number)
-            throws LaunchException, InterruptedException {
-        try (ConsoleProgress progress = jvmOptions.progress(console)) {
-            return engine.exactCost(plan, number, progress);
-        }
     }
 }

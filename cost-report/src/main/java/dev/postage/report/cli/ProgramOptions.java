@@ -1,6 +1,7 @@
 package dev.postage.report.cli;
 
 import dev.postage.report.console.Console;
+import dev.postage.report.console.UsageException;
 import dev.postage.report.jvm.JavaArguments;
 import dev.postage.report.launch.Clock;
 import dev.postage.report.launch.Inputs;
@@ -9,20 +10,16 @@ import dev.postage.report.launch.Program;
 import dev.postage.report.launch.ScenarioPlan;
 import dev.postage.report.runs.ThreadFilter;
 import java.lang.reflect.Field;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
 /** Options on how a program is run and counted that stands on the command line, behind {@code --}. */
 final class ProgramOptions {
-    /** A program nothing is known of may be slow; it is not meant to be ended but by its user. */
-    static final Duration TIME_LIMIT = Duration.ofMinutes(10);
 
     private static final List<Long> USUAL = List.of(1L, 1_000L, 2_000L);
 
@@ -99,17 +96,19 @@ final class ProgramOptions {
     ScenarioPlan plan(List<String> words, Console console) {
         String name = new JavaArguments(words)
                 .entry()
-                .orElseThrow(() -> wrong("no class or jar found after '--', expected"
+                .orElseThrow(() -> new UsageException("no class or jar found after '--', expected"
                         + " what is typed after 'java', as in: " + example()));
         Program program = new Program(words, console.directory(), inputs());
         if (!program.mentions(ScenarioPlan.DELIVERIES)) {
-            throw wrong("no {n} found in the program's words, expected it where the program is told how much to do");
+            throw new UsageException(
+                    "no {n} found in the program's words, expected it where the program is told how much to do");
         }
         checkAscending();
         checkInputs(program, console);
         if (follow && inside.isEmpty()) {
-            throw wrong("--follow found without --inside, expected the method whose tasks are to be followed, as in:"
-                    + " --inside com.example.Import#row --follow");
+            throw new UsageException(
+                    "--follow found without --inside, expected the method whose tasks are to be followed, as in:"
+                            + " --inside com.example.Import#row --follow");
         }
         return new ScenarioPlan(name, program, deliveryPoints, inside, excluded, chosenThreads(), Clock.WORK, follow);
     }
@@ -118,7 +117,7 @@ final class ProgramOptions {
     long middle() {
         long smaller = at.get(at.size() - 2);
         if (at.get(at.size() - 1) != 2 * smaller) {
-            throw wrong(
+            throw new UsageException(
                     "--at " + String.join(",", at.stream().map(String::valueOf).toList())
                             + " found, expected a last number twice the one before, such as 1,1000,2000");
         }
@@ -132,8 +131,9 @@ final class ProgramOptions {
                         option.userObject() instanceof Field field && field.getDeclaringClass() == ProgramOptions.class)
                 .findFirst()
                 .ifPresent(option -> {
-                    throw wrong(option.longestName() + " found without a program, expected one behind '--': a scenario"
-                            + " has all this in its configuration");
+                    throw new UsageException(
+                            option.longestName() + " found without a program, expected one behind '--': a scenario"
+                                    + " has all this in its configuration");
                 });
     }
 
@@ -153,7 +153,7 @@ final class ProgramOptions {
         try {
             return Inputs.of(variables, standardInput);
         } catch (IllegalArgumentException e) {
-            throw wrong("--env " + e.getMessage());
+            throw new UsageException("--env " + e.getMessage());
         }
     }
 
@@ -165,7 +165,7 @@ final class ProgramOptions {
                 inputs.environment(console.environment());
                 inputs.file(console.directory());
             } catch (LaunchException e) {
-                throw wrong(e.getMessage());
+                throw new UsageException(e.getMessage());
             }
         }
     }
@@ -176,13 +176,9 @@ final class ProgramOptions {
             ascending &= at.get(i - 1) < at.get(i);
         }
         if (!ascending) {
-            throw wrong(
+            throw new UsageException(
                     "--at " + String.join(",", at.stream().map(String::valueOf).toList())
                             + " found, expected two or more ascending numbers from 1 up, such as 1,1000,2000");
         }
-    }
-
-    private ParameterException wrong(String sentence) {
-        return new ParameterException(command.commandLine(), sentence);
     }
 }

@@ -1,33 +1,27 @@
 package dev.postage.report.cli;
 
-import dev.postage.report.baseline.BaselineFile;
 import dev.postage.report.baseline.Baselines;
 import dev.postage.report.console.Console;
+import dev.postage.report.console.UsageException;
 import dev.postage.report.cost.MetricId;
-import dev.postage.report.files.OutputFile;
 import dev.postage.report.measure.RunSeries;
 import dev.postage.report.output.ReportWriter;
+import dev.postage.report.session.Requests;
 import dev.postage.report.verdict.Judge;
-import dev.postage.report.verdict.LimitException;
 import dev.postage.report.verdict.ScopedLimit;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** Options on how costs are judged and where the result goes, and what all commands that have them say of themselves. */
-@Command(sortOptions = false, footerHeading = "%nExamples:%n")
+@Command(sortOptions = false)
 final class ReportOptions {
     private static final int MOST_REPEATS = 1_000;
-
-    @Spec(Spec.Target.MIXEE)
-    private CommandSpec command;
 
     @Option(
             names = "--limit",
@@ -108,8 +102,8 @@ final class ReportOptions {
         int least = prove ? 2 : 1;
         int measurements = repeat.orElse(least);
         if (measurements < least || measurements > MOST_REPEATS) {
-            throw wrong("--repeat " + measurements + " found, expected a number from " + least + " to " + MOST_REPEATS
-                    + (prove ? ": a proof compares at least two measurements" : ""));
+            throw new UsageException("--repeat " + measurements + " found, expected a number from " + least + " to "
+                    + MOST_REPEATS + (prove ? ": a proof compares at least two measurements" : ""));
         }
         RunSeries series = new RunSeries(deliveries, prove, measurements);
         return savedBaseline.isPresent() || renewedBaseline.isPresent() || judge.needsSpread()
@@ -137,7 +131,7 @@ final class ReportOptions {
      * @throws IOException when a file that was asked for could not be written
      */
     ReportWriter writer(Console console, Baselines baselines) throws IOException {
-        savedBaseline.ifPresent(this::checkName);
+        savedBaseline.ifPresent(Requests::baselineName);
         if (renewedBaseline.isPresent()) {
             checkRenewed(renewedBaseline.get(), baselines);
         }
@@ -145,12 +139,8 @@ final class ReportOptions {
         if (written.isPresent()) {
             baselines.requireWritable(written.get());
         }
-        for (Optional<String> file :
-                List.of(json.filter(name -> !name.equals(ReportWriter.STANDARD_OUTPUT)), markdown)) {
-            if (file.isPresent()) {
-                OutputFile.require(console.directory().resolve(file.get()));
-            }
-        }
+        console.requireWritable(List.of(
+                json.filter(name -> !name.equals(ReportWriter.STANDARD_OUTPUT)).map(Path::of), markdown.map(Path::of)));
         return new ReportWriter(
                 console, baselines, new ReportWriter.Wanted(json, markdown, written, renewedBaseline.isPresent()));
     }
@@ -161,54 +151,31 @@ final class ReportOptions {
      * @throws IOException when the baseline asked for cannot be read
      */
     Judge judge(Baselines baselines, Collection<String> scenarios) throws IOException {
-        List<ScopedLimit> parsed = new ArrayList<>();
-        for (String text : limits) {
-            parsed.add(limit(text, scenarios));
-        }
-        if (baseline.isEmpty()) {
-            return new Judge(Optional.empty(), parsed);
-        }
-        checkName(baseline.get());
-        Optional<BaselineFile> file = Optional.of(baselines.read(baseline.get()));
-        return new Judge(file, parsed);
+        List<ScopedLimit> parsed =
+                limits.stream().map(text -> limit(text, scenarios)).toList();
+        return baseline.isEmpty()
+                ? new Judge(Optional.empty(), parsed)
+                : new Judge(Optional.of(baselines.read(Requests.baselineName(baseline.get()))), parsed);
     }
 
     private ScopedLimit limit(String text, Collection<String> scenarios) {
-        try {
-            ScopedLimit limit = ScopedLimit.parse(text);
-            if (limit.fitsNone(scenarios)) {
-                throw wrong("--limit " + text + " fits no scenario, expected a pattern for one of "
-                        + String.join(", ", scenarios));
-            }
-            if (limit.limit().needsBaseline() && baseline.isEmpty()) {
-                throw wrong("--limit " + text + " is relative to a baseline and none is given: add --baseline NAME");
-            }
-            return limit;
-        } catch (LimitException e) {
-            throw wrong(e.getMessage());
+        ScopedLimit limit = Requests.limit(text, scenarios);
+        if (limit.limit().needsBaseline() && baseline.isEmpty()) {
+            throw new UsageException(
+                    "--limit " + text + " is relative to a baseline and none is given: add --baseline NAME");
         }
+        return limit;
     }
 
     private void checkRenewed(String name, Baselines baselines) throws IOException {
-        checkName(name);
+        Requests.baselineName(name);
         if (baseline.isPresent() || savedBaseline.isPresent()) {
-            throw wrong("--renew-baseline and " + (baseline.isPresent() ? "--baseline" : "--save-baseline")
+            throw new UsageException("--renew-baseline and " + (baseline.isPresent() ? "--baseline" : "--save-baseline")
                     + " found, expected one of them: a renewed baseline is compared and saved");
         }
         if (!baselines.read(name).exists()) {
-            throw wrong("no baseline '" + name + "' found, expected one to renew: save the first with --save-baseline "
-                    + name);
+            throw new UsageException("no baseline '" + name
+                    + "' found, expected one to renew: save the first with --save-baseline " + name);
         }
-    }
-
-    private void checkName(String name) {
-        if (!Baselines.isName(name)) {
-            throw wrong("baseline name '" + name
-                    + "' found, expected a letter or digit, then letters, digits, dots, dashes and underscores");
-        }
-    }
-
-    private ParameterException wrong(String sentence) {
-        return new ParameterException(command.commandLine(), sentence);
     }
 }

@@ -34,11 +34,6 @@ final class TreeOptions {
         return metric;
     }
 
-    /** The number of messages, checked: a difference needs 2, a whole run 1. */
-    long messages(Choice choice, long wanted) {
-        return wholeRun && wanted == 1 ? 1 : choice.deliveries(wanted).get(1);
-    }
-
     /** Which call paths are kept. */
     TreeShape shape() {
         return new TreeShape(wholeRun, foldRecursion, byThread);

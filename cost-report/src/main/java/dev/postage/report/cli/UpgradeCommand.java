@@ -3,41 +3,27 @@ package dev.postage.report.cli;
 import dev.postage.report.config.ConfigurationException;
 import dev.postage.report.console.Console;
 import dev.postage.report.console.Invocation;
-import dev.postage.report.cost.Metric;
+import dev.postage.report.console.UsageException;
 import dev.postage.report.cost.MetricId;
-import dev.postage.report.document.ReportDocument;
 import dev.postage.report.launch.Cleanup;
 import dev.postage.report.launch.LaunchException;
 import dev.postage.report.launch.ScenarioPlan;
-import dev.postage.report.launch.TempFolder;
-import dev.postage.report.measure.RunSeries;
 import dev.postage.report.output.FlameOutput;
-import dev.postage.report.releases.WorkingCopy;
-import dev.postage.report.render.markdown.MarkdownReport;
-import dev.postage.report.render.terminal.TerminalReport;
-import dev.postage.report.upgrade.Bisection;
-import dev.postage.report.upgrade.CommitComparison;
-import dev.postage.report.upgrade.ReleaseComparison;
-import dev.postage.report.upgrade.ReleaseMeasurements;
-import dev.postage.report.verdict.ExitCode;
-import dev.postage.report.verdict.Limit;
-import dev.postage.report.verdict.LimitException;
+import dev.postage.report.session.Requests;
+import dev.postage.report.upgrade.run.RangeSearch;
+import dev.postage.report.upgrade.run.UpgradeRun;
+import dev.postage.report.upgrade.run.UpgradeWriter;
 import dev.postage.report.verdict.ScopedLimit;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
-import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** Tells what another release of a library makes of a message's cost, or a change of a project's dependencies. */
 @Command(
@@ -56,22 +42,15 @@ import picocli.CommandLine.Spec;
             "       postage upgrade --history [OPTIONS] GROUP:ARTIFACT [RELEASE,...] -- ...",
             "       postage upgrade --base COMMIT [OPTIONS]"
         },
-        mixinStandardHelpOptions = true,
         sortOptions = false,
         exitCodeListHeading = "%nExit codes are those of a comparison with a baseline, see 'postage count --help'.%n",
-        footerHeading = "%nExamples:%n",
         footer = {
             "  postage upgrade org.yaml:snakeyaml 2.1 2.3 -- -cp classes Main {n}",
             "  postage upgrade org.yaml:snakeyaml 1.33..2.3 -- -cp classes Main {n}",
             "  postage upgrade --history org.yaml:snakeyaml -- -cp classes Main {n}",
             "  postage upgrade --base origin/main --markdown comment.md"
         })
-final class UpgradeCommand implements Callable<Integer> {
-    private final Console console;
-    private final Cleanup cleanup;
-
-    @Spec
-    private CommandSpec spec;
+final class UpgradeCommand extends LaunchingCommand {
 
     @Parameters(
             arity = "0..*",
@@ -112,8 +91,20 @@ final class UpgradeCommand implements Callable<Integer> {
     @Option(names = "--flame", paramLabel = "FILE", description = "Write a flame graph of what has changed.")
     private Optional<Path> flame = Optional.empty();
 
-    @Mixin
-    private UpgradeOutputOptions output = new UpgradeOutputOptions();
+    @Option(names = "--json", paramLabel = "FILE", description = "Write the result as JSON.")
+    private Optional<Path> json = Optional.empty();
+
+    @Option(names = "--markdown", paramLabel = "FILE", description = "Write it as markdown for a pull request.")
+    private Optional<Path> markdown = Optional.empty();
+
+    @Option(
+            names = {"-o", "--output"},
+            paramLabel = "FILE",
+            description = "Write it as a page.")
+    private Optional<Path> page = Optional.empty();
+
+    @Option(names = "--chart", paramLabel = "FILE", description = "With --history: draw the releases as bars, as SVG.")
+    private Optional<Path> chart = Optional.empty();
 
     @Mixin
     private LibraryOptions library = new LibraryOptions();
@@ -125,31 +116,27 @@ final class UpgradeCommand implements Callable<Integer> {
     private JvmOptions jvmOptions = new JvmOptions();
 
     UpgradeCommand(Console console, Cleanup cleanup) {
-        this.console = console;
-        this.cleanup = cleanup;
+        super(console, cleanup);
     }
 
     @Override
     public Integer call() throws ConfigurationException, LaunchException, IOException, InterruptedException {
-        output.require(console);
+        console.requireWritable(List.of(json, markdown, page, chart));
         requireFitting();
-        if (history) {
-            return new UpgradeHistory(library, output, console, cleanup, spec.commandLine())
-                    .shown(PositionalArguments.of(spec.commandLine(), words), program, jvmOptions);
+        Invocation typed = Invocation.of(
+                console.environment(),
+                Main.class,
+                spec.root().commandLine().getParseResult().expandedArgs());
+        UpgradeRun run = new UpgradeRun(
+                jvmOptions.session(console, cleanup),
+                new UpgradeWriter(console, json, markdown, page, chart),
+                program.at(),
+                typed);
+        if (base.isPresent()) {
+            return compareWithCommit(run, base.get());
         }
-        return base.isPresent() ? report(ofProject(base.get()), Optional.empty()) : compareReleases();
-    }
-
-    /** @param flameCommand draws what has changed; suggested if a limit is broken */
-    private int report(ReportDocument document, Optional<Invocation> flameCommand) throws IOException {
-        String table = TerminalReport.render(document, console.coloured(console.out()));
-        console.summary().printAllButLastLine(console.out(), table);
-        if (document.outcome() == ExitCode.LIMIT_BREACHED) {
-            flameCommand.ifPresent(
-                    command -> console.out().println("\nDraw a flame graph of the change with: " + command));
-        }
-        output.write(document, MarkdownReport.render(document), console);
-        return document.exitCode();
+        PositionalArguments arguments = PositionalArguments.of(spec.commandLine(), words);
+        return history ? history(run, arguments) : compareReleases(run, arguments);
     }
 
     /** An option that would be ignored is refused. */
@@ -160,124 +147,69 @@ final class UpgradeCommand implements Callable<Integer> {
         refuse(given, "--history", List.of("--base", "--bisect", "--flame", "--limit"));
         refuse(given, "--base", List.of("--bisect", "--flame", "--with", "--sources", "--prepare"));
         if (given.contains("--chart") && !history) {
-            throw wrong("--chart found without --history, expected both: it draws one release beside the other");
+            throw new UsageException(
+                    "--chart found without --history, expected both: it draws one release beside the other");
         }
     }
 
     private void refuse(List<String> given, String option, List<String> others) {
         if (given.contains(option)) {
             others.stream().filter(given::contains).findFirst().ifPresent(other -> {
-                throw wrong(other + " found beside " + option + ", expected one of them");
+                throw new UsageException(other + " found beside " + option + ", expected one of them");
             });
         }
     }
 
-    private int compareReleases() throws LaunchException, IOException, InterruptedException {
-        PositionalArguments typed = PositionalArguments.of(spec.commandLine(), words);
+    private int compareReleases(UpgradeRun run, PositionalArguments typed)
+            throws LaunchException, IOException, InterruptedException {
+
         List<String> names = typed.names();
         boolean range = names.size() == 2 && names.get(1).contains(RangeSearch.DOTS);
         if (typed.program().isEmpty() || (bisected.isPresent() && !range) || (!range && names.size() != 3)) {
-            throw wrong(names.size() + " words found before '--', expected "
+            throw new UsageException(names.size() + " words found before '--', expected "
                     + (bisected.isPresent() ? "GROUP:ARTIFACT FIRST..LAST" : "GROUP:ARTIFACT OLD NEW")
                     + " and a program behind it, as in: "
                     + spec.usageMessage().footer()[bisected.isPresent() ? 1 : 0].strip());
         }
-        ScenarioPlan asked = program.plan(typed.program().get(), console);
-        ScenarioPlan plan = jvmOptions.clock().map(asked::timed).orElse(asked);
-        List<ScopedLimit> parsed = limits(Optional.of(plan.name()));
+        ScenarioPlan plan = program.plan(typed.program().get(), console);
+        List<ScopedLimit> parsed = limits(List.of(plan.name()));
         if (flame.isPresent()) {
+            // both only validate, before anything is measured
             FlameOutput.of(console.directory().resolve(flame.get()));
             program.middle();
         }
-        List<String> ends = range ? ends(names.get(1)) : names.subList(1, 3);
-        ScenarioPlan counting = plan.withMetrics(
-                        MetricId.requested(bisected.stream().toList()))
-                .withMetrics(Limit.requestedMetrics(
-                        parsed.stream().map(ScopedLimit::limit).toList()));
-        ReleaseMeasurements releases = library.releases(names.get(0), ends, counting, meter(), console, cleanup);
-        Bisection.Found pair = new Bisection.Found(ends.get(0), ends.get(1), Metric.INSTRUCTIONS);
-        Invocation command = invocation();
-        if (range) {
-            RangeSearch search = new RangeSearch(ends.get(0), ends.get(1), command, console);
-            pair = search.search(releases, bisected);
-            command = search.comparing(pair.before(), pair.after());
-            console.err().println((pair.after().contains(":") ? "" : names.get(0) + " ") + pair.after() + " did it.");
+        return run.compareReleases(
+                library.setup(names.get(0)), names.subList(1, names.size()), plan, parsed, bisected, flame);
+    }
+
+    private int history(UpgradeRun run, PositionalArguments typed)
+            throws LaunchException, IOException, InterruptedException {
+        List<String> names = typed.names();
+        if (typed.program().isEmpty() || names.isEmpty() || names.size() > 2) {
+            throw new UsageException(
+                    names.size() + " words found before '--', expected GROUP:ARTIFACT, with releases or without, and a"
+                            + " program behind it, as in: postage upgrade --history org.yaml:snakeyaml 2.0,2.1,2.2 -- -cp"
+                            + " classes com.example.Main {n}");
         }
-        ReleaseComparison comparison = ReleaseComparison.of(releases, pair.before(), pair.after(), parsed);
-        if (flame.isEmpty()) {
-            return report(comparison.document(), Optional.of(withFlame(command)));
-        }
-        new UpgradeFlame(releases, jvmOptions, console, cleanup, spec.commandLine())
-                .draw(comparison, flame.get(), pair.metric(), program.middle());
-        return report(comparison.document(), Optional.empty());
+        List<String> releases = names.size() == 2 ? List.of(names.get(1).split(",", -1)) : List.of();
+        return run.history(
+                library.setup(names.get(0)),
+                releases,
+                program.plan(typed.program().get(), console));
     }
 
-    private List<String> ends(String range) {
-        int dots = range.indexOf(RangeSearch.DOTS);
-        int last = dots + RangeSearch.DOTS.length();
-        if (dots == 0 || last == range.length()) {
-            throw wrong("'" + range + "' lacks a release: write one on each side of the dots, such as 1.5.1..1.9.0");
-        }
-        return List.of(range.substring(0, dots), range.substring(last));
-    }
-
-    /** A flame graph needs runs of N and 2N messages. */
-    private Invocation withFlame(Invocation command) {
-        List<Long> at = program.at();
-        long smaller = Math.max(2, at.get(at.size() - 2));
-        boolean doubles = at.get(at.size() - 1) == 2 * at.get(at.size() - 2);
-        return (doubles ? command : command.with("--at", "1," + smaller + "," + 2 * smaller))
-                .with("--flame", "upgrade-flame.html");
-    }
-
-    private Invocation invocation() {
-        CommandLine line = spec.root().commandLine();
-        return Invocation.of(
-                console.environment(), Main.class, line.getParseResult().expandedArgs());
-    }
-
-    private ReportDocument ofProject(String commit)
+    private int compareWithCommit(UpgradeRun run, String commit)
             throws ConfigurationException, LaunchException, IOException, InterruptedException {
-        if (!words.isEmpty() || flame.isPresent() || bisected.isPresent()) {
-            throw wrong(
+        if (!words.isEmpty()) {
+            throw new UsageException(
                     "--base found beside a library, a program, --flame or --bisect, expected it alone: the project's"
                             + " postage.yaml says what is measured");
         }
         program.requireNone();
-        List<ScopedLimit> parsed = limits(Optional.empty());
-        console.err().println("Building and measuring the project at " + commit + " and as it stands");
-        Path folder = TempFolder.make(cleanup).toRealPath();
-        return new CommitComparison(new WorkingCopy(console.directory(), folder, cleanup), folder, cleanup)
-                .since(
-                        commit,
-                        meter(),
-                        parsed,
-                        invocation().running("init", "--help").toString());
+        return run.compareWithCommit(commit, limits(List.of()));
     }
 
-    private UpgradeMeter meter() {
-        return new UpgradeMeter(
-                spec.commandLine(), jvmOptions, new RunSeries(program.at(), false, 1), console, cleanup);
-    }
-
-    private List<ScopedLimit> limits(Optional<String> scenario) {
-        List<ScopedLimit> parsed = new ArrayList<>();
-        for (String text : limits) {
-            try {
-                ScopedLimit limit = ScopedLimit.parse(text);
-                if (scenario.isPresent() && limit.fitsNone(List.of(scenario.get()))) {
-                    throw wrong(
-                            "--limit " + text + " fits no scenario, expected a pattern for " + scenario.orElseThrow());
-                }
-                parsed.add(limit);
-            } catch (LimitException e) {
-                throw wrong(e.getMessage());
-            }
-        }
-        return parsed;
-    }
-
-    private ParameterException wrong(String sentence) {
-        return new ParameterException(spec.commandLine(), sentence);
+    private List<ScopedLimit> limits(List<String> scenarios) {
+        return limits.stream().map(text -> Requests.limit(text, scenarios)).toList();
     }
 }

@@ -32,12 +32,21 @@ public record FlameOutput(Path file, Optional<FlameFormat> format) {
      * @throws IOException when no file can be written there
      */
     public static FlameOutput of(Path file) throws IOException {
+        return of(file, CallTreeFile.ENDING);
+    }
+
+    /**
+     * The same for data that has its own raw format.
+     *
+     * @param rawEnding the file name extension of that format
+     * @throws IOException if the file cannot be written
+     */
+    public static FlameOutput of(Path file, String rawEnding) throws IOException {
         String name = file.toString();
         Optional<FlameFormat> format = FlameFormat.of(name);
-        if (format.isEmpty() && !name.endsWith(CallTreeFile.ENDING)) {
+        if (format.isEmpty() && !name.endsWith(rawEnding)) {
             String endings = Stream.concat(
-                            Arrays.stream(FlameFormat.values()).map(FlameFormat::ending),
-                            Stream.of(CallTreeFile.ENDING))
+                            Arrays.stream(FlameFormat.values()).map(FlameFormat::ending), Stream.of(rawEnding))
                     .collect(Collectors.joining(", "));
             throw new UsageException(
                     "-o " + file.getFileName() + " found, expected a name that ends with one of " + endings);

@@ -8,7 +8,9 @@ import static dev.postage.report.runner.ScenarioRunner.Start.REUSE;
 import static dev.postage.report.sample.Samples.consumer;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.postage.agent.counts.Mark;
 import dev.postage.agent.counts.RawCounts;
+import dev.postage.agent.counts.Snapshot;
 import dev.postage.report.cost.Cost;
 import dev.postage.report.cost.Expectation;
 import dev.postage.report.cost.Owners;
@@ -17,6 +19,7 @@ import dev.postage.report.runs.Run;
 import dev.postage.report.runs.RunException;
 import dev.postage.report.runs.RunSet;
 import dev.postage.report.runs.ThreadFilter;
+import dev.postage.report.sample.SampleProgram;
 import dev.postage.report.strategy.RunStrategy;
 import dev.postage.report.verdict.Judge;
 import dev.postage.report.verdict.Limit;
@@ -35,9 +38,6 @@ final class StrategiesTest {
     /** Its segments cannot be compared, because four does not divide N. */
     private static final List<Long> SHORT = List.of(1L, 10L, 20L);
 
-    private static final IntUnaryOperator CALM = jvm -> 100;
-    private static final IntUnaryOperator RESTLESS = jvm -> 100 + jvm;
-
     private final List<RunStrategy.Next> asked = new ArrayList<>();
     private List<RunSet> measurements = List.of();
     private boolean hasDeliveryPoint = true;
@@ -45,7 +45,7 @@ final class StrategiesTest {
 
     @Test
     void skipsTheControlRunIfTheSegmentsAgree() throws RunException {
-        assertThat(runs(new RunSeries(USUAL, false, 1), EXACT, CALM)).containsExactly(1L, 1_000L, 2_000L);
+        assertThat(runs(new RunSeries(USUAL, false, 1), EXACT, jvm -> 100)).containsExactly(1L, 1_000L, 2_000L);
         assertThat(new Strategies(new RunSeries(USUAL, false, 1), EXACT, true)
                         .withoutRetries()
                         .expectedRuns())
@@ -54,47 +54,50 @@ final class StrategiesTest {
 
     @Test
     void otherwiseRepeatsTheLargestRunUnlessTheNumbersMayVary() throws RunException {
-        assertThat(runs(new RunSeries(SHORT, false, 1), EXACT, CALM)).containsExactly(1L, 10L, 20L, 20L);
-        assertThat(runs(new RunSeries(SHORT, false, 1), VARIES, RESTLESS)).containsExactly(1L, 10L, 20L);
+        assertThat(runs(new RunSeries(SHORT, false, 1), EXACT, jvm -> 100)).containsExactly(1L, 10L, 20L, 20L);
+        assertThat(runs(new RunSeries(SHORT, false, 1), VARIES, jvm -> 100 + jvm))
+                .containsExactly(1L, 10L, 20L);
     }
 
     @Test
     void repeatsBothRunsIfTheLargerCannotConfirmTheSmaller() throws RunException {
-        assertThat(runs(new RunSeries(List.of(1L, 10L, 25L), false, 1), EXACT, CALM))
+        assertThat(runs(new RunSeries(List.of(1L, 10L, 25L), false, 1), EXACT, jvm -> 100))
                 .containsExactly(1L, 10L, 25L, 10L, 25L);
-        assertThat(runs(new RunSeries(List.of(1L, 2L), false, 1), EXACT, CALM)).containsExactly(1L, 2L, 1L, 2L);
+        assertThat(runs(new RunSeries(List.of(1L, 2L), false, 1), EXACT, jvm -> 100))
+                .containsExactly(1L, 2L, 1L, 2L);
         hasDeliveryPoint = false;
-        assertThat(runs(new RunSeries(USUAL, false, 1), EXACT, CALM))
+        assertThat(runs(new RunSeries(USUAL, false, 1), EXACT, jvm -> 100))
                 .containsExactly(1L, 1_000L, 2_000L, 1_000L, 2_000L);
     }
 
     @Test
     void severalMeasurementsNeedNoControlsAndNoRetries() throws RunException {
-        assertThat(runs(new RunSeries(SHORT, false, 2), EXACT, RESTLESS)).containsExactly(1L, 10L, 20L, 1L, 10L, 20L);
+        assertThat(runs(new RunSeries(SHORT, false, 2), EXACT, jvm -> 100 + jvm))
+                .containsExactly(1L, 10L, 20L, 1L, 10L, 20L);
         assertThat(measurements).hasSize(2);
     }
 
     @Test
     void aBaselineOfVaryingNumbersTakesThreeMeasurements() throws RunException {
-        assertThat(runs(new RunSeries(SHORT, false, 1).withConfirmation(), VARIES, RESTLESS))
+        assertThat(runs(new RunSeries(SHORT, false, 1).withConfirmation(), VARIES, jvm -> 100 + jvm))
                 .hasSize(9);
         assertThat(measurements).hasSize(3);
     }
 
     @Test
     void oneJvmIsEnoughUnlessABaselineIsRecorded() throws RunException {
-        // the sample program has a mark after a quarter of its deliveries
-        RunSeries series = new RunSeries(List.of(1L, 500L, 2_000L), false, 1, true);
-        assertThat(runs(series, OPEN, CALM)).containsExactly(2_000L);
-        assertThat(runs(series.withConfirmation(), OPEN, CALM)).containsExactly(2_000L, 2_000L);
+        RunSeries series = RunSeries.inOneJvm(1_000);
+        assertThat(runs(series, OPEN, jvm -> 100)).containsExactly(2_000L);
+        assertThat(runs(series.withConfirmation(), OPEN, jvm -> 100)).containsExactly(2_000L, 2_000L);
         assertThat(asked).extracting(RunStrategy.Next::start).containsOnly(FRESH);
     }
 
     @Test
     void aProofExtendsTheSeriesByItsLastStep() throws RunException {
-        assertThat(runs(new RunSeries(SHORT, true, 2), EXACT, CALM))
+        assertThat(runs(new RunSeries(SHORT, true, 2), EXACT, jvm -> 100))
                 .containsExactly(1L, 10L, 20L, 30L, 1L, 10L, 20L, 30L);
-        assertThat(runs(new RunSeries(List.of(5L, 7L), true, 2), EXACT, CALM)).containsExactly(5L, 7L, 9L, 5L, 7L, 9L);
+        assertThat(runs(new RunSeries(List.of(5L, 7L), true, 2), EXACT, jvm -> 100))
+                .containsExactly(5L, 7L, 9L, 5L, 7L, 9L);
         assertThat(new Strategies(new RunSeries(SHORT, true, 3), EXACT, true)
                         .withoutRetries()
                         .expectedRuns())
@@ -103,11 +106,11 @@ final class StrategiesTest {
 
     @Test
     void runsThatAreSubtractedStartAlike() throws RunException {
-        runs(new RunSeries(SHORT, true, 2), EXACT, CALM);
+        runs(new RunSeries(SHORT, true, 2), EXACT, jvm -> 100);
         assertThat(asked)
                 .extracting(RunStrategy.Next::start)
                 .containsExactly(FRESH, REUSE, REUSE, REUSE, FRESH, REUSE, REUSE, REUSE);
-        runs(new RunSeries(List.of(10L, 20L), true, 2), EXACT, CALM);
+        runs(new RunSeries(List.of(10L, 20L), true, 2), EXACT, jvm -> 100);
         assertThat(asked).extracting(RunStrategy.Next::start).containsOnly(FRESH);
     }
 
@@ -141,14 +144,16 @@ final class StrategiesTest {
 
     @Test
     void stopsAtThreeJvmsThatDisagree() throws RunException {
-        assertThat(runs(new RunSeries(SHORT, false, 1), EXACT, RESTLESS)).containsExactly(1L, 10L, 20L, 20L, 20L);
-        assertThat(runs(new RunSeries(SHORT, false, 1), OPEN, RESTLESS)).containsExactly(1L, 10L, 20L, 20L, 20L);
+        assertThat(runs(new RunSeries(SHORT, false, 1), EXACT, jvm -> 100 + jvm))
+                .containsExactly(1L, 10L, 20L, 20L, 20L);
+        assertThat(runs(new RunSeries(SHORT, false, 1), OPEN, jvm -> 100 + jvm))
+                .containsExactly(1L, 10L, 20L, 20L, 20L);
     }
 
     @Test
     void goesOnToSixJvmsWhileAVaryingNumberSeemsToBreakALimit() throws RunException, LimitException {
         limits = List.of(Limit.parse("instructions<=50", new Origin.ConfigurationLine("postage.yaml", 1)));
-        assertThat(runs(new RunSeries(SHORT, false, 1), OPEN, RESTLESS))
+        assertThat(runs(new RunSeries(SHORT, false, 1), OPEN, jvm -> 100 + jvm))
                 .containsExactly(1L, 10L, 20L, 20L, 20L, 20L, 20L, 20L);
     }
 
@@ -171,8 +176,8 @@ final class StrategiesTest {
         asked.clear();
         while (strategy.next(made) instanceof RunStrategy.Next next) {
             long n = next.deliveries();
-            RawCounts counts =
-                    consumer(instructions.applyAsInt(made.size()), 1, 16).counts(n);
+            SampleProgram program = consumer(instructions.applyAsInt(made.size()), 1, 16);
+            RawCounts counts = series.oneJvm() ? withQuarterMarks(program, n) : program.counts(n);
             made.add(
                     hasDeliveryPoint
                             ? Run.withDeliveryPoint(n, counts, ThreadFilter.standard())
@@ -181,5 +186,15 @@ final class StrategiesTest {
         }
         measurements = ((RunStrategy.Done) strategy.next(made)).measurements();
         return made.stream().map(Run::n).toList();
+    }
+
+    private static RawCounts withQuarterMarks(SampleProgram program, long n) {
+        List<Snapshot> snapshots = new ArrayList<>(List.of(program.snapshot(new Mark(Mark.Kind.FIRST_BEGIN, 1), 0)));
+        for (long delivery : List.of(1L, n / 4, n / 2, n / 4 * 3)) {
+            snapshots.add(program.snapshot(new Mark(Mark.Kind.DELIVERY_END, delivery), delivery));
+        }
+        snapshots.add(program.snapshot(new Mark(Mark.Kind.LAST_END, n), n));
+        snapshots.add(program.snapshot(new Mark(Mark.Kind.EXIT, 0), n));
+        return program.raw(n, snapshots);
     }
 }

@@ -1,0 +1,103 @@
+package dev.postage.report.bench.run;
+
+import dev.postage.report.bench.BenchSettings;
+import dev.postage.report.bench.Capabilities;
+import dev.postage.report.bench.Testbed;
+import dev.postage.report.bench.ThroughputBenchmark;
+import dev.postage.report.bench.result.Conditions;
+import dev.postage.report.bench.result.Ledger;
+import dev.postage.report.broker.RunningBroker;
+import dev.postage.report.classpath.ClassPath;
+import dev.postage.report.classpath.ClassPathDigest;
+import dev.postage.report.config.Configuration;
+import dev.postage.report.config.ThroughputPrograms;
+import dev.postage.report.console.Console;
+import dev.postage.report.console.UsageException;
+import dev.postage.report.launch.Cleanup;
+import dev.postage.report.launch.LaunchException;
+import dev.postage.report.launch.PlainJvm;
+import dev.postage.report.launch.Program;
+import dev.postage.report.launch.TempFolder;
+import dev.postage.report.measure.Broker;
+import dev.postage.report.process.ServiceProcess;
+import dev.postage.report.runs.Glob;
+import dev.postage.report.session.ScenarioSelection;
+import dev.postage.report.session.Session;
+import java.io.IOException;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Starts the broker, the feeder and the consumer of a configuration, and measures their throughput.
+ *
+ * @param scenarios glob patterns for the kinds of queues; empty for the usual ones
+ */
+public record ThroughputRun(BenchSettings settings, List<String> scenarios, Console console, Cleanup cleanup) {
+
+    /**
+     * Measures. Whatever ends the command, the results so far are written exactly once before the process exits.
+     *
+     * @param broker the name or address that the user gave
+     * @throws LaunchException if a program or the broker fails
+     * @throws IOException if the consumer's class path cannot be read
+     */
+    public void measure(Configuration configuration, Optional<String> broker, ThroughputWriter writer)
+            throws LaunchException, IOException, InterruptedException {
+        PlainJvm jvm =
+                new PlainJvm(Session.java(Optional.empty(), console), console.environment(), TempFolder.make(cleanup));
+        Broker chosenBroker = ScenarioSelection.all(configuration).broker(broker);
+        ThroughputPrograms programs = configuration
+                .throughput()
+                .orElseThrow(() -> new UsageException("no key 'throughput' found in " + configuration.file()
+                        + ", expected one with a consumer and a feeder: add it"));
+        Testbed testbed = start(programs, chosenBroker, jvm);
+        Capabilities capabilities = testbed.offer();
+        List<Capabilities.Scenario> chosen = chosen(capabilities.scenarios());
+        Ledger ledger = new Ledger(conditions(capabilities, programs.consumer()));
+        try (Cleanup.Held<Ledger> held =
+                        cleanup.hold(() -> ledger, done -> done.results().ifPresent(writer::write));
+                BenchProgress progress = new BenchProgress(console)) {
+            new ThroughputBenchmark(testbed, capabilities, settings, held.value(), progress).measure(chosen);
+        }
+    }
+
+    private Testbed start(ThroughputPrograms programs, Broker chosen, PlainJvm jvm)
+            throws LaunchException, InterruptedException {
+        RunningBroker broker = chosen instanceof Broker.Own own
+                ? jvm.broker(own.name(), own.broker(), cleanup)
+                : RunningBroker.at(((Broker.Address) chosen).uri());
+        ServiceProcess feeder = jvm.client("the feeder", programs.feeder(), broker, cleanup);
+        return new Testbed(jvm.client("the consumer", programs.consumer(), broker, cleanup), feeder, broker);
+    }
+
+    private List<Capabilities.Scenario> chosen(List<Capabilities.Scenario> all) {
+        List<Capabilities.Scenario> chosen = all.stream()
+                .filter(scenario -> scenarios.isEmpty()
+                        ? scenario.usual()
+                        : scenarios.stream().anyMatch(pattern -> new Glob(pattern).matches(scenario.name())))
+                .toList();
+        if (chosen.isEmpty()) {
+            throw new UsageException("--scenario " + String.join(" ", scenarios) + " fits none, this broker has "
+                    + String.join(
+                            ", ", all.stream().map(Capabilities.Scenario::name).toList()));
+        }
+        return chosen;
+    }
+
+    private Conditions conditions(Capabilities capabilities, Program consumer)
+            throws IOException, InterruptedException {
+        return new Conditions(
+                Instant.now().truncatedTo(ChronoUnit.SECONDS).toString(),
+                MachineInfo.facts(),
+                capabilities.jdk(),
+                capabilities.product() + " " + capabilities.version(),
+                capabilities.client(),
+                ClassPathDigest.of(ClassPath.of(consumer.words(), consumer.directory())),
+                MachineInfo.commit(consumer.directory()),
+                capabilities.roundTripNs(),
+                settings.prefetch(),
+                settings.runSeconds());
+    }
+}

@@ -1,0 +1,76 @@
+package dev.postage.report.calltree;
+
+import dev.postage.report.baseline.CallTreeFile;
+import dev.postage.report.baseline.RecordedTree;
+import dev.postage.report.baseline.StoredTree;
+import dev.postage.report.console.Console;
+import dev.postage.report.cost.Metric;
+import dev.postage.report.cost.Owners;
+import dev.postage.report.output.FlameOutput;
+import dev.postage.report.render.flame.LargestGrowth;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Draws a call tree or its change from an earlier one, and names the call that grew most.
+ *
+ * @param metric what the widths show
+ * @param byOwner whether frames are coloured by who pays for them
+ */
+public record CallTreeGraph(Console console, FlameOutput output, Metric metric, boolean byOwner) {
+
+    /**
+     * Draws the change from one saved tree to another.
+     *
+     * @throws IOException if a file cannot be read or written, or if the trees are not comparable
+     */
+    public void drawDifference(Path before, Path after) throws IOException {
+        StoredTree first = CallTreeFile.stored(console.directory().resolve(before));
+        StoredTree second = CallTreeFile.stored(console.directory().resolve(after));
+        requireComparable(first, second.recorded());
+        second.requireNoPartOf(first.recorded());
+        tellDoubts(Stream.of(first, second));
+        draw(
+                second.recorded(),
+                Optional.of(new FlameOutput.Named(before.toString(), first.recorded())),
+                Owners.standard(),
+                List.of());
+    }
+
+    /** Checks that a new tree can be compared with a saved one, and prints any caveat. */
+    FlameOutput.Named asBaseline(String name, StoredTree saved, RecordedTree now) throws IOException {
+        requireComparable(saved, now);
+        tellDoubts(Stream.of(saved));
+        return new FlameOutput.Named("baseline " + name, saved.recorded());
+    }
+
+    void draw(RecordedTree tree, Optional<FlameOutput.Named> earlier, Owners owners, List<String> notes)
+            throws IOException {
+        notes.forEach(console::note);
+        output.write(tree, metric, earlier, byOwner ? Optional.of(owners) : Optional.empty(), notes);
+        earlier.ifPresent(before -> tellGrowth(before.tree(), tree, owners));
+    }
+
+    private void tellDoubts(Stream<StoredTree> files) {
+        files.flatMap(stored -> stored.doubt().stream()).distinct().forEach(console::note);
+    }
+
+    private void tellGrowth(RecordedTree before, RecordedTree after, Owners owners) {
+        new LargestGrowth(metric, owners)
+                .between(before.tree(), after.tree(), after.messages())
+                .ifPresent(console.err()::println);
+    }
+
+    private static void requireComparable(StoredTree stored, RecordedTree after) throws IOException {
+        RecordedTree before = stored.recorded();
+        if (before.messages() != after.messages() || !before.unit().equals(after.unit())) {
+            throw new IOException("call paths of " + before.messages() + " messages in " + before.unit() + " and of "
+                    + after.messages() + " in " + after.unit()
+                    + " found, expected the same: measure both with the same N and the same JIT flags");
+        }
+        stored.requireNoPartOf(after);
+    }
+}

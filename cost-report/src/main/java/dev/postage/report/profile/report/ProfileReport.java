@@ -1,0 +1,54 @@
+package dev.postage.report.profile.report;
+
+import dev.postage.report.cost.Metric;
+import dev.postage.report.cost.Owners;
+import dev.postage.report.measure.ExactCost;
+import dev.postage.report.profile.ProfiledEvent;
+import dev.postage.report.profile.SampledProfile;
+import dev.postage.report.profile.StackFrames;
+import dev.postage.report.render.flame.Caption;
+import dev.postage.report.render.flame.FlameGraph;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Samples as they are shown.
+ *
+ * @param scenario its name
+ * @param profile what was sampled
+ * @param owners who pays for which class, native code included
+ * @param exact what messages cost in bytecode, if that was counted
+ */
+record ProfileReport(String scenario, SampledProfile profile, Owners owners, Optional<ExactCost> exact) {
+    private static final String NATIVE = "JVM and system";
+
+    /** A report in which native code has an owner of its own. */
+    static ProfileReport of(String scenario, SampledProfile profile, Owners owners, Optional<ExactCost> exact) {
+        Map<String, List<String>> prefixes = new LinkedHashMap<>(owners.prefixes());
+        prefixes.put(NATIVE, List.of(StackFrames.NATIVE));
+        return new ProfileReport(scenario, profile, new Owners(prefixes), exact);
+    }
+
+    /** The graph, in the look of exact ones, with frames coloured by who pays. */
+    FlameGraph graph() {
+        Caption caption = new Caption(scenario, unit(), "JDK " + profile.java(), new ProfileNotes(this).sentences());
+        return FlameGraph.of(caption, metric(), profile.messages(), profile.tree())
+                .colouredBy(owners);
+    }
+
+    /** Which of the three numbers of each path holds what is shown. */
+    Metric metric() {
+        return profile.event() == ProfiledEvent.ALLOC ? Metric.BYTES : Metric.INSTRUCTIONS;
+    }
+
+    private String unit() {
+        return switch (profile.event()) {
+            case CPU -> "samples of processor time";
+            case ALLOC -> "sampled bytes";
+            case WALL -> "samples of elapsed time";
+            case LOCK -> "nanoseconds of waiting for locks";
+        };
+    }
+}

@@ -1,0 +1,2 @@
+/** Runs {@code postage profile}: samples a scenario, compares the samples with exact counts, and draws them. */
+package dev.postage.report.profile.report;

@@ -1,0 +1,31 @@
+package dev.postage.report.session;
+
+import com.sun.management.OperatingSystemMXBean;
+import dev.postage.report.config.Configuration;
+import dev.postage.report.measure.Request;
+import java.lang.management.ManagementFactory;
+
+/** How many scenarios are tried at once where nobody has said it. */
+final class DefaultParallelism {
+    /** A heap of 1 GB, the JVM around it, and as much again for the build that has started this. */
+    private static final long BYTES_EACH = 3L << 30;
+
+    /** A large server is shared with other builds. */
+    private static final int MOST = 8;
+
+    private DefaultParallelism() {}
+
+    /** The request for this machine or container, if the configuration leaves it to that. */
+    static Request byDefault(Request request, Configuration configuration) {
+        if (!configuration.sideBySide() || request.scenarios().size() == 1) {
+            return request;
+        }
+        OperatingSystemMXBean system = ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class);
+        return request.sideBySide(fitting(system.getAvailableProcessors(), system.getTotalMemorySize()));
+    }
+
+    /** From 1 to 8. */
+    static int fitting(int processors, long memoryBytes) {
+        return (int) Math.max(1, Math.min(Math.min(processors, MOST), memoryBytes / BYTES_EACH));
+    }
+}

@@ -1,0 +1,93 @@
+package dev.postage.report.session;
+
+import dev.postage.report.baseline.Baselines;
+import dev.postage.report.console.UsageException;
+import dev.postage.report.cost.Expectation;
+import dev.postage.report.cost.Owners;
+import dev.postage.report.cost.Scenario;
+import dev.postage.report.launch.ScenarioPlan;
+import dev.postage.report.measure.PlannedScenario;
+import dev.postage.report.measure.Request;
+import dev.postage.report.measure.RunSeries;
+import dev.postage.report.verdict.Judge;
+import dev.postage.report.verdict.LimitException;
+import dev.postage.report.verdict.ScopedLimit;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+
+/** Builds the parts of a {@link Request} that several commands need. */
+public final class Requests {
+    /** Twice this number is still far more than any scenario handles in a day. */
+    private static final long MAX_MESSAGES = 1_000_000_000;
+
+    private Requests() {}
+
+    /** A request for one program. */
+    public static Request single(
+            ScenarioPlan plan, Expectation expectation, RunSeries series, Judge judge, boolean ratchet) {
+        PlannedScenario scenario = new PlannedScenario(Scenario.of(plan.name(), expectation), plan, List.of());
+        return new Request(List.of(scenario), series, 1, Owners.standard(), judge, ratchet);
+    }
+
+    /** A request for one program, without limits or a baseline. */
+    public static Request unjudged(ScenarioPlan plan, RunSeries series) {
+        return single(plan, Expectation.OPEN, series, noLimits(), false);
+    }
+
+    /** A judge without limits or a baseline. */
+    public static Judge noLimits() {
+        return new Judge(Optional.empty(), List.of());
+    }
+
+    /**
+     * The sizes of the runs for the cost of N messages: 1, N and 2N.
+     *
+     * @throws UsageException if N is out of range
+     */
+    public static List<Long> deliveries(long messages) {
+        return List.of(1L, checked(messages), 2 * messages);
+    }
+
+    /**
+     * Returns N.
+     *
+     * @throws UsageException if it is out of range
+     */
+    public static long checked(long messages) {
+        UsageException.requireRange("N =", messages, 2, MAX_MESSAGES);
+        return messages;
+    }
+
+    /**
+     * Parses a value of {@code --limit}.
+     *
+     * @param scenarios the names of the scenarios; empty if they are not known yet
+     * @throws UsageException if it is malformed or matches none of the scenarios
+     */
+    public static ScopedLimit limit(String text, Collection<String> scenarios) {
+        try {
+            ScopedLimit limit = ScopedLimit.parse(text);
+            if (!scenarios.isEmpty() && limit.fitsNone(scenarios)) {
+                throw new UsageException("--limit " + text + " fits no scenario, expected a pattern for one of "
+                        + String.join(", ", scenarios));
+            }
+            return limit;
+        } catch (LimitException e) {
+            throw new UsageException(e.getMessage());
+        }
+    }
+
+    /**
+     * Returns the name of a baseline.
+     *
+     * @throws UsageException if it is not a valid name
+     */
+    public static String baselineName(String name) {
+        if (!Baselines.isName(name)) {
+            throw new UsageException("baseline name '" + name
+                    + "' found, expected a letter or digit, then letters, digits, dots, dashes and underscores");
+        }
+        return name;
+    }
+}

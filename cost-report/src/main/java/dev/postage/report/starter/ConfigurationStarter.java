@@ -1,0 +1,88 @@
+package dev.postage.report.starter;
+
+import dev.postage.report.console.Console;
+import dev.postage.report.console.UsageException;
+import dev.postage.report.document.ReportDocument;
+import dev.postage.report.files.OutputFile;
+import dev.postage.report.jvm.JavaArguments;
+import dev.postage.report.launch.LaunchException;
+import dev.postage.report.launch.ScenarioPlan;
+import dev.postage.report.measure.RunSeries;
+import dev.postage.report.render.terminal.TerminalReport;
+import dev.postage.report.session.Requests;
+import dev.postage.report.session.Session;
+import dev.postage.report.verdict.ExitCode;
+import dev.postage.report.verdict.Judged;
+import dev.postage.report.verdict.Report;
+import dev.postage.report.verdict.Verdict;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+
+/** Measures a program, prints the result, and writes a configuration whose limits the program meets. */
+public final class ConfigurationStarter {
+    private static final String FILE = "postage.yaml";
+
+    /** Where one run took longer, the usual limit of a minute may be too short on a busier machine. */
+    private static final Duration SLOW = Duration.ofSeconds(15);
+
+    private final Session session;
+    private final Console console;
+
+    public ConfigurationStarter(Session session) {
+        this.session = session;
+        this.console = session.console();
+    }
+
+    /**
+     * Writes {@code postage.yaml} to the working directory, unless the numbers are not exact.
+     *
+     * @param messages N
+     * @param force whether an existing file is replaced
+     * @return the exit code
+     * @throws LaunchException if the JVM cannot be measured
+     * @throws IOException if the file cannot be written
+     */
+    public int write(ScenarioPlan plan, long messages, boolean force)
+            throws LaunchException, IOException, InterruptedException {
+        Path file = target(plan, force);
+        RunSeries series = new RunSeries(List.of(1L, messages, 2 * messages), false, 1);
+        long begin = System.nanoTime();
+        Report report = session.report(session.engine(), Requests.unjudged(session.timed(plan), series));
+        Duration each = Duration.ofNanos((System.nanoTime() - begin) / 4);
+        console.summary()
+                .printAllButLastLine(
+                        console.out(),
+                        TerminalReport.render(ReportDocument.of(report), console.coloured(console.out())));
+        if (!(report.results().get(0) instanceof Judged judged) || !(judged.verdict() instanceof Verdict.Pass)) {
+            console.err()
+                    .println("postage: " + FILE + " is not written, because these numbers are no ground for limits:"
+                            + " see above");
+            return report.exitCode().code();
+        }
+        StarterConfiguration starter =
+                new StarterConfiguration(plan, messages, session.settings().clock(), judged.cost());
+        OutputFile.write(file, starter.text(each.compareTo(SLOW) > 0));
+        console.err().println("Wrote " + FILE + ": 'postage bench-code' holds the program to it.");
+        return ExitCode.WITHIN_LIMITS.code();
+    }
+
+    private Path target(ScenarioPlan plan, boolean force) throws IOException {
+        JavaArguments java = new JavaArguments(plan.program().words());
+        if (java.jar().isEmpty()
+                && (java.mainClass().isEmpty() || java.classPath().isEmpty())) {
+            throw new UsageException(
+                    "no class path and main class found, nor a jar, expected -cp PATH MAIN or -jar FILE: a"
+                            + " configuration has no other programs");
+        }
+        Path file = console.directory().resolve(FILE);
+        if (Files.exists(file) && !force) {
+            throw new UsageException(
+                    FILE + " found, expected none: add a scenario to it by hand, or replace it with --force");
+        }
+        OutputFile.require(file);
+        return file;
+    }
+}

@@ -1,0 +1,160 @@
+package dev.postage.report.starter;
+
+import dev.postage.report.cost.Cost;
+import dev.postage.report.cost.Metric;
+import dev.postage.report.jvm.JavaArguments;
+import dev.postage.report.launch.Clock;
+import dev.postage.report.launch.Inputs;
+import dev.postage.report.launch.ScenarioPlan;
+import dev.postage.report.render.text.Numbers;
+import dev.postage.report.runs.Glob;
+import dev.postage.report.verdict.SuggestedLimits;
+import java.io.File;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+
+/**
+ * The first configuration of a program, as a person would write it by hand.
+ *
+ * @param plan how it was measured
+ * @param messages N
+ * @param clock the one that was asked for
+ * @param cost what came out
+ */
+record StarterConfiguration(ScenarioPlan plan, long messages, Optional<Clock> clock, Cost cost) {
+    /** Longer runs than those of the default time limit leave room for. */
+    private static final String TIME_LIMIT = "10min";
+
+    private static final int MOST_IN_LINE = 4;
+
+    /** @param slow whether a run takes so long that the usual time limit may be too short */
+    String text(boolean slow) {
+        List<String> lines = new ArrayList<>(List.of(
+                "# What one message may cost. 'postage bench-code' measures it and fails when a limit is broken.",
+                "schema: 2"));
+        JavaArguments words = new JavaArguments(plan.program().words());
+        if (words.jar().isEmpty()) {
+            lines.addAll(classPath(words));
+        }
+        lines.add("messages: " + messages + "  # each scenario runs with 1, " + messages + " and " + 2 * messages);
+        if (slow) {
+            lines.add("timeLimit: " + TIME_LIMIT + "  # of one run");
+        }
+        lines.add("");
+        lines.add("scenarios:");
+        lines.add("  - name: " + YamlScalars.text(name(words)));
+        program(words).forEach(line -> lines.add("    " + line));
+        counted().forEach(line -> lines.add("    " + line));
+        lines.add("    limits:  # for one message, measured with Java "
+                + cost.runs().fingerprint().entries().getOrDefault("java.runtime.version", "of another version"));
+        SuggestedLimits.of(cost).forEach(limit -> lines.add("      - " + limit(limit)));
+        return String.join("\n", lines) + "\n";
+    }
+
+    /** {@code com.acme.OrderImport} is {@code order-import}. */
+    private static String name(JavaArguments words) {
+        String entry = words.entry().orElse("program");
+        String simple = words.jar().isPresent() ? entry : entry.substring(entry.lastIndexOf('.') + 1);
+        return simple.replaceAll("(?<=[a-z0-9])(?=[A-Z])", "-").toLowerCase(Locale.ROOT);
+    }
+
+    /** What the JVM leaves out because it is not there would be an error in a configuration. */
+    private List<String> classPath(JavaArguments words) {
+        Path directory = plan.program().directory();
+        List<String> entries = words.classPath().stream()
+                .filter(entry -> entry.endsWith("*") || Files.exists(directory.resolve(entry)))
+                .map(entry -> near(directory, entry))
+                .toList();
+        if (entries.size() <= MOST_IN_LINE) {
+            return List.of("classPath: " + YamlScalars.list(entries));
+        }
+        List<String> lines = new ArrayList<>(List.of("classPath:"));
+        if (entries.stream().anyMatch(entry -> new File(entry).isAbsolute())) {
+            lines.add(
+                    "  # Absolute names hold on this machine alone: 'mvn dependency:copy-dependencies' copies the jars, which are");
+            lines.add("  # target/dependency/* then.");
+        }
+        entries.forEach(entry -> lines.add("  - " + YamlScalars.text(entry)));
+        return lines;
+    }
+
+    /** The name from the configuration's folder for what lies below it. */
+    private static String near(Path directory, String entry) {
+        if (entry.endsWith("*") || !directory.resolve(entry).startsWith(directory)) {
+            return entry;
+        }
+        String name = directory.relativize(directory.resolve(entry)).toString();
+        return name.isEmpty() ? "." : name;
+    }
+
+    private List<String> program(JavaArguments words) {
+        List<String> lines = new ArrayList<>();
+        words.jar().ifPresent(jar -> lines.add("jar: " + YamlScalars.text(jar)));
+        words.mainClass().ifPresent(main -> lines.add("main: " + YamlScalars.text(main)));
+        add(lines, "jvm", words.otherOptions());
+        if (!words.arguments().isEmpty()) {
+            lines.add("arguments: " + YamlScalars.list(words.arguments()) + "  # {n} is the number of messages");
+        }
+        Inputs inputs = plan.program().inputs();
+        add(
+                lines,
+                "env",
+                inputs.variables().entrySet().stream()
+                        .map(variable -> variable.getKey()
+                                + variable.getValue().map(value -> "=" + value).orElse(""))
+                        .toList());
+        inputs.standardInput().ifPresent(file -> lines.add("stdin: " + YamlScalars.text(file)));
+        return lines;
+    }
+
+    private List<String> counted() {
+        List<String> lines = new ArrayList<>();
+        if (plan.deliveryPoints().isEmpty()) {
+            lines.add(
+                    "# delivery: com.example.Orders#handle  # the method that handles one message; without it whole runs");
+            lines.add("#                                        are compared");
+        } else {
+            lines.add("delivery: " + values(plan.deliveryPoints()) + "  # one call handles one message");
+        }
+        add(lines, "inside", plan.inside());
+        if (plan.follows()) {
+            lines.add("follow: true");
+        }
+        if (!plan.threads().isByDeliveries()) {
+            add(
+                    lines,
+                    "threads",
+                    plan.threads().globs().stream().map(Glob::pattern).toList());
+        }
+        add(lines, "exclude", plan.excluded());
+        clock.ifPresent(chosen -> lines.add("clock: " + chosen));
+        return lines;
+    }
+
+    private static void add(List<String> lines, String key, List<String> values) {
+        if (!values.isEmpty()) {
+            lines.add(key + ": " + values(values));
+        }
+    }
+
+    /** One value needs no list. */
+    private static String values(List<String> values) {
+        return values.size() == 1 ? YamlScalars.text(values.get(0)) : YamlScalars.list(values);
+    }
+
+    private String limit(SuggestedLimits.Start limit) {
+        String measured = Numbers.perMessage(cost.steady(limit.metric()));
+        String text = limit.metric().displayName() + "<=" + limit.atMost().toPlainString();
+        String unit = limit.metric().displayName();
+        return text + "  # " + measured + " " + unit
+                + (limit.tight()
+                        ? ", the same each time: one more breaks it"
+                        : limit.metric() == Metric.BLOCKS
+                                ? ", with room for less than one more"
+                                : ", with room for 5 % more");
+    }
+}

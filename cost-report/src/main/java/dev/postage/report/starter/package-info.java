@@ -1,0 +1,2 @@
+/** Measures a program and writes its first {@code postage.yaml}. */
+package dev.postage.report.starter;

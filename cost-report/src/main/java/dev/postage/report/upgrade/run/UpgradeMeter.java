@@ -1,0 +1,73 @@
+package dev.postage.report.upgrade.run;
+
+import dev.postage.report.config.Configuration;
+import dev.postage.report.config.ConfiguredScenario;
+import dev.postage.report.launch.LaunchException;
+import dev.postage.report.launch.ScenarioPlan;
+import dev.postage.report.measure.Engine;
+import dev.postage.report.measure.PlannedScenario;
+import dev.postage.report.measure.Request;
+import dev.postage.report.measure.RunSeries;
+import dev.postage.report.render.text.IncomparabilityFormatter;
+import dev.postage.report.session.Requests;
+import dev.postage.report.session.ScenarioSelection;
+import dev.postage.report.session.Session;
+import dev.postage.report.upgrade.ProgramMeter;
+import dev.postage.report.upgrade.ScenarioMeter;
+import dev.postage.report.verdict.Judged;
+import dev.postage.report.verdict.Report;
+import dev.postage.report.verdict.ScenarioResult;
+import dev.postage.report.verdict.Verdict;
+import java.io.PrintStream;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Measures either side of an upgrade with the user's settings. Each measurement gets its own engine.
+ *
+ * @param series the runs of a program from the command line
+ */
+record UpgradeMeter(Session session, RunSeries series) implements ProgramMeter, ScenarioMeter {
+
+    @Override
+    public ScenarioResult measure(ScenarioPlan plan, PrintStream printed) throws LaunchException, InterruptedException {
+        try (Engine engine = session.engine(printed)) {
+            return session.report(engine, Requests.unjudged(plan, series))
+                    .results()
+                    .get(0);
+        }
+    }
+
+    @Override
+    public Report measure(Configuration configuration, List<ConfiguredScenario> scenarios)
+            throws LaunchException, InterruptedException {
+        ScenarioSelection selection = new ScenarioSelection(configuration, scenarios);
+        RunSeries configured = new RunSeries(Requests.deliveries(configuration.messages()), false, 1);
+        Request request =
+                selection.request(this::withoutLimits, configured, Optional.empty(), Requests.noLimits(), false);
+        try (Engine engine = session.engine(
+                configuration.timeLimit(), selection.brokerIfNeeded(Optional.empty()), Optional.empty())) {
+            return session.report(engine, request);
+        }
+    }
+
+    private PlannedScenario withoutLimits(ConfiguredScenario configured) {
+        ScenarioPlan plan = configured.clock().map(configured.plan()::timed).orElse(configured.plan());
+        return new PlannedScenario(configured.scenario(), session.timed(plan), List.of());
+    }
+
+    @Override
+    public List<String> obstacles(Judged result) {
+        return result.verdict() instanceof Verdict.NotComparable verdict
+                ? verdict.obstacles().stream()
+                        .flatMap(obstacle -> IncomparabilityFormatter.lines(obstacle, "").stream())
+                        .toList()
+                : List.of();
+    }
+
+    @Override
+    public Path javaHome() {
+        return Session.java(session.settings().java(), session.console()).home();
+    }
+}

@@ -1,0 +1,157 @@
+package dev.postage.report.upgrade.run;
+
+import dev.postage.report.baseline.RecordedTree;
+import dev.postage.report.config.ConfigurationException;
+import dev.postage.report.console.Invocation;
+import dev.postage.report.cost.Metric;
+import dev.postage.report.cost.MetricId;
+import dev.postage.report.document.ReportDocument;
+import dev.postage.report.launch.Cleanup;
+import dev.postage.report.launch.LaunchException;
+import dev.postage.report.launch.ScenarioPlan;
+import dev.postage.report.launch.TempFolder;
+import dev.postage.report.measure.Engine;
+import dev.postage.report.measure.RunSeries;
+import dev.postage.report.measure.TreeShape;
+import dev.postage.report.output.FlameOutput;
+import dev.postage.report.releases.WorkingCopy;
+import dev.postage.report.session.ConsoleProgress;
+import dev.postage.report.session.Session;
+import dev.postage.report.upgrade.Bisection;
+import dev.postage.report.upgrade.ClientProgram;
+import dev.postage.report.upgrade.CommitComparison;
+import dev.postage.report.upgrade.MeasuredRelease;
+import dev.postage.report.upgrade.ReleaseComparison;
+import dev.postage.report.upgrade.ReleaseHistory;
+import dev.postage.report.upgrade.ReleaseMeasurements;
+import dev.postage.report.verdict.Limit;
+import dev.postage.report.verdict.ScopedLimit;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The three kinds of upgrade reports. Each method measures, writes the result, and returns the exit code.
+ *
+ * @param at the sizes of a program's runs
+ * @param typed the user's command, from which follow-up commands are derived
+ */
+public record UpgradeRun(Session session, UpgradeWriter writer, List<Long> at, Invocation typed) {
+    /** How many minor releases a history shows by default. */
+    private static final int MINORS = 10;
+
+    /**
+     * Compares two releases of a library.
+     *
+     * @param versions the two releases, or one range in which to find the release that changed the cost most
+     * @param bisected the metric to search the range by; by default the one that changed most
+     * @param flame where to draw the change; the last run must then be twice the size of the one before
+     * @throws LaunchException if a release cannot be found or measured
+     * @throws IOException if a file cannot be written
+     */
+    public int compareReleases(
+            LibrarySetup library,
+            List<String> versions,
+            ScenarioPlan plan,
+            List<ScopedLimit> limits,
+            Optional<MetricId> bisected,
+            Optional<Path> flame)
+            throws LaunchException, IOException, InterruptedException {
+        boolean range = versions.size() == 1;
+        List<String> ends = range ? RangeSearch.ends(versions.get(0)) : versions;
+        ScenarioPlan counting = plan.withMetrics(
+                        MetricId.requested(bisected.stream().toList()))
+                .withMetrics(Limit.requestedMetrics(
+                        limits.stream().map(ScopedLimit::limit).toList()));
+        ReleaseMeasurements releases = library.releases(ends, counting, new RunSeries(at, false, 1), session);
+        Bisection.Found pair = new Bisection.Found(ends.get(0), ends.get(1), Metric.INSTRUCTIONS);
+        Invocation command = typed;
+        if (range) {
+            RangeSearch search = new RangeSearch(ends.get(0), ends.get(1), typed, session.console());
+            pair = search.search(releases, bisected);
+            command = search.comparing(pair.before(), pair.after());
+            session.console()
+                    .err()
+                    .println((pair.after().contains(":") ? "" : library.name() + " ") + pair.after() + " did it.");
+        }
+        ReleaseComparison comparison = ReleaseComparison.of(releases, pair.before(), pair.after(), limits);
+        if (flame.isPresent()) {
+            drawChange(releases, comparison, pair.metric(), flame.get());
+        }
+        return writer.writeComparison(
+                comparison.document(), flame.isEmpty() ? Optional.of(withFlame(command)) : Optional.empty());
+    }
+
+    /**
+     * Shows what a message costs with each of several releases. The exit code is 1 if one of them cannot be measured.
+     *
+     * @param named the releases; empty for the newest of each of the last ten minor versions
+     * @throws LaunchException if the releases cannot be found
+     * @throws IOException if a file cannot be written
+     */
+    public int history(LibrarySetup library, List<String> named, ScenarioPlan plan)
+            throws LaunchException, IOException, InterruptedException {
+        ReleaseMeasurements releases =
+                library.releases(named, plan.called(ClientProgram.VERSION), quickestSeries(plan), session);
+        ReportDocument document = ReleaseHistory.of(releases, named.isEmpty() ? releases.minors(MINORS) : named);
+        return writer.writeHistory(library.name().replaceFirst("[^:]*:", ""), document);
+    }
+
+    /**
+     * Compares the project in the working directory with another of its commits.
+     *
+     * @throws ConfigurationException if its configuration is invalid
+     * @throws LaunchException if a side cannot be built or measured
+     * @throws IOException if a file cannot be read or written
+     */
+    public int compareWithCommit(String commit, List<ScopedLimit> limits)
+            throws ConfigurationException, LaunchException, IOException, InterruptedException {
+        session.console().err().println("Building and measuring the project at " + commit + " and as it stands");
+        Cleanup cleanup = session.cleanup();
+        Path folder = TempFolder.make(cleanup).toRealPath();
+        ReportDocument document = new CommitComparison(
+                        new WorkingCopy(session.console().directory(), folder, cleanup), folder, cleanup)
+                .since(
+                        commit,
+                        new UpgradeMeter(session, new RunSeries(at, false, 1)),
+                        limits,
+                        typed.running("init", "--help").toString());
+        return writer.writeComparison(document, Optional.empty());
+    }
+
+    private void drawChange(ReleaseMeasurements releases, ReleaseComparison comparison, MetricId metric, Path file)
+            throws LaunchException, IOException, InterruptedException {
+        FlameOutput output = FlameOutput.of(session.console().directory().resolve(file));
+        FlameOutput.Named before =
+                new FlameOutput.Named(comparison.before().version(), tree(releases, comparison.before()));
+        output.write(tree(releases, comparison.after()), metric, Optional.of(before), Optional.empty(), List.of());
+        session.console().err().println("Wrote " + file);
+    }
+
+    private RecordedTree tree(ReleaseMeasurements releases, MeasuredRelease release)
+            throws LaunchException, InterruptedException {
+        releases.prepare(release.version());
+        try (Engine engine = session.engine();
+                ConsoleProgress progress = session.progress()) {
+            return engine.tree(release.plan(), at.get(at.size() - 2), new TreeShape(false, false, false), progress);
+        }
+    }
+
+    /** A flame graph needs runs of N and 2N messages. */
+    private Invocation withFlame(Invocation command) {
+        long smaller = Math.max(2, at.get(at.size() - 2));
+        boolean doubles = at.get(at.size() - 1) == 2 * at.get(at.size() - 2);
+        return (doubles ? command : command.with("--at", "1," + smaller + "," + 2 * smaller))
+                .with("--flame", "upgrade-flame.html");
+    }
+
+    /** With a delivery point one JVM is enough, as long as the segments of its run agree. */
+    private RunSeries quickestSeries(ScenarioPlan plan) {
+        boolean quick = plan.hasDeliveryPoint()
+                && at.size() == 3
+                && at.get(2) == 2 * at.get(1)
+                && Long.toString(at.get(1)).matches("10+");
+        return quick ? RunSeries.inOneJvm(at.get(1)) : new RunSeries(at, false, 1);
+    }
+}
