@@ -42,9 +42,7 @@ final class BaselineReader {
     /** @param file its name in error messages */
     static SortedMap<String, Recorded> read(String file, String text) throws BaselineFormatException {
         try {
-            List<Line> lines =
-                    Line.split(text).stream().filter(line -> !line.isComment()).toList();
-            return new BaselineReader().entries(LegacyBaselines.upgrade(lines));
+            return new BaselineReader().entries(LegacyBaselines.upgrade(Line.split(text)));
         } catch (SyntaxException e) {
             throw new BaselineFormatException(file, e);
         }

@@ -78,11 +78,11 @@ final class Postage implements Runnable {
                 .addSubcommand(new InitCommand(console, cleanup))
                 .addSubcommand(new FlameCommand(console, cleanup))
                 .addSubcommand(new ReportCommand(console))
-                .addSubcommand(new Read(console))
+                .addSubcommand(new ReadCommand(console))
                 .addSubcommand(new BenchCommand(console, cleanup))
                 .addSubcommand(new ProfileCommand(console, cleanup))
                 .addSubcommand(new UpgradeCommand(console, cleanup))
-                .addSubcommand(new Merge(console))
+                .addSubcommand(new MergeCommand(console))
                 .addSubcommand(new ListScenariosCommand(console))
                 .addSubcommand(new TestMethod(console, cleanup, System.in));
         for (DelegatedCommand command : DelegatedCommand.values()) {

@@ -2,16 +2,16 @@ package dev.postage.report.cli;
 
 import dev.postage.report.config.ConfigurationException;
 import dev.postage.report.console.Console;
+import dev.postage.report.console.UsageException;
 import dev.postage.report.document.DocumentException;
 import dev.postage.report.document.ReportDocument;
+import dev.postage.report.document.ReportFiles;
 import dev.postage.report.files.OutputFile;
-import dev.postage.report.files.TextFile;
 import dev.postage.report.launch.LaunchException;
 import dev.postage.report.output.FlameLinks;
 import dev.postage.report.render.html.HtmlReport;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,17 +21,16 @@ import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 import picocli.CommandLine.Unmatched;
 
-/** Writes a report as a page, of numbers that are there or of new ones. */
+/** {@code postage report}: writes an HTML page from saved JSON or from a new measurement. */
 @Command(
         name = "report",
         description = {
             "Writes one HTML page that shows what messages cost, who pays, and what grew.",
-            "The numbers come from a file that --json of bench-code or count has written. Without one, the scenarios of"
-                    + " postage.yaml are measured first, or the program behind '--'."
+            "The numbers come from a file that --json of bench-code, count or read has written. Without one, the scenarios of"
+                    + " postage.yaml are measured first, or the program after '--'."
         },
         customSynopsis = {
             "postage report --json FILE [--flame DIR] [-o FILE]",
@@ -59,7 +58,7 @@ final class ReportCommand implements Callable<Integer> {
             description = "The page. Default: report.html.")
     private Path output = Path.of("report.html");
 
-    @Option(names = "--json", paramLabel = "FILE", description = "Numbers that are there already.")
+    @Option(names = "--json", paramLabel = "FILE", description = "A saved result.")
     private Optional<Path> json = Optional.empty();
 
     @Option(
@@ -79,11 +78,12 @@ final class ReportCommand implements Callable<Integer> {
     public Integer call() throws ConfigurationException, LaunchException, IOException, InterruptedException {
         Optional<Path> folder = flames.map(console.directory()::resolve);
         if (folder.isPresent() && !Files.isDirectory(folder.get())) {
-            throw wrong("--flame " + flames.get() + " found, expected a folder with flame graphs");
+            throw new UsageException(
+                    "--flame " + flames.get() + " is not a folder. Name the folder that holds the flame graphs");
         }
         if (json.isPresent() && !measuring.isEmpty()) {
-            throw wrong("'" + measuring.get(0)
-                    + "' found beside --json, expected nothing that measures: leave out one of them");
+            throw new UsageException("'" + measuring.get(0)
+                    + "' is for a new measurement, but --json names a saved one. Leave out one of them");
         }
         Path page = console.directory().resolve(output);
         OutputFile.require(page);
@@ -93,7 +93,7 @@ final class ReportCommand implements Callable<Integer> {
         return report.exitCode();
     }
 
-    /** What bench-code or count measures with the words that are not this command's own, and writes where they say. */
+    /** Runs bench-code or count with the arguments that this command does not know. */
     private ReportDocument measured()
             throws ConfigurationException, LaunchException, IOException, InterruptedException {
         PositionalArguments typed = PositionalArguments.of(spec.commandLine(), measuring);
@@ -116,16 +116,9 @@ final class ReportCommand implements Callable<Integer> {
 
     private ReportDocument read(Path source) throws IOException {
         try {
-            Path file = console.directory().resolve(source);
-            return ReportDocument.read(TextFile.read(file));
-        } catch (NoSuchFileException e) {
-            throw wrong("no file " + source + " found, expected one that bench-code --json has written");
+            return new ReportFiles(console.directory()).read(source);
         } catch (DocumentException e) {
-            throw wrong(source + ", " + e.getMessage());
+            throw new UsageException(e.getMessage());
         }
-    }
-
-    private ParameterException wrong(String sentence) {
-        return new ParameterException(spec.commandLine(), sentence);
     }
 }

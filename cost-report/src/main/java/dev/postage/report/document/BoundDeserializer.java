@@ -10,7 +10,7 @@ import dev.postage.report.verdict.Bound;
 import java.io.IOException;
 import java.io.Serial;
 
-/** Tells the two kinds of bounds apart by their properties, which stand among those of their limit. */
+/** Reads a fixed or a relative bound. The JSON has no type tag for it, so the property {@code atMost} decides. */
 final class BoundDeserializer extends StdDeserializer<Bound> {
     @Serial
     private static final long serialVersionUID = 1L;
@@ -19,7 +19,7 @@ final class BoundDeserializer extends StdDeserializer<Bound> {
         super(Bound.class);
     }
 
-    // Jackson takes the same instance for one that cannot read what is unwrapped.
+    // Jackson assumes that unwrapping is unsupported if this returns the same instance.
     @Override
     public JsonDeserializer<Bound> unwrappingDeserializer(NameTransformer names) {
         return new BoundDeserializer();

@@ -16,13 +16,14 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What is behind the numbers of a scenario; all are differences over all messages, of methods without what they call.
+ * The methods and types that make up a scenario's cost. Numbers are totals over all messages, and a method's exclude its callees.
  *
  * @param differingMethods methods that did not cost the same in all JVMs, widest spread first; empty where all did
- * @param suspectMethods methods that did, but are known to make others differ; present with the former
- * @param topMethods the costliest by each metric
- * @param changedMethods those that changed most against the baseline; empty without a comparable one
- * @param types those that take most bytes
+ * @param suspectMethods methods that cost the same everywhere but are known to make others differ; present together with
+ *     {@code differingMethods}
+ * @param topMethods the most expensive methods by each metric
+ * @param changedMethods the methods that changed most since the baseline; empty without a comparable baseline
+ * @param types the types with the most allocated bytes
  * @param uncountedCalls JDK methods that the counted code calls, but whose bytecode the JVM never runs
  */
 public record Causes(
@@ -61,7 +62,7 @@ public record Causes(
      *
      * @param type its name
      * @param now what was allocated of it
-     * @param baseline the same of the baseline, if it is known
+     * @param baseline what was allocated of it in the baseline, if that is known
      */
     public record TypeCost(
             String type,

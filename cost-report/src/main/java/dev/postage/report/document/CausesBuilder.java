@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Chooses the methods and types that are worth naming. */
+/** Selects the methods and types that a report lists for a scenario. */
 final class CausesBuilder {
     private static final int TOP_METHODS = 20;
     private static final int TOP_CHANGES = 10;

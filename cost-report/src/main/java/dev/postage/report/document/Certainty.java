@@ -14,14 +14,14 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * Whether numbers are the same every time.
+ * How reproducible a scenario's numbers are, and the evidence for it.
  *
  * @param exact whether at least two fresh JVMs were compared and nothing differs
- * @param proof what was compared to tell
- * @param expected what the scenario's author says
+ * @param proof what was compared
+ * @param expected whether the scenario is declared to be exact
  * @param repeats every measurement in the order they were made, one or more
- * @param range between which values the steady cost lies; empty where all JVMs said the same
- * @param disturbed JVMs that are left out, because others agree against them
+ * @param range the lowest and highest steady cost; empty if all JVMs agreed
+ * @param disturbed JVMs that were discarded as outliers
  */
 public record Certainty(
         boolean exact,
@@ -38,27 +38,27 @@ public record Certainty(
     }
 
     /**
-     * The lowest and the highest that were measured.
+     * The lowest and highest steady cost that was measured.
      *
      * @param lowest of each metric, per message
      * @param highest of each metric, per message
-     * @param jvms how many said so
+     * @param jvms how many JVMs the range covers
      */
     public record Range(
             Amounts lowest, Amounts highest, @AtLeast(1) long jvms) {}
 
     /**
-     * What was put side by side.
+     * What was compared to decide whether the numbers are exact.
      *
      * @param measurements sets of runs, at least 1
      * @param jvms fresh JVMs whose counts took part, 0 when there was nothing to compare
      * @param deliveries how many of their first deliveries were compared; empty when something else was
      * @param coldStarts whether all cold starts have the same totals; with more than one measurement
      * @param run how many deliveries the single runs that differ have
-     * @param controlled how many deliveries the runs have that were found the same as another of as many
-     * @param repeated whether all that was made several times was the same; with a proof alone
+     * @param controlled the sizes, in deliveries, of the runs that were repeated with identical counts
+     * @param repeated whether all repeated runs were identical; only with {@code --prove}
      * @param runs deliveries of the runs of a proof
-     * @param linearity whether later messages cost what earlier ones do; with a proof alone
+     * @param linearity whether later messages cost as much as earlier ones; only with {@code --prove}
      * @param middle how many messages in the middle of each run were compared; empty when something else was
      * @param windows what two windows of the run cost, where the JVMs agree but the windows do not
      */
@@ -102,11 +102,11 @@ public record Certainty(
         }
     }
 
-    /** What came of a comparison. */
+    /** The result of a comparison. */
     public enum Sameness {
         /** Everything is the same. */
         IDENTICAL,
-        /** Something is not. */
+        /** Something differs. */
         DIFFERENT;
 
         static Sameness of(boolean same) {

@@ -1,32 +1,25 @@
 package dev.postage.report.document;
 
-import dev.postage.report.verdict.Judged;
 import java.util.List;
 import java.util.Map;
-import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** The entries that all scenarios' fingerprints share; what remains is shown with the scenario. */
+/** Splits fingerprints into the entries that all scenarios share, which a report lists once, and the rest. */
 final class CommonFingerprint {
     private CommonFingerprint() {}
 
-    /** The entries that are the same everywhere, sorted by name. */
-    static SortedMap<String, String> of(List<Judged> scenarios) {
-        SortedMap<String, String> common = new TreeMap<>();
-        scenarios.stream().findFirst().ifPresent(first -> common.putAll(entries(first)));
-        scenarios.forEach(
-                scenario -> common.entrySet().retainAll(entries(scenario).entrySet()));
+    /** The entries that are the same in all fingerprints. */
+    static Map<String, String> of(List<? extends Map<String, String>> fingerprints) {
+        Map<String, String> common = new TreeMap<>();
+        fingerprints.stream().findFirst().ifPresent(common::putAll);
+        fingerprints.forEach(fingerprint -> common.entrySet().retainAll(fingerprint.entrySet()));
         return common;
     }
 
-    /** The entries of one scenario that are not common, sorted by name. */
-    static SortedMap<String, String> without(Judged scenario, Map<String, String> common) {
-        SortedMap<String, String> own = new TreeMap<>(entries(scenario));
+    /** The entries of one fingerprint that are not common. */
+    static Map<String, String> without(Map<String, String> fingerprint, Map<String, String> common) {
+        Map<String, String> own = new TreeMap<>(fingerprint);
         own.entrySet().removeAll(common.entrySet());
         return own;
-    }
-
-    private static SortedMap<String, String> entries(Judged scenario) {
-        return scenario.cost().runs().fingerprint().entries();
     }
 }

@@ -15,15 +15,15 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * What messages cost, and the runs that say so.
+ * The cost of a scenario, and the runs that it was computed from.
  *
  * @param unit what an instruction count counts
- * @param messages that the steady differences cover, at least 1
- * @param runs ascending in deliveries, two or more; of a proof the last one is the further run
+ * @param messages how many messages the steady cost covers, at least 1
+ * @param runs two or more, by ascending size; with {@code --prove} the last one is the additional run
  * @param steady per message
  * @param cold the whole first run
- * @param owners who pays the steady difference, by name, over all messages
- * @param coldOwners who pays the first run; empty in reports written before it was split
+ * @param owners the steady cost by owner, over all messages
+ * @param coldOwners the cold cost by owner; empty in older reports
  * @param handedOver work that is missing from the cost because it ran on other threads; empty if there was none
  */
 public record Costs(
@@ -73,9 +73,9 @@ public record Costs(
      * @param seen deliveries the agent saw; empty without a delivery point
      * @param deliveries that the numbers are for
      * @param counts of the whole run
-     * @param window from the begin of the first delivery to the end of the last; empty without a delivery point
-     * @param allocatedBytes by the VM's own account; empty where it keeps none
-     * @param madeByVmBytes bytes that no bytecode asked for; empty where the VM keeps no account
+     * @param window from the start of the first delivery to the end of the last; empty without a delivery point
+     * @param allocatedBytes as the JVM reports them; empty if it does not
+     * @param madeByVmBytes bytes that the JVM allocated without any bytecode asking; empty if unknown
      * @param threads every thread by name, chosen or not
      */
     public record RunTotals(

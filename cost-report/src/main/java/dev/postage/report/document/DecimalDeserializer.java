@@ -8,7 +8,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.math.BigDecimal;
 
-/** Reads numbers that can be written without an exponent in few digits. */
+/** Reads decimal numbers, and rejects those like {@code 1e999999} that would be huge once written out. */
 final class DecimalDeserializer extends JsonDeserializer<BigDecimal> {
     private static final int MOST_DIGITS = 40;
 

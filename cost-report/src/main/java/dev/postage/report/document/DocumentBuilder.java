@@ -24,7 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Makes a document of judged costs: the one place that knows both. */
+/** Converts judged scenarios into a document. */
 final class DocumentBuilder {
     private final Judged judged;
     private final Cost cost;
@@ -35,13 +35,18 @@ final class DocumentBuilder {
     }
 
     static ReportDocument document(Report report) {
-        Map<String, String> common = CommonFingerprint.of(report.judged());
+        Map<String, String> common = CommonFingerprint.of(
+                report.judged().stream().map(DocumentBuilder::fingerprint).toList());
         return new ReportDocument(
                 ReportDocument.SCHEMA,
                 report.exitCode().code(),
                 common,
                 report.results().stream().map(result -> entry(result, common)).toList(),
                 report.surcharges().stream().map(DocumentBuilder::surplus).toList());
+    }
+
+    private static Map<String, String> fingerprint(Judged judged) {
+        return judged.cost().runs().fingerprint().entries();
     }
 
     private static ReportDocument.Entry entry(ScenarioResult result, Map<String, String> common) {
@@ -68,7 +73,7 @@ final class DocumentBuilder {
                 judgement(),
                 new CausesBuilder(judged).causes(),
                 cost.runs().upper().coverage(),
-                CommonFingerprint.without(judged, common),
+                CommonFingerprint.without(fingerprint(judged), common),
                 Optional.of(Fresh.of(judged)));
     }
 
@@ -101,7 +106,7 @@ final class DocumentBuilder {
         return new Certainty(
                 cost.exact(),
                 proof(cost.exactness().comparison(), cost.linearity()),
-                // whoever demands nothing takes what varies as well
+                // the JSON has no word for a scenario without an expectation, which may vary too
                 cost.scenario().expectation() == Expectation.EXACT ? Expectation.EXACT : Expectation.VARIES,
                 cost.repeats().stream()
                         .map(figures -> new Certainty.Repeat(
@@ -182,7 +187,7 @@ final class DocumentBuilder {
         if (verdict instanceof Verdict.NoBaseline) {
             return Word.NO_BASELINE;
         }
-        // undecided: the JSON has no other word for numbers that vary too much
+        // the JSON has no separate word for an undecided verdict
         return verdict instanceof Verdict.NotComparable ? Word.NOT_COMPARABLE : Word.NOT_EXACT;
     }
 }

@@ -2,12 +2,17 @@ package dev.postage.report.document;
 
 import java.io.Serial;
 
-/** Text that is no report of this version; the message says where, what was found, what was expected and what to do. */
+/** A file or text that is not a report that this release can read. The message says where the problem is and what to do. */
 public final class DocumentException extends Exception {
     @Serial
     private static final long serialVersionUID = 1L;
 
-    DocumentException(String where, String sentence) {
-        super(where + ": " + sentence);
+    DocumentException(String message) {
+        super(message);
+    }
+
+    /** @param where a JSON pointer, or a line and column */
+    DocumentException(String where, String problem) {
+        this(where + ": " + problem);
     }
 }

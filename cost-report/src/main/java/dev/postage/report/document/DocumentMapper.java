@@ -1,6 +1,7 @@
 package dev.postage.report.document;
 
 import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import com.fasterxml.jackson.annotation.Nulls;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.StreamWriteFeature;
@@ -17,12 +18,13 @@ import com.fasterxml.jackson.databind.type.LogicalType;
 import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
 import dev.postage.report.cost.Cause;
 import dev.postage.report.cost.Measure;
+import dev.postage.report.cost.MetricId;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/** Writes documents, and reads no value as one of another kind: what is not there is an error unless it is optional. */
+/** Writes documents as JSON, and configures Jackson to read strictly: no value is coerced, and only optional ones may be missing. */
 final class DocumentMapper {
     private static final List<CoercionInputShape> NO_TEXT =
             List.of(CoercionInputShape.Integer, CoercionInputShape.Float, CoercionInputShape.Boolean);
@@ -31,12 +33,20 @@ final class DocumentMapper {
 
     private DocumentMapper() {}
 
+    /** The file of {@code postage read}, which has the properties of its one suite at the top level. */
+    private record SuiteFile(int schema, @JsonUnwrapped TestSuite suite) {}
+
     static String written(ReportDocument document) {
+        boolean oneSuite = document.hasOnlySuites()
+                && document.suites().size() == 1
+                && document.suites().get(0).label().isEmpty();
+        Object root =
+                oneSuite ? new SuiteFile(document.schema(), document.suites().get(0)) : document;
         DefaultIndenter indenter = new DefaultIndenter("  ", "\n");
         DefaultPrettyPrinter printer =
                 new DefaultPrettyPrinter().withObjectIndenter(indenter).withArrayIndenter(indenter);
         try {
-            return JSON.writer(printer).writeValueAsString(document) + "\n";
+            return JSON.writer(printer).writeValueAsString(root) + "\n";
         } catch (JsonProcessingException e) {
             throw new IllegalStateException("a tree of plain values could not be written", e);
         }
@@ -73,6 +83,7 @@ final class DocumentMapper {
                 .addDeserializer(OptionalLong.class, new IntegerDeserializer<>(OptionalLong::of, OptionalLong.empty()))
                 .addDeserializer(BigDecimal.class, new DecimalDeserializer())
                 .addDeserializer(Measure.class, LabelDeserializer.measures())
+                .addDeserializer(MetricId.class, LabelDeserializer.metrics())
                 .addDeserializer(Cause.class, LabelDeserializer.causes());
         JsonMixIns.addTo(module);
         return module;

@@ -6,65 +6,65 @@ import dev.postage.report.document.ReportDocument.Failure;
 import dev.postage.report.document.ReportDocument.Surplus;
 import dev.postage.report.verdict.ExitCode;
 import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.HashSet;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
-/** Puts reports together that were measured apart: by several modules, on several JDKs or machines. */
+/** Combines reports that were measured separately, such as those of several modules, JDKs or machines. */
 final class DocumentMerger {
-    private final Map<String, ReportDocument> reports;
-    private final Set<String> repeated = new HashSet<>();
+    /** After a scenario that could not be measured, the first of these that occurs is the exit code. */
+    private static final List<ExitCode> PRECEDENCE =
+            List.of(ExitCode.LIMIT_BREACHED, ExitCode.NOT_COMPARABLE, ExitCode.FAILED, ExitCode.IMPROVED);
 
-    /** @param reports by what tells them apart, at least one */
+    private final Map<String, ReportDocument> reports;
+    private final Map<String, Long> occurrences;
+
+    /** @param reports by label; at least one */
     DocumentMerger(Map<String, ReportDocument> reports) {
         this.reports = reports;
-        Map<String, Integer> numbers = new HashMap<>();
-        reports.values()
-                .forEach(report -> report.scenarios().forEach(entry -> numbers.merge(entry.name(), 1, Integer::sum)));
-        numbers.forEach((name, number) -> {
-            if (number > 1) {
-                repeated.add(name);
-            }
-        });
+        this.occurrences = reports.values().stream()
+                .flatMap(report -> report.scenarios().stream())
+                .collect(Collectors.groupingBy(Entry::name, Collectors.counting()));
     }
 
     ReportDocument merged() {
-        Map<String, String> common = common();
+        Map<String, String> common = CommonFingerprint.of(reports.values().stream()
+                .flatMap(report -> report.measured().stream().map(measured -> fingerprint(report, measured)))
+                .toList());
         List<Entry> entries = new ArrayList<>();
-        List<Surplus> surcharges = new ArrayList<>();
+        List<Surplus> overheads = new ArrayList<>();
+        List<TestSuite> suites = new ArrayList<>();
         reports.forEach((label, report) -> {
             report.scenarios().forEach(entry -> entries.add(entry(label, report, entry, common)));
             report.surcharges()
-                    .forEach(surplus -> surcharges.add(
-                            new Surplus(named(label, surplus.upper()), named(label, surplus.lower()), surplus.more())));
+                    .forEach(each -> overheads.add(
+                            new Surplus(unique(label, each.upper()), unique(label, each.lower()), each.more())));
+            report.suites()
+                    .forEach(suite -> suites.add(suite.labelled(
+                            label + suite.label().map(earlier -> ", " + earlier).orElse(""))));
         });
+        Optional<Upgrade> upgrade = reports.values().stream()
+                .flatMap(report -> report.upgrade().stream())
+                .reduce(Upgrade::with);
         return new ReportDocument(
-                ReportDocument.SCHEMA,
-                exitCode(entries).code(),
-                common,
-                entries,
-                surcharges,
-                reports.values().stream()
-                        .flatMap(report -> report.upgrade().stream())
-                        .reduce(Upgrade::with));
+                ReportDocument.SCHEMA, exitCode().code(), common, entries, overheads, upgrade, suites);
     }
 
-    /** What several reports call the same has the report's label behind it. */
-    private String named(String label, String name) {
-        return repeated.contains(name) ? name + " (" + label + ")" : name;
+    /** Appends the report's label to a name that several reports use. */
+    private String unique(String label, String name) {
+        return occurrences.getOrDefault(name, 0L) > 1 ? name + " (" + label + ")" : name;
     }
 
     private Entry entry(String label, ReportDocument report, Entry entry, Map<String, String> common) {
-        String name = named(label, entry.name());
+        String name = unique(label, entry.name());
         if (entry instanceof Failure failure) {
             return new Failure(name, failure.failure());
         }
         Measured measured = (Measured) entry;
-        Map<String, String> own = conditions(report, measured);
-        own.entrySet().removeAll(common.entrySet());
         return new Measured(
                 name,
                 measured.loop(),
@@ -74,46 +74,39 @@ final class DocumentMerger {
                 measured.judgement(),
                 measured.causes(),
                 measured.coverage(),
-                own,
+                CommonFingerprint.without(fingerprint(report, measured), common),
                 measured.fresh());
     }
 
-    private static Map<String, String> conditions(ReportDocument report, Measured measured) {
+    private static Map<String, String> fingerprint(ReportDocument report, Measured measured) {
         Map<String, String> all = new TreeMap<>(report.fingerprint());
         all.putAll(measured.fingerprint());
         return all;
     }
 
-    private Map<String, String> common() {
-        List<Map<String, String>> all = new ArrayList<>();
-        reports.values()
-                .forEach(report -> report.measured().forEach(measured -> all.add(conditions(report, measured))));
-        Map<String, String> common = all.isEmpty() ? new TreeMap<>() : new TreeMap<>(all.get(0));
-        all.forEach(conditions -> common.entrySet().retainAll(conditions.entrySet()));
-        return common;
-    }
-
-    /** As if all had been measured at once. */
-    private ExitCode exitCode(List<Entry> entries) {
-        Set<Word> words = new HashSet<>();
-        for (Entry entry : entries) {
-            if (!(entry instanceof Measured measured)) {
+    /** The exit code that one measurement of everything would have had. */
+    private ExitCode exitCode() {
+        Set<ExitCode> codes = EnumSet.noneOf(ExitCode.class);
+        for (ReportDocument report : reports.values()) {
+            if (!report.failed().isEmpty()) {
                 return ExitCode.FAILED;
             }
-            words.add(measured.verdict());
+            report.measured().forEach(measured -> codes.add(exitCode(measured.verdict())));
+            report.suites().forEach(suite -> codes.add(suite.outcome()));
+            // an improvement has an exit code of its own only if the report was made with --ratchet
+            if (report.outcome() == ExitCode.IMPROVED) {
+                codes.add(ExitCode.IMPROVED);
+            }
         }
-        if (words.contains(Word.BREACH)) {
-            return ExitCode.LIMIT_BREACHED;
-        }
-        if (words.contains(Word.NOT_COMPARABLE) || words.contains(Word.NOT_EXACT)) {
-            return ExitCode.NOT_COMPARABLE;
-        }
-        if (words.contains(Word.NO_BASELINE)) {
-            return ExitCode.FAILED;
-        }
-        // which only a ratchet leads to
-        return reports.values().stream().anyMatch(report -> report.outcome() == ExitCode.IMPROVED)
-                ? ExitCode.IMPROVED
-                : ExitCode.WITHIN_LIMITS;
+        return PRECEDENCE.stream().filter(codes::contains).findFirst().orElse(ExitCode.WITHIN_LIMITS);
+    }
+
+    private static ExitCode exitCode(Word verdict) {
+        return switch (verdict) {
+            case PASS, IMPROVED -> ExitCode.WITHIN_LIMITS;
+            case BREACH -> ExitCode.LIMIT_BREACHED;
+            case NOT_COMPARABLE, NOT_EXACT -> ExitCode.NOT_COMPARABLE;
+            case NO_BASELINE -> ExitCode.FAILED;
+        };
     }
 }

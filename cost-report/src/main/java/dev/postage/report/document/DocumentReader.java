@@ -5,7 +5,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonMappingException;
 import com.fasterxml.jackson.databind.JsonNode;
 
-/** Reads documents, whoever wrote them. */
+/** Parses a JSON report, and turns every problem into a {@link DocumentException} that names its position. */
 final class DocumentReader {
     private DocumentReader() {}
 
@@ -20,10 +20,12 @@ final class DocumentReader {
                                     ? "use the version of Postage that wrote the file, or a newer one"
                                     : "write the file anew with --json"));
         }
-        return bound(root, ReportDocument.class);
+        return root.has(TestSuite.TESTS)
+                ? ReportDocument.of(bound(root, TestSuite.class))
+                : bound(root, ReportDocument.class);
     }
 
-    /** What every schema begins with. */
+    /** The property that every schema version has. */
     private record Head(long schema) {}
 
     private static JsonNode parsed(String text) throws DocumentException {

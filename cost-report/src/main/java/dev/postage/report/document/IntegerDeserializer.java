@@ -11,19 +11,19 @@ import java.io.IOException;
 import java.util.function.LongFunction;
 
 /**
- * Reads whole numbers that anybody may have written.
+ * Reads integers and checks their range, so that later arithmetic cannot overflow.
  *
- * @param <T> what a number becomes
+ * @param <T> the Java type of the result
  */
 final class IntegerDeserializer<T> extends JsonDeserializer<T> implements ContextualDeserializer {
-    /** No run executes or allocates as much; differences and sums of a few such numbers fit into 64 bits. */
+    /** More than any run executes or allocates, yet small enough that sums of a few such numbers fit into 64 bits. */
     private static final long HIGHEST = 999_999_999_999_999L;
 
     private final long least;
     private final LongFunction<T> value;
     private final T nothing;
 
-    /** @param nothing what null and an absent property become, where these are allowed */
+    /** @param nothing the result for null or a missing property, if those are allowed */
     IntegerDeserializer(LongFunction<T> value, T nothing) {
         this(-HIGHEST, value, nothing);
     }

@@ -5,12 +5,12 @@ import com.fasterxml.jackson.annotation.JsonInclude.Include;
 import java.util.Optional;
 
 /**
- * A jar that is another one after an upgrade.
+ * A jar that an upgrade adds, removes or replaces.
  *
- * @param artifact what it is called
- * @param before its version, empty when it came
- * @param after its version, empty when it went
- * @param named whether it was asked for; others were brought along
+ * @param artifact the artifact's name
+ * @param before the old version; empty if the jar was added
+ * @param after the new version; empty if the jar was removed
+ * @param named whether the user named it; otherwise it is a transitive dependency
  */
 public record JarChange(
         String artifact,

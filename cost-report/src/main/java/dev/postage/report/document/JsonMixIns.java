@@ -24,6 +24,8 @@ import dev.postage.report.cost.Loop;
 import dev.postage.report.cost.Measure;
 import dev.postage.report.cost.MethodChange;
 import dev.postage.report.cost.MethodSpread;
+import dev.postage.report.cost.MetricId;
+import dev.postage.report.cost.RunCosts;
 import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.Coverage;
 import dev.postage.report.runs.MethodKey;
@@ -45,11 +47,11 @@ import java.util.OptionalLong;
 import java.util.SortedMap;
 
 /**
- * The JSON of values that other packages own: each record here lends its annotations to the one that has the same
- * components.
+ * Jackson annotations for records of other packages, which must not depend on Jackson. Each mix-in here has the same
+ * components as the record that it annotates.
  */
 final class JsonMixIns {
-    /** Stands for a method among its owner's components, whose own properties include one of that name. */
+    /** A placeholder name for an unwrapped method, which avoids a clash with its own property {@code method}. */
     static final String METHOD = "(method)";
 
     private static final Map<Class<?>, Class<?>> SHAPES = Map.ofEntries(
@@ -77,6 +79,8 @@ final class JsonMixIns {
             Map.entry(Obstacle.OtherFingerprint.class, EntriesShape.class),
             Map.entry(Obstacle.LowerCoverage.class, LowerShape.class),
             Map.entry(Measure.class, Labelled.class),
+            Map.entry(RunCosts.class, RunsShape.class),
+            Map.entry(MetricId.class, Labelled.class),
             Map.entry(Unit.class, Labelled.class),
             Map.entry(Cause.class, Labelled.class));
 
@@ -113,6 +117,8 @@ final class JsonMixIns {
 
             @JsonProperty("metrics") @JsonInclude(Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
             SortedMap<String, Long> extra) {}
+
+    private record RunsShape(@AtLeast(1) long runs, Counts total, Counts lowest, Counts highest) {}
 
     private record AllowanceShape(
             @JsonProperty("difference") BigDecimal total,

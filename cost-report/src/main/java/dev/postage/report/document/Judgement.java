@@ -20,11 +20,11 @@ import java.util.Optional;
  * @param verdict in a word
  * @param baseline the one asked for, if one was
  * @param limits every limit that applied
- * @param replacedLimits limits of the configuration in whose place one of the command line stands
- * @param grownMethods of a breach, the methods that grew most in what the broken limits are on
- * @param grownTypes of a breach, the allocated types that grew most in what the broken limits are on
+ * @param replacedLimits limits of the configuration that the command line overrides
+ * @param grownMethods after a breach, the methods that grew most in the metrics of the broken limits
+ * @param grownTypes after a breach, the allocated types that grew most in those metrics
  * @param obstacles why the numbers are not compared
- * @param grownOwnMethods of a breach, the program's own methods that grew, in whichever metric
+ * @param grownOwnMethods after a breach, the program's own methods that grew in any metric
  */
 public record Judgement(
         Word verdict,
@@ -71,12 +71,12 @@ public record Judgement(
     }
 
     /**
-     * What the baseline says.
+     * The scenario's numbers in the baseline.
      *
      * @param name of the baseline
      * @param steady per message then; empty where the baseline does not know the scenario
      * @param cold the whole first run then
-     * @param otherBuild the build of Java then, where it is another one of the same release, and what its classes cost
+     * @param otherBuild the baseline's JDK build and what its classes cost, if it is a different build of the same release
      * @param dateCorrected whether it was recorded when every program had the fixed date, and this one now reads the real date
      */
     public record Earlier(
@@ -88,13 +88,13 @@ public record Judgement(
             @JsonInclude(Include.NON_DEFAULT) @JsonSetter(nulls = Nulls.AS_EMPTY)
             boolean dateCorrected) {
 
-        /** A baseline whose program has the date that it had then. */
+        /** A baseline whose date was not corrected. */
         public Earlier(String name, Optional<Amounts> steady, Optional<Counts> cold, Optional<OtherBuild> otherBuild) {
             this(name, steady, cold, otherBuild, false);
         }
     }
 
-    /** The same with another name for the baseline, if there is one. */
+    /** A copy in which the baseline, if any, has this name. */
     Judgement against(String name) {
         return new Judgement(
                 verdict,
@@ -113,7 +113,7 @@ public record Judgement(
         return limits.stream().filter(check -> check.outcome() == outcome).toList();
     }
 
-    /** The name of the baseline; nothing where none was asked for. */
+    /** The name of the baseline; the empty string if none was requested. */
     public String baselineName() {
         return baseline.map(Earlier::name).orElse("");
     }

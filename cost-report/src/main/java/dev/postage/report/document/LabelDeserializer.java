@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.JsonDeserializer;
 import com.fasterxml.jackson.databind.JsonMappingException;
 import dev.postage.report.cost.Cause;
 import dev.postage.report.cost.Measure;
+import dev.postage.report.cost.MetricId;
 import dev.postage.report.cost.MetricType;
 import java.io.IOException;
 import java.util.Optional;
@@ -20,6 +21,9 @@ import java.util.stream.Stream;
  * @param <T> what a label stands for
  */
 final class LabelDeserializer<T> extends JsonDeserializer<T> {
+    private static final String ANY_METRIC =
+            Stream.of(MetricType.values()).map(MetricType::syntax).collect(Collectors.joining(", ", "one of ", ""));
+
     private final String expected;
     private final Function<String, Optional<T>> labelled;
 
@@ -29,8 +33,11 @@ final class LabelDeserializer<T> extends JsonDeserializer<T> {
     }
 
     static LabelDeserializer<Measure> measures() {
-        String labels = Stream.of(MetricType.values()).map(MetricType::syntax).collect(Collectors.joining(", "));
-        return new LabelDeserializer<>("one of " + labels, Measure::labelled);
+        return new LabelDeserializer<>(ANY_METRIC, Measure::labelled);
+    }
+
+    static LabelDeserializer<MetricId> metrics() {
+        return new LabelDeserializer<>(ANY_METRIC, MetricId::parse);
     }
 
     /** A later release may know more causes. */

@@ -11,7 +11,7 @@ import java.util.Collection;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Says where a value is not what it has to be, what was found there, and what was expected. */
+/** Turns one of Jackson's mapping errors into a message with the JSON pointer, the value found and the value expected. */
 final class MappingError {
     private static final String NEXT_STEP = ": write the file anew with --json";
     private static final String KIND = "kind";
@@ -43,7 +43,7 @@ final class MappingError {
         return wrong(expected());
     }
 
-    /** Whether there is one. */
+    /** Returns false if there is no such property. */
     private boolean enterProperty(String name) {
         boolean known = found.hasNonNull(name);
         if (known) {
@@ -77,7 +77,7 @@ final class MappingError {
         return text.length() <= LONGEST_EXCERPT ? text : text.substring(0, LONGEST_EXCERPT) + "...";
     }
 
-    /** Our own readers say it, Jackson's know the type. */
+    /** Our deserializers put the expectation into their message; Jackson's report only the target type. */
     private String expected() {
         Class<?> type = cause instanceof MismatchedInputException mismatch ? mismatch.getTargetType() : null;
         if (type == null) {

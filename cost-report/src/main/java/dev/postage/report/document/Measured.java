@@ -19,12 +19,12 @@ import java.util.stream.Stream;
  * A measured scenario.
  *
  * @param name of the scenario
- * @param loop what carries the messages, if it is one of several loops that differ in nothing else
- * @param group the name that these loops share
+ * @param loop the layer that delivers the messages, if the scenario is one of several that differ only in that
+ * @param group the name that those scenarios share
  * @param costs what messages cost
  * @param certainty whether the numbers are the same every time
- * @param judgement what is to be said of them
- * @param causes the methods and types behind them
+ * @param judgement the verdict and the limits
+ * @param causes the methods and types that make up the cost
  * @param coverage of the largest run
  * @param fingerprint entries that not all scenarios share, by name
  * @param fresh details that explain the result; empty in JSON that an earlier release wrote
@@ -45,7 +45,7 @@ public record Measured(
         implements ReportDocument.Entry {
     private static final int MOST_GROWN = 5;
 
-    /** The same with another name for the baseline. */
+    /** A copy in which the baseline has this name. */
     Measured against(String baseline) {
         return new Measured(
                 name, loop, group, costs, certainty, judgement.against(baseline), causes, coverage, fingerprint, fresh);
@@ -76,7 +76,7 @@ public record Measured(
         return judgement.verdict();
     }
 
-    /** What a message cost in the baseline, where the numbers may be held against it. */
+    /** What a message cost in the baseline, if the two are comparable. */
     public Optional<Amounts> before() {
         boolean doubtful = judgement.verdict() == Word.NOT_COMPARABLE || judgement.verdict() == Word.NOT_EXACT;
         return judgement
@@ -88,7 +88,7 @@ public record Measured(
                                 == costs.steady().of(metric).messages()));
     }
 
-    /** The run with the most messages; of a proof the further one. */
+    /** The run with the most messages; with {@code --prove}, the additional run. */
     public Costs.RunTotals largest() {
         return costs.runs().get(costs.runs().size() - 1);
     }
@@ -100,7 +100,7 @@ public record Measured(
         return runs.subList(end - 2, end);
     }
 
-    /** Methods that grew most against the baseline, of a breach in what the broken limits are on. */
+    /** The methods that grew most since the baseline; after a breach, in the metrics of the broken limits. */
     public List<MethodGrowth> grown() {
         return judgement
                 .grownMethods()
@@ -112,7 +112,7 @@ public record Measured(
                         .toList());
     }
 
-    /** The program's own methods that grew, of a breach; empty where {@link #grown()} shows them all. */
+    /** After a breach, the program's own methods that grew; empty if {@link #grown()} shows them all. */
     public List<MethodGrowth> grownOwn() {
         return grown().containsAll(judgement.grownOwnMethods()) ? List.of() : judgement.grownOwnMethods();
     }

@@ -4,10 +4,13 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonInclude.Include;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
+import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import com.fasterxml.jackson.annotation.Nulls;
 import dev.postage.report.verdict.ExitCode;
+import dev.postage.report.verdict.JudgedSuite;
 import dev.postage.report.verdict.Report;
 import java.util.List;
 import java.util.Map;
@@ -15,14 +18,15 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * A report: what every renderer shows, and what is kept as JSON.
+ * The complete result of a command: what every renderer shows, and what is saved as JSON. Immutable.
  *
- * @param schema number of the schema that the JSON follows
+ * @param schema the version of the JSON schema
  * @param exitCode of the command that measured it, 0 to 5
- * @param fingerprint what the numbers of all scenarios depend on, by name
+ * @param fingerprint the conditions that all scenarios share, by name
  * @param scenarios in the order in which they are shown
- * @param surcharges what richer loops cost more than barer ones
- * @param upgrade which libraries differ from the baseline's, where that is what was asked
+ * @param surcharges the overhead of each layer, such as a framework over its client library
+ * @param upgrade the libraries that differ from the baseline's, if the report compares two sets of libraries
+ * @param suites the tests and listeners that were counted in JVMs that the user started
  */
 public record ReportDocument(
         int schema,
@@ -30,8 +34,11 @@ public record ReportDocument(
         Map<String, String> fingerprint,
         List<Entry> scenarios,
         List<Surplus> surcharges,
-        @JsonInclude(Include.NON_ABSENT) Optional<Upgrade> upgrade) {
-    /** Raised when a reader of the old schema could misread the new one. */
+        @JsonInclude(Include.NON_ABSENT) Optional<Upgrade> upgrade,
+
+        @JsonProperty("testSuites") @JsonInclude(Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
+        List<TestSuite> suites) {
+    /** The current schema version. Raise it only if a reader of the old schema would misread the new one. */
     public static final int SCHEMA = 1;
 
     private static final int HIGHEST_EXIT_CODE = 5;
@@ -40,7 +47,18 @@ public record ReportDocument(
         exitCode = Math.min(exitCode, HIGHEST_EXIT_CODE);
     }
 
-    /** A report that compares no libraries. */
+    /** A report on scenarios alone. */
+    public ReportDocument(
+            int schema,
+            int exitCode,
+            Map<String, String> fingerprint,
+            List<Entry> scenarios,
+            List<Surplus> surcharges,
+            Optional<Upgrade> upgrade) {
+        this(schema, exitCode, fingerprint, scenarios, surcharges, upgrade, List.of());
+    }
+
+    /** A report on scenarios that compares no libraries. */
     public ReportDocument(
             int schema,
             int exitCode,
@@ -50,7 +68,7 @@ public record ReportDocument(
         this(schema, exitCode, fingerprint, scenarios, surcharges, Optional.empty());
     }
 
-    /** One scenario, measured or not: every verdict but one is that of a measured one. */
+    /** A scenario. In JSON, the verdict {@code failed} marks a {@link Failure}; any other marks a {@link Measured}. */
     @JsonTypeInfo(
             use = JsonTypeInfo.Id.NAME,
             include = JsonTypeInfo.As.EXISTING_PROPERTY,
@@ -59,7 +77,7 @@ public record ReportDocument(
             defaultImpl = Measured.class)
     @JsonSubTypes(@JsonSubTypes.Type(name = Failure.VERDICT, value = Failure.class))
     public sealed interface Entry permits Measured, Failure {
-        /** Its name. */
+        /** The scenario's name. */
         String name();
     }
 
@@ -67,7 +85,7 @@ public record ReportDocument(
      * A scenario that could not be measured.
      *
      * @param name of the scenario
-     * @param failure one sentence
+     * @param failure the reason, in one sentence
      */
     @JsonPropertyOrder({"name", "verdict"})
     public record Failure(String name, String failure) implements Entry {
@@ -80,21 +98,36 @@ public record ReportDocument(
     }
 
     /**
-     * What one scenario costs more than another.
+     * The overhead of one scenario over another that does the same work with fewer layers.
      *
-     * @param upper name of the richer one
-     * @param lower name of the barer one
+     * @param upper the name of the scenario with more layers
+     * @param lower the name of the scenario with fewer layers
      * @param more per message; single metrics may be negative
      */
     public record Surplus(
             String upper, String lower, @JsonUnwrapped Amounts more) {}
 
-    /** What was measured and judged. */
+    /** The document for judged scenarios. */
     public static ReportDocument of(Report report) {
         return DocumentBuilder.document(report);
     }
 
-    /** The same with another name for the baseline. */
+    /**
+     * The document for a judged suite of tests.
+     *
+     * @param saving whether the suite is being saved as a baseline, which affects its exit code
+     */
+    public static ReportDocument of(JudgedSuite suite, boolean saving) {
+        return of(SuiteBuilder.suite(suite, suite.exitCode(saving)));
+    }
+
+    /** A report on this suite alone. */
+    public static ReportDocument of(TestSuite suite) {
+        return new ReportDocument(
+                SCHEMA, suite.exitCode(), Map.of(), List.of(), List.of(), Optional.empty(), List.of(suite));
+    }
+
+    /** A copy in which the baseline of each scenario has this name. */
     public ReportDocument against(String baseline) {
         return new ReportDocument(
                 schema,
@@ -104,18 +137,19 @@ public record ReportDocument(
                         .map(entry -> entry instanceof Measured measured ? measured.against(baseline) : entry)
                         .toList(),
                 surcharges,
-                upgrade);
+                upgrade,
+                suites);
     }
 
-    /** The same of an upgrade. */
+    /** A copy that describes this upgrade. */
     public ReportDocument of(Upgrade other) {
-        return new ReportDocument(schema, exitCode, fingerprint, scenarios, surcharges, Optional.of(other));
+        return new ReportDocument(schema, exitCode, fingerprint, scenarios, surcharges, Optional.of(other), suites);
     }
 
     /**
-     * One report of several, whose exit code is that of a measurement of all.
+     * Merges reports. The exit code is the one that a single measurement of everything would have had.
      *
-     * @param reports in their order, by what tells apart scenarios of one name; at least one
+     * @param reports in their order, by the label that tells scenarios of the same name apart; at least one
      */
     public static ReportDocument merged(Map<String, ReportDocument> reports) {
         return new DocumentMerger(reports).merged();
@@ -124,7 +158,7 @@ public record ReportDocument(
     /**
      * Reads the text that {@link #json} writes.
      *
-     * @throws DocumentException if it is no JSON, no report, or one of another schema
+     * @throws DocumentException if the text is not JSON, not a report, or a report of another schema version
      */
     public static ReportDocument read(String text) throws DocumentException {
         return DocumentReader.read(text);
@@ -137,10 +171,19 @@ public record ReportDocument(
 
     /** What the exit code stands for. */
     public ExitCode outcome() {
+        return outcome(exitCode);
+    }
+
+    static ExitCode outcome(int exitCode) {
         return Stream.of(ExitCode.values())
                 .filter(code -> code.code() == exitCode)
                 .findFirst()
                 .orElse(ExitCode.FAILED);
+    }
+
+    /** Whether the report has suites of tests and no scenario. */
+    public boolean hasOnlySuites() {
+        return scenarios.isEmpty() && !suites.isEmpty();
     }
 
     /** An entry of a scenario's fingerprint. */

@@ -4,10 +4,10 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * What makes the two sides of a comparison differ, where libraries do.
+ * How the libraries on the two sides of an upgrade differ.
  *
- * @param jars that differ, those that were asked for first
- * @param notes sentences on what may make the two different work
+ * @param jars the jars that differ, starting with those that the user named
+ * @param notes warnings that the two sides may not do the same work
  */
 public record Upgrade(List<JarChange> jars, List<String> notes) {
 
@@ -16,7 +16,7 @@ public record Upgrade(List<JarChange> jars, List<String> notes) {
         notes = List.copyOf(notes);
     }
 
-    /** Both, each jar and note once. */
+    /** The union of both, without duplicates. */
     Upgrade with(Upgrade other) {
         return new Upgrade(
                 Stream.concat(jars.stream(), other.jars.stream()).distinct().toList(),

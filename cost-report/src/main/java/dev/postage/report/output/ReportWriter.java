@@ -5,8 +5,6 @@ import dev.postage.report.baseline.Baselines;
 import dev.postage.report.console.Console;
 import dev.postage.report.cost.Cost;
 import dev.postage.report.document.ReportDocument;
-import dev.postage.report.files.OutputFile;
-import dev.postage.report.render.markdown.MarkdownReport;
 import dev.postage.report.render.terminal.TerminalReport;
 import dev.postage.report.verdict.BaselineUpdate;
 import dev.postage.report.verdict.Judged;
@@ -55,9 +53,9 @@ public final class ReportWriter {
      */
     public int write(Report report) throws IOException {
         ReportDocument document = ReportDocument.of(report);
-        boolean jsonOnOut = wanted.json().filter(STANDARD_OUTPUT::equals).isPresent();
-        PrintStream table = jsonOnOut ? console.err() : console.out();
-        console.summary().printAllButLastLine(table, TerminalReport.render(document, console.coloured(table)));
+        DocumentWriter writer = new DocumentWriter(console, wanted.json(), wanted.markdown());
+        writer.print(document, false);
+        PrintStream table = writer.terminal();
         if (wanted.renews()) {
             String name = wanted.baseline().orElseThrow();
             BaselineFile before = baselines.read(name);
@@ -67,17 +65,7 @@ public final class ReportWriter {
             table.print(TerminalReport.renewal(name, renewed, console.coloured(table)));
         }
         table.flush();
-        String markdown = MarkdownReport.render(document);
-        new JobSummary(console).add(markdown);
-        if (jsonOnOut) {
-            console.out().print(document.json());
-            console.out().flush();
-        } else if (wanted.json().isPresent()) {
-            OutputFile.write(console.directory().resolve(wanted.json().get()), document.json());
-        }
-        if (wanted.markdown().isPresent()) {
-            OutputFile.write(console.directory().resolve(wanted.markdown().get()), markdown);
-        }
+        writer.writeFiles(document);
         if (wanted.baseline().isPresent()) {
             save(report, wanted.baseline().get());
         }

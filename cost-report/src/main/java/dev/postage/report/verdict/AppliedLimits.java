@@ -1,6 +1,5 @@
 package dev.postage.report.verdict;
 
-import dev.postage.report.cost.Scenario;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -13,11 +12,14 @@ import java.util.List;
  */
 record AppliedLimits(List<Limit> applied, List<ReplacedLimit> replaced) {
 
-    /** @param defaults those of the baseline; empty if none are to apply */
+    /**
+     * @param names all names by which a pattern may match the scenario or test
+     * @param defaults those of the baseline; empty if none are to apply
+     */
     static AppliedLimits choose(
-            Scenario scenario, List<Limit> configured, List<ScopedLimit> commandLine, List<Limit> defaults) {
+            List<String> names, List<Limit> configured, List<ScopedLimit> commandLine, List<Limit> defaults) {
         List<Limit> given = commandLine.stream()
-                .filter(scoped -> scoped.scenarios().matches(scenario.name()))
+                .filter(scoped -> !scoped.fitsNone(names))
                 .map(ScopedLimit::limit)
                 .toList();
         List<Limit> applied = new ArrayList<>();

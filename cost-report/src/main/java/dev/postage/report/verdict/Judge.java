@@ -2,7 +2,9 @@ package dev.postage.report.verdict;
 
 import dev.postage.report.baseline.Baseline;
 import dev.postage.report.baseline.BaselineFile;
+import dev.postage.report.baseline.DefaultLimit;
 import dev.postage.report.baseline.Recorded;
+import dev.postage.report.baseline.SuiteBaseline;
 import dev.postage.report.cost.Cost;
 import dev.postage.report.cost.Exactness;
 import dev.postage.report.cost.Expectation;
@@ -10,6 +12,7 @@ import dev.postage.report.cost.Linearity;
 import dev.postage.report.cost.Measure;
 import dev.postage.report.cost.MetricId;
 import dev.postage.report.cost.Phase;
+import dev.postage.report.cost.SuiteCost;
 import dev.postage.report.runs.Fingerprint;
 import java.util.List;
 import java.util.Optional;
@@ -70,8 +73,8 @@ public final class Judge {
                 .map(recorded -> Limit.of(recorded.defaultLimits()))
                 .orElseGet(() -> Limit.defaultsFor(cost.metrics()));
         boolean withDefaults = known.filter(entry -> takesDefaults(cost, entry)).isPresent();
-        AppliedLimits limits =
-                AppliedLimits.choose(cost.scenario(), configured, commandLine, withDefaults ? defaults : List.of());
+        AppliedLimits limits = AppliedLimits.choose(
+                List.of(cost.scenario().name()), configured, commandLine, withDefaults ? defaults : List.of());
         List<Verdict.Obstacle> obstacles =
                 ComparabilityCheck.between(known.flatMap(Judge::recorded), cost, limits.applied());
         boolean inPartAlone = obstacles.stream().allMatch(Verdict.Obstacle::ofAPart);
@@ -94,6 +97,32 @@ public final class Judge {
                         .map(limit -> LimitChecker.unchecked(limit, cost, recorded)));
         return new Judged(
                 cost, known, build, Stream.concat(checks.stream(), skipped).toList(), limits.replaced(), verdict);
+    }
+
+    /** Judges the tests and listeners of a suite. Its baseline is comparable only if every condition is the same. */
+    public JudgedSuite judge(SuiteCost suite) {
+        List<Fingerprint.Difference> differences = baseline.stream()
+                .flatMap(file -> file.scenarios().values().stream())
+                .flatMap(recorded -> recorded.fingerprint().differencesTo(suite.fingerprint()).stream())
+                .distinct()
+                .toList();
+        Optional<BaselineFile> comparable = baseline.filter(file -> differences.isEmpty());
+        List<JudgedTest> tests = suite.tests().stream()
+                .map(test -> JudgedTest.unchecked(test, comparable))
+                .map(test -> test.checked(limits(test, suite.metrics())))
+                .toList();
+        return new JudgedSuite(suite, baseline.map(BaselineFile::name), differences, tests);
+    }
+
+    private List<Limit> limits(JudgedTest test, List<MetricId> metrics) {
+        List<DefaultLimit> defaults = baseline.isEmpty()
+                ? List.of()
+                : test.before(Phase.STEADY)
+                        .map(Recorded::defaultLimits)
+                        .orElseGet(() -> SuiteBaseline.currentDefaults(
+                                metrics, test.cost().available(Phase.STEADY)));
+        return AppliedLimits.choose(test.cost().names(), List.of(), commandLine, Limit.of(defaults))
+                .applied();
     }
 
     /** Without their spread on both sides, numbers that vary would break the default limits by chance. */

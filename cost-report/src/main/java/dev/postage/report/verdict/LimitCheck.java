@@ -8,20 +8,12 @@ import java.util.Optional;
  *
  * @param limit the limit
  * @param actual the cost's value
- * @param before the baseline's value, if there is a comparable one
+ * @param before the baseline's value, if there is a comparable one; for a test it may cover another number of runs
  * @param allowed the highest value allowed; empty when there is nothing to grow from
  * @param outcome what came out
  */
 public record LimitCheck(
         Limit limit, Amount actual, Optional<Amount> before, Optional<Allowance> allowed, Outcome outcome) {
-    /** @throws IllegalArgumentException if the two values are over different numbers of messages */
-    public LimitCheck {
-        before.filter(value -> value.messages() != actual.messages()).ifPresent(value -> {
-            throw new IllegalArgumentException("a baseline over " + value.messages()
-                    + " messages found, expected one over " + actual.messages() + " as the actual value");
-        });
-    }
-
     /** What came out of a check. */
     public enum Outcome {
         /** The value is within the limit. */

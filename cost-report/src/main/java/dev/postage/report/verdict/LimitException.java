@@ -2,7 +2,7 @@ package dev.postage.report.verdict;
 
 import java.io.Serial;
 
-/** A text that is no limit; the message says what was found where and what was expected. */
+/** A limit that is malformed or cannot apply. The message says what is wrong with it. */
 public final class LimitException extends Exception {
     @Serial
     private static final long serialVersionUID = 1L;
@@ -12,6 +12,12 @@ public final class LimitException extends Exception {
     LimitException(String text, int position, String message) {
         super("limit '" + text + "', character " + (position + 1) + ": " + message);
         this.position = position;
+    }
+
+    /** For a limit that is well-formed but cannot apply. The problem continues the sentence "limit 'TEXT' ...". */
+    public LimitException(String text, String problem) {
+        super("limit '" + text + "' " + problem);
+        this.position = 0;
     }
 
     /** Position of the character that does not belong there, from 0. */

@@ -118,10 +118,13 @@ final class ReportDocumentTest {
                 MAPPER.readTree("{}"));
         int refused = 0;
         int shown = 0;
-        for (Report report : List.of(SampleReports.breaches(), SampleReports.doubts())) {
-            JsonNode document = MAPPER.readTree(ReportDocument.of(report).json());
+        for (String json : List.of(
+                ReportDocument.of(SampleReports.breaches()).json(),
+                ReportDocument.of(SampleReports.doubts()).json(),
+                Files.readString(Path.of("src/test/resources/golden/cli/read-calls.json")))) {
+            JsonNode document = MAPPER.readTree(json);
             // one scenario of each kind has everything the others have
-            while (((ArrayNode) document.path("scenarios")).size() > 2) {
+            while (document.path("scenarios").size() > 2) {
                 ((ArrayNode) document.path("scenarios")).remove(1);
             }
             for (Runnable damage : damages(document, replacements)) {

@@ -25,7 +25,10 @@ import dev.postage.report.sample.SampleReports;
 import dev.postage.report.verdict.Judge;
 import dev.postage.report.verdict.Report;
 import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -44,6 +47,20 @@ final class ReportJsonTest {
                 new Report(List.of(), false))) {
             assertThat(violations(MAPPER.readTree(ReportDocument.of(report).json())))
                     .isEmpty();
+        }
+    }
+
+    @Test
+    void suitesFollowTheSchemaAloneAndMerged() throws Exception {
+        for (String file : List.of("golden/cli/read.json", "golden/cli/read-calls.json", "suite/bcf328e.json")) {
+            String text = Files.readString(Path.of("src/test/resources", file));
+            ReportDocument merged = ReportDocument.merged(
+                    Map.of("tests", ReportDocument.read(text), "loops", ReportDocument.of(SampleReports.loops())));
+
+            assertThat(violations(MAPPER.readTree(text))).isEmpty();
+            assertThat(violations(MAPPER.readTree(merged.json()))).isEmpty();
+            assertThat(violations(MAPPER.readTree(text.replace("\"first\"", "\"once\""))))
+                    .isNotEmpty();
         }
     }
 

@@ -120,17 +120,22 @@ final class ReadIT {
                 .isEqualTo(2);
         assertThat(read(3, "--limit", "*.dear:blocks<=99").out())
                 .contains("Broken limits", "Shop.dear")
-                .doesNotContain("Shop.cheap  --limit");
+                .containsOnlyOnce("Shop.cheap");
         assertThat(read(0, "--limit", "*.dear:blocks<=100").out()).contains("within limits (exit code 0)");
     }
 
     @Test
     void callPathsBeginWithTests() throws Exception {
-        runTests(",tree=on", "once");
+        String calls = "calls(" + Shop.class.getName() + "#dear)";
+        runTests(",tree=on,metrics=" + calls, "once");
 
         read(0, "--flame", "tests.collapsed");
         assertThat(Files.readAllLines(folder.resolve("tests.collapsed")))
                 .containsExactly(Shop.class.getName() + ".cheap() 7", Shop.class.getName() + ".dear() 3318");
+
+        read(3, "--flame", "calls.collapsed", "--metric", calls, "--limit", "*.dear:" + calls + "<=0");
+        assertThat(Files.readAllLines(folder.resolve("calls.collapsed")))
+                .containsExactly(Shop.class.getName() + ".dear() 3");
     }
 
     @Test
@@ -138,7 +143,7 @@ final class ReadIT {
         runTests("", "once");
         Files.writeString(folder.resolve("made/1.counts.owner"), "1 0");
 
-        assertThat(read(0).out()).contains("Not there: 1.counts.");
+        assertThat(read(0).out()).contains("Missing: 1.counts.");
         assertThat(read(4, "--limit", "*:blocks<=1000").out()).contains("not comparable (exit code 4)");
         assertThat(read(4, "--save-baseline", "main").out()).endsWith("(exit code 4)\n");
     }

@@ -5,7 +5,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Converts baselines of versions 1 to 3 into version 4. Version 3 differs only in what it does not state: its columns
+ * Converts baselines of versions 1 to 3, and the first format of {@code postage read}, into version 4.
+ * Version 3 differs only in what it does not state: its columns
  * and its default limits.
  */
 public final class LegacyBaselines {
@@ -17,12 +18,13 @@ public final class LegacyBaselines {
     private LegacyBaselines() {}
 
     /**
-     * The same content in version 4. Lines of any other version are returned unchanged.
+     * The same content in version 4, without comments. A file of any other version only loses its comments.
      *
-     * @param lines of the whole file, without comments
+     * @param file all lines of the file
      * @throws dev.postage.report.baseline.syntax.SyntaxException if a line cannot be converted
      */
-    public static List<Line> upgrade(List<Line> lines) {
+    public static List<Line> upgrade(List<Line> file) {
+        List<Line> lines = file.stream().filter(line -> !line.isComment()).toList();
         if (lines.isEmpty()) {
             return lines;
         }
@@ -31,6 +33,7 @@ public final class LegacyBaselines {
         return switch (version.text()) {
             case "baseline-version 1", "baseline-version 2" -> fromVersion3(version, FlatBaseline.toVersion3(body));
             case "baseline-version 3" -> fromVersion3(version, body);
+            case LegacySuiteBaselines.VERSION -> LegacySuiteBaselines.toVersion4(version, file.subList(1, file.size()));
             default -> lines;
         };
     }

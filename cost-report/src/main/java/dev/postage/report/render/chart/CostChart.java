@@ -28,6 +28,10 @@ public final class CostChart {
     public static String svg(String title, Map<String, ReportDocument> reports) {
         List<BarPanel> panels = new ArrayList<>();
         reports.forEach((name, report) -> {
+            if (report.hasOnlySuites()) {
+                // the bars are scenarios, and a suite has too many tests for them
+                return;
+            }
             panels.add(new BarPanel(name, report.scenarios(), Metric.INSTRUCTIONS));
             for (MetricId metric : MetricFormatter.extras(MetricFormatter.all(report))) {
                 panels.add(new BarPanel(name + ": " + metric.displayName(), report.scenarios(), metric));

@@ -5,9 +5,12 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
 import dev.postage.report.cost.MetricId;
+import dev.postage.report.cost.RunCosts;
 import dev.postage.report.document.Certainty;
 import dev.postage.report.document.Measured;
 import dev.postage.report.document.ReportDocument;
+import dev.postage.report.document.TestSuite;
+import dev.postage.report.render.text.MethodNames;
 import dev.postage.report.render.text.Numbers;
 import java.math.BigDecimal;
 import java.util.ArrayList;
@@ -34,7 +37,7 @@ public final class BenchmarkJson {
             BigDecimal value,
             @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<String> range) {}
 
-    /** Renders one value for each scenario and measured metric. Ends with a line feed. */
+    /** Renders one value for each measured metric of each scenario, test and listener. Ends with a line feed. */
     public static String render(ReportDocument report) {
         List<Point> numbers = new ArrayList<>();
         for (Measured measured : report.measured()) {
@@ -47,10 +50,24 @@ public final class BenchmarkJson {
                         measured.certainty().range().flatMap(spread -> range(spread, metric))));
             }
         }
+        report.suites().forEach(suite -> suite.tests().forEach(test -> addTest(suite, test, numbers)));
         try {
             return JSON.writerWithDefaultPrettyPrinter().writeValueAsString(numbers) + "\n";
         } catch (JsonProcessingException e) {
             throw new IllegalStateException("numbers in memory could not be written", e);
+        }
+    }
+
+    private static void addTest(TestSuite suite, TestSuite.Test test, List<Point> numbers) {
+        String name = MethodNames.of(test.method())
+                + suite.label().map(label -> " (" + label + ")").orElse("");
+        RunCosts runs = test.later().orElse(test.first());
+        for (MetricId metric : suite.metrics()) {
+            numbers.add(new Point(
+                    name + " " + metric.label(),
+                    metric.type().key() + "/run",
+                    Numbers.value(runs.mean(metric)).stripTrailingZeros(),
+                    Optional.empty()));
         }
     }
 

@@ -4,19 +4,22 @@ import dev.postage.report.document.Measured;
 import dev.postage.report.document.ReportDocument;
 import dev.postage.report.document.ReportDocument.Entry;
 import dev.postage.report.document.ReportDocument.Failure;
+import dev.postage.report.document.TestSuite;
+import dev.postage.report.render.terminal.TerminalReport;
 import dev.postage.report.render.terminal.TestOutput;
 import dev.postage.report.render.text.PlainText;
 import dev.postage.report.render.text.VerdictFormatter;
 import java.io.StringWriter;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import javax.xml.stream.XMLOutputFactory;
 import javax.xml.stream.XMLStreamException;
 import javax.xml.stream.XMLStreamWriter;
 
 /**
- * Renders a report as JUnit XML, which every build server can show. Each scenario is a test case: a breach is a failure,
- * and a scenario that could not be measured or judged is an error.
+ * Renders a report as JUnit XML, which every build server can show. Each scenario is a test case, and so is each suite
+ * of tests. A breach is a failure, and whatever could not be measured or judged is an error.
  */
 public final class JUnitXml {
     private static final String SUITE = "postage";
@@ -42,47 +45,63 @@ public final class JUnitXml {
     }
 
     private static void suite(ReportDocument report, XMLStreamWriter xml) throws XMLStreamException {
-        List<Outcome> outcomes =
-                report.scenarios().stream().map(JUnitXml::outcome).toList();
+        List<TestCase> cases = Stream.concat(
+                        report.scenarios().stream().map(entry -> testCase(entry, report.fingerprint())),
+                        report.suites().stream().map(JUnitXml::testCase))
+                .toList();
         xml.writeStartElement("testsuite");
         xml.writeAttribute("name", SUITE);
-        xml.writeAttribute("tests", Integer.toString(outcomes.size()));
-        xml.writeAttribute("failures", number(outcomes, Outcome.FAILURE));
-        xml.writeAttribute("errors", number(outcomes, Outcome.ERROR));
-        for (Entry entry : report.scenarios()) {
-            test(entry, report.fingerprint(), xml);
+        xml.writeAttribute("tests", Integer.toString(cases.size()));
+        xml.writeAttribute("failures", number(cases, Outcome.FAILURE));
+        xml.writeAttribute("errors", number(cases, Outcome.ERROR));
+        for (TestCase test : cases) {
+            write(test, xml);
         }
         xml.writeEndElement();
     }
 
-    private static void test(Entry entry, Map<String, String> common, XMLStreamWriter xml) throws XMLStreamException {
-        Outcome outcome = outcome(entry);
+    /** @param output the text that a build server shows for it */
+    private record TestCase(String name, Outcome outcome, String message, String output) {}
+
+    private static void write(TestCase test, XMLStreamWriter xml) throws XMLStreamException {
         xml.writeStartElement("testcase");
         xml.writeAttribute("classname", SUITE);
-        xml.writeAttribute("name", PlainText.printable(entry.name()));
-        xml.writeStartElement(outcome.element);
-        if (outcome != Outcome.PASS) {
-            xml.writeAttribute("message", message(entry));
-            xml.writeAttribute("type", outcome.element);
+        xml.writeAttribute("name", PlainText.printable(test.name()));
+        xml.writeStartElement(test.outcome().element);
+        if (test.outcome() != Outcome.PASS) {
+            xml.writeAttribute("message", PlainText.printable(test.message()));
+            xml.writeAttribute("type", test.outcome().element);
         }
-        xml.writeCharacters(output(entry, common));
+        xml.writeCharacters(test.output());
         xml.writeEndElement();
         xml.writeEndElement();
     }
 
-    private static String message(Entry entry) {
-        return PlainText.printable(
-                entry instanceof Measured measured ? VerdictFormatter.of(measured) : ((Failure) entry).failure());
+    private static TestCase testCase(Entry entry, Map<String, String> common) {
+        return new TestCase(
+                entry.name(),
+                outcome(entry),
+                entry instanceof Measured measured ? VerdictFormatter.of(measured) : ((Failure) entry).failure(),
+                TestOutput.ofScenario(new ReportDocument(ReportDocument.SCHEMA, 0, common, List.of(entry), List.of())));
     }
 
-    /** The text that a build server shows for the test case. */
-    private static String output(Entry entry, Map<String, String> common) {
-        return TestOutput.ofScenario(new ReportDocument(ReportDocument.SCHEMA, 0, common, List.of(entry), List.of()));
+    private static TestCase testCase(TestSuite suite) {
+        Outcome outcome = switch (suite.outcome()) {
+            case WITHIN_LIMITS -> Outcome.PASS;
+            case LIMIT_BREACHED -> Outcome.FAILURE;
+            default -> Outcome.ERROR;
+        };
+        return new TestCase(
+                "tests and listeners"
+                        + suite.label().map(label -> " (" + label + ")").orElse(""),
+                outcome,
+                outcome == Outcome.FAILURE ? "over a limit" : "not comparable",
+                TerminalReport.render(ReportDocument.of(suite), false));
     }
 
-    private static String number(List<Outcome> outcomes, Outcome wanted) {
+    private static String number(List<TestCase> cases, Outcome wanted) {
         return Long.toString(
-                outcomes.stream().filter(outcome -> outcome == wanted).count());
+                cases.stream().filter(test -> test.outcome() == wanted).count());
     }
 
     private static Outcome outcome(Entry entry) {

@@ -28,7 +28,8 @@ public final class HtmlReport {
                 scenario -> flames.stream()
                         .filter(flame -> flame.scenario().equals(scenario))
                         .map(flame -> Text.of(new Text.Link(flame.title(), flame.address())))
-                        .toList());
+                        .toList(),
+                ReportSections.MAX_TESTS);
         HtmlWriter writer = new HtmlWriter();
         Html content = writer.sections(page.byProminence());
         Map<String, String> values = Map.of(

@@ -1,5 +1,6 @@
 package dev.postage.report.render.section;
 
+import dev.postage.report.cost.Measure;
 import dev.postage.report.document.Judgement.Word;
 import dev.postage.report.document.Measured;
 import dev.postage.report.document.ReportDocument;
@@ -13,9 +14,11 @@ import dev.postage.report.render.text.BaselineNotes;
 import dev.postage.report.render.text.FormattedLimitCheck;
 import dev.postage.report.render.text.LimitFormatter;
 import dev.postage.report.render.text.MetricFormatter;
+import dev.postage.report.verdict.Limit;
 import dev.postage.report.verdict.LimitCheck;
 import dev.postage.report.verdict.LimitCheck.Outcome;
 import java.util.List;
+import java.util.Optional;
 
 /** The limits of each scenario, with the old and the new value and where each limit was set. */
 final class LimitSections {
@@ -76,17 +79,29 @@ final class LimitSections {
         return table;
     }
 
-    private static void addHeadings(Table.Row header) {
-        header.text("metric").numbers("baseline", "now", "change", "at most").text("limit", "set by");
+    static Table.Row addHeadings(Table.Row header) {
+        return header.text("metric")
+                .numbers("baseline", "now", "change", "at most")
+                .text("limit", "set by");
     }
 
     private static void addCheck(Table.Row row, LimitCheck check) {
-        FormattedLimitCheck numbers = FormattedLimitCheck.of(check);
-        row.text(check.limit().measure().displayName())
+        addCheck(
+                row,
+                check.limit().measure(),
+                check.outcome(),
+                FormattedLimitCheck.of(check),
+                Optional.of(check.limit()));
+    }
+
+    /** @param limit empty if an earlier release wrote the result and did not save it */
+    static Table.Row addCheck(
+            Table.Row row, Measure measure, Outcome outcome, FormattedLimitCheck numbers, Optional<Limit> limit) {
+        return row.text(measure.displayName())
                 .numbers(numbers.before())
-                .add(Cell.number(numbers.now()).in(check.outcome() == Outcome.BROKEN ? Tone.BAD : Tone.PLAIN))
+                .add(Cell.number(numbers.now()).in(outcome == Outcome.BROKEN ? Tone.BAD : Tone.PLAIN))
                 .numbers(numbers.change(), numbers.allowed())
-                .add(Cell.code(LimitFormatter.limit(check.limit())))
-                .text(LimitFormatter.origin(check.limit().origin()));
+                .add(limit.map(LimitFormatter::limit).map(Cell::code).orElse(Cell.EMPTY))
+                .text(limit.map(Limit::origin).map(LimitFormatter::origin).orElse(""));
     }
 }

@@ -10,15 +10,34 @@ import java.util.function.Function;
 
 /** Lists the sections of a report in their order. A new section is added here and appears in every format. */
 public final class ReportSections {
+    /** How many tests of a suite its main table lists by default. */
+    public static final int MAX_TESTS = 40;
+
     private ReportSections() {}
 
     /** The report without links to flame graphs. */
     public static Page page(ReportDocument report) {
-        return page(report, scenario -> List.of());
+        return page(report, scenario -> List.of(), MAX_TESTS);
     }
 
-    /** The report with links to flame graphs, which {@code flameLinks} looks up by scenario name. */
-    public static Page page(ReportDocument report, Function<String, List<Text>> flameLinks) {
+    /**
+     * The report with links to flame graphs, which {@code flameLinks} looks up by scenario name.
+     *
+     * @param maxTests how many tests of a suite its main table lists
+     */
+    public static Page page(ReportDocument report, Function<String, List<Text>> flameLinks, int maxTests) {
+        List<Section> sections = report.hasOnlySuites() ? new ArrayList<>() : scenarios(report, flameLinks);
+        report.suites().forEach(suite -> sections.addAll(new SuiteSections(suite).sections(maxTests)));
+        return new Page(
+                ReportSummary.headline(report),
+                ReportSummary.verdictCounts(report),
+                ReportSummary.tone(report),
+                report.exitCode(),
+                ReportSummary.conditions(report),
+                sections);
+    }
+
+    private static List<Section> scenarios(ReportDocument report, Function<String, List<Text>> flameLinks) {
         List<Section> sections = new ArrayList<>(List.of(
                 UpgradeSections.jars(report),
                 CostSection.of(report),
@@ -37,12 +56,6 @@ public final class ReportSections {
                 LimitSections.notBroken(report),
                 SelfCheckSections.coverage(report),
                 ReferenceSections.fingerprint(report)));
-        return new Page(
-                ReportSummary.headline(report),
-                ReportSummary.verdictCounts(report),
-                ReportSummary.tone(report),
-                report.exitCode(),
-                ReportSummary.conditions(report),
-                sections);
+        return sections;
     }
 }

@@ -1,18 +1,19 @@
 package dev.postage.report.render.section;
 
+import dev.postage.report.document.Judgement;
 import dev.postage.report.document.Judgement.Word;
 import dev.postage.report.document.Measured;
 import dev.postage.report.document.ReportDocument;
+import dev.postage.report.document.TestSuite;
 import dev.postage.report.render.layout.Tone;
 import dev.postage.report.render.text.Numbers;
 import dev.postage.report.render.text.PlainText;
 import dev.postage.report.render.text.UncheckedLimits;
 import dev.postage.report.render.text.VerdictFormatter;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The overall result of a report, for its headline and its last line. */
 final class ReportSummary {
@@ -37,10 +38,10 @@ final class ReportSummary {
     static String headline(ReportDocument report) {
         return switch (report.outcome()) {
             case WITHIN_LIMITS ->
-                report.scenarios().isEmpty()
+                report.scenarios().isEmpty() && report.suites().isEmpty()
                         ? "Nothing was measured"
-                        : UncheckedLimits.any(report) ? "Some costs were not checked" : "Every limit holds";
-            case LIMIT_BREACHED -> "A message costs more than it may";
+                        : anyUnchecked(report) ? "Some costs were not checked" : "Every limit holds";
+            case LIMIT_BREACHED -> report.suites().isEmpty() ? "A message costs more than it may" : "A limit is broken";
             case NOT_COMPARABLE -> "Some numbers cannot be judged";
             case IMPROVED -> "Messages cost less than before";
             default -> "Not everything could be measured";
@@ -49,15 +50,26 @@ final class ReportSummary {
 
     static Tone tone(ReportDocument report) {
         return switch (report.outcome()) {
-            case WITHIN_LIMITS -> UncheckedLimits.any(report) ? Tone.WARNING : Tone.GOOD;
-            case IMPROVED -> UncheckedLimits.any(report) ? Tone.WARNING : Tone.IMPROVED;
+            case WITHIN_LIMITS -> anyUnchecked(report) ? Tone.WARNING : Tone.GOOD;
+            case IMPROVED -> anyUnchecked(report) ? Tone.WARNING : Tone.IMPROVED;
             case NOT_COMPARABLE -> Tone.WARNING;
             default -> Tone.BAD;
         };
     }
 
-    /** For example {@code 3 scenarios: 2 within limits, 1 failed}. */
+    private static boolean anyUnchecked(ReportDocument report) {
+        return UncheckedLimits.any(report)
+                || report.suites().stream().anyMatch(suite -> SuiteSections.unchecked(suite) > 0);
+    }
+
+    /** For example {@code 3 scenarios: 2 within limits, 1 failed; 80 tests and listeners: within limits}. */
     static String verdictCounts(ReportDocument report) {
+        Stream<String> scenarios = report.hasOnlySuites() ? Stream.empty() : Stream.of(scenarioCounts(report));
+        return Stream.concat(scenarios, report.suites().stream().map(SuiteSections::summary))
+                .collect(Collectors.joining("; "));
+    }
+
+    private static String scenarioCounts(ReportDocument report) {
         Map<String, Long> counts = report.scenarios().stream()
                 .collect(Collectors.groupingBy(ReportSummary::category, Collectors.counting()));
         String parts = CATEGORIES.stream()
@@ -70,15 +82,20 @@ final class ReportSummary {
 
     /** What a reader wants to know before any number. */
     static List<String> conditions(ReportDocument report) {
-        List<String> conditions = new ArrayList<>();
-        Optional.ofNullable(report.fingerprint().get("java.runtime.version"))
-                .ifPresent(java -> conditions.add("Java " + java));
-        report.measured().stream()
-                .flatMap(measured -> measured.judgement().baseline().stream())
-                .map(baseline -> "compared with baseline " + baseline.name())
-                .distinct()
-                .forEach(conditions::add);
-        return conditions;
+        Stream<String> java = Stream.concat(
+                        Stream.of(report.fingerprint()),
+                        report.suites().stream().map(TestSuite::conditions))
+                .flatMap(conditions -> Stream.ofNullable(conditions.get("java.runtime.version")))
+                .map(version -> "Java " + version);
+        Stream<String> baselines = Stream.concat(
+                        report.measured().stream()
+                                .flatMap(measured -> measured.judgement().baseline().stream())
+                                .map(Judgement.Earlier::name),
+                        report.suites().stream()
+                                .flatMap(suite -> suite.baseline().stream())
+                                .map(TestSuite.Comparison::name))
+                .map(name -> "compared with baseline " + name);
+        return Stream.concat(java, baselines).distinct().toList();
     }
 
     private static String category(ReportDocument.Entry entry) {

@@ -19,7 +19,13 @@ public final class TerminalReport {
 
     /** The cost table, the findings, and a summary as the last line. */
     public static String render(ReportDocument report, boolean coloured) {
-        Page page = ReportSections.page(report);
+        return render(report, coloured, false);
+    }
+
+    /** The same, with every test of a suite instead of the most expensive ones if {@code allTests} is set. */
+    public static String render(ReportDocument report, boolean coloured, boolean allTests) {
+        Page page = ReportSections.page(
+                report, scenario -> List.of(), allTests ? Integer.MAX_VALUE : ReportSections.MAX_TESTS);
         String summary = page.summary() + " (exit code " + page.exitCode() + ")";
         return new TerminalWriter(coloured)
                 .write(page.sections())

@@ -1,7 +1,9 @@
 package dev.postage.report.render.text;
 
 import dev.postage.report.cost.Amount;
+import dev.postage.report.cost.Measure;
 import dev.postage.report.cost.Phase;
+import dev.postage.report.verdict.Allowance;
 import dev.postage.report.verdict.LimitCheck;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
@@ -15,19 +17,23 @@ public record FormattedLimitCheck(String before, String now, String change, Stri
     private static final String NONE = "-";
 
     public static FormattedLimitCheck of(LimitCheck check) {
-        BigDecimal now = Numbers.value(check.actual());
-        Optional<BigDecimal> allowed = check.allowed().map(Numbers::value);
-        int decimals = check.limit().measure().phase() != Phase.STEADY
+        return of(check.limit().measure(), check.actual(), check.before(), check.allowed());
+    }
+
+    public static FormattedLimitCheck of(
+            Measure measure, Amount actual, Optional<Amount> baseline, Optional<Allowance> allowance) {
+        BigDecimal now = Numbers.value(actual);
+        Optional<BigDecimal> allowed = allowance.map(Numbers::value);
+        int decimals = measure.phase() != Phase.STEADY
                 ? 0
                 : allowed.map(value -> Numbers.decimalsToDistinguish(now, value))
                         .orElse(Numbers.decimals(now));
         return new FormattedLimitCheck(
-                check.before()
-                        .map(Numbers::value)
+                baseline.map(Numbers::value)
                         .map(value -> rounded(value, decimals))
                         .orElse(NONE),
                 rounded(now, decimals),
-                check.before().map(before -> change(check.actual(), before)).orElse(NONE),
+                baseline.map(before -> change(actual, before)).orElse(NONE),
                 allowed.map(value ->
                                 decimals == 0 ? Numbers.fixed(value, 0, RoundingMode.FLOOR) : rounded(value, decimals))
                         .orElse(NONE));
@@ -38,7 +44,7 @@ public record FormattedLimitCheck(String before, String now, String change, Stri
     }
 
     private static String change(Amount now, Amount before) {
-        String growth = Numbers.growth(now.minus(before), before);
+        String growth = Numbers.change(now, before);
         return growth.isEmpty() ? "new" : growth;
     }
 }

@@ -46,11 +46,20 @@ public final class Numbers {
 
     /** The signed change in per cent of the base; empty if the base is zero. */
     public static String growth(Amount more, Amount base) {
-        if (base.difference() == 0) {
+        return growth(value(more), base);
+    }
+
+    /** The same for the change from one amount to another, which may cover different numbers of messages. */
+    public static String change(Amount now, Amount before) {
+        return growth(value(now).subtract(value(before)), before);
+    }
+
+    private static String growth(BigDecimal more, Amount base) {
+        if (value(base).signum() == 0) {
             return "";
         }
         BigDecimal percent =
-                value(more).multiply(BigDecimal.valueOf(100)).divide(value(base).abs(), MathContext.DECIMAL64);
+                more.multiply(BigDecimal.valueOf(100)).divide(value(base).abs(), MathContext.DECIMAL64);
         return sign(percent) + decimal(percent.abs()) + " %";
     }
 

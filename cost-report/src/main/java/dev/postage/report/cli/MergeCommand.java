@@ -1,0 +1,122 @@
+package dev.postage.report.cli;
+
+import dev.postage.report.console.Console;
+import dev.postage.report.console.UsageException;
+import dev.postage.report.document.DocumentException;
+import dev.postage.report.document.ReportDocument;
+import dev.postage.report.document.ReportFiles;
+import dev.postage.report.files.OutputFile;
+import dev.postage.report.output.DocumentWriter;
+import dev.postage.report.render.chart.CostChart;
+import dev.postage.report.render.ci.BenchmarkJson;
+import dev.postage.report.render.ci.JUnitXml;
+import dev.postage.report.render.html.HtmlReport;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.function.Supplier;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code postage merge}: combines several results into one report with one verdict. */
+@Command(
+        name = "merge",
+        description = {
+            "Makes one report, with one verdict, of several results, such as those of modules, JDKs or machines.",
+            "Scenarios with the same name get the name of their file, or the LABEL."
+        },
+        mixinStandardHelpOptions = true,
+        footerHeading = "%nExamples:%n",
+        footer = {
+            "  postage merge target/postage/*.json -o report.html",
+            "  postage merge 17=jdk17.json 21=jdk21.json --markdown comment.md",
+            "  postage merge result.json --junit-xml postage.xml"
+        })
+final class MergeCommand implements Callable<Integer> {
+    private final Console console;
+
+    @Parameters(
+            arity = "1..*",
+            paramLabel = "[LABEL=]FILE",
+            description =
+                    "Results that --json of any command has written, or that tests with @MessageCost leave in target/postage.")
+    private List<String> files = new ArrayList<>();
+
+    @Option(
+            names = {"-o", "--output"},
+            paramLabel = "FILE",
+            description = "Write the report as a page.")
+    private Optional<Path> page = Optional.empty();
+
+    @Option(names = "--json", paramLabel = "FILE", description = "Write it as JSON.")
+    private Optional<Path> json = Optional.empty();
+
+    @Option(names = "--markdown", paramLabel = "FILE", description = "Write it as markdown.")
+    private Optional<Path> markdown = Optional.empty();
+
+    @Option(
+            names = "--junit-xml",
+            paramLabel = "FILE",
+            description = "Write it as the XML of test runners, a test for each scenario.")
+    private Optional<Path> junitXml = Optional.empty();
+
+    @Option(
+            names = "--benchmark-json",
+            paramLabel = "FILE",
+            description = "Write the numbers as github-action-benchmark reads them (customSmallerIsBetter).")
+    private Optional<Path> benchmarkJson = Optional.empty();
+
+    @Option(
+            names = "--chart",
+            paramLabel = "FILE",
+            description = "Draw the numbers as bars, a row for each file, as SVG.")
+    private Optional<Path> chart = Optional.empty();
+
+    @Option(names = "--quiet", description = "Print no table.")
+    private boolean quiet;
+
+    MergeCommand(Console console) {
+        this.console = console;
+    }
+
+    @Override
+    public Integer call() throws IOException {
+        for (Optional<Path> file : List.of(page, json, markdown, junitXml, benchmarkJson, chart)) {
+            if (file.isPresent()) {
+                OutputFile.require(console.directory().resolve(file.get()));
+            }
+        }
+        Map<String, ReportDocument> reports = read();
+        ReportDocument report = ReportDocument.merged(reports);
+        DocumentWriter writer = new DocumentWriter(console, Optional.empty(), markdown.map(Path::toString));
+        if (!quiet) {
+            writer.print(report, false);
+        }
+        write(page, () -> HtmlReport.render(report, List.of()));
+        write(json, report::json);
+        writer.writeFiles(report);
+        write(chart, () -> CostChart.svg("What one message costs, in instructions", reports));
+        write(junitXml, () -> JUnitXml.render(report));
+        write(benchmarkJson, () -> BenchmarkJson.render(report));
+        return report.exitCode();
+    }
+
+    private Map<String, ReportDocument> read() throws IOException {
+        try {
+            return new ReportFiles(console.directory()).readLabelled(files);
+        } catch (DocumentException e) {
+            throw new UsageException(e.getMessage());
+        }
+    }
+
+    private void write(Optional<Path> file, Supplier<String> text) throws IOException {
+        if (file.isPresent()) {
+            OutputFile.write(console.directory().resolve(file.get()), text.get());
+        }
+    }
+}

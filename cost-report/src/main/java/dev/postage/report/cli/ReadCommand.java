@@ -1,0 +1,174 @@
+package dev.postage.report.cli;
+
+import dev.postage.report.baseline.Baselines;
+import dev.postage.report.console.Console;
+import dev.postage.report.console.UsageException;
+import dev.postage.report.cost.Metric;
+import dev.postage.report.cost.MetricId;
+import dev.postage.report.cost.SuiteCost;
+import dev.postage.report.document.ReportDocument;
+import dev.postage.report.output.DocumentWriter;
+import dev.postage.report.output.SuiteFlame;
+import dev.postage.report.render.section.ReportSections;
+import dev.postage.report.suite.SuiteGate;
+import dev.postage.report.suite.SuiteReader;
+import dev.postage.report.verdict.JudgedSuite;
+import dev.postage.report.verdict.LimitException;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code postage read}: reports the costs of tests and listeners in JVMs that users start themselves. */
+@Command(
+        name = "read",
+        description = {
+            "Prints what each test and each listener cost in JVMs that were started with -javaagent:postage.jar.",
+            "Several files, such as those of a build's forks, are added up."
+        },
+        customSynopsis = "postage read [OPTIONS] [FILE|FOLDER...]",
+        mixinStandardHelpOptions = true,
+        sortOptions = false,
+        exitCodeListHeading = "%nExit codes:%n",
+        exitCodeList = {
+            "0:every limit holds, or none was given",
+            "1:something failed: no counts file, a damaged one, or a baseline that is missing",
+            "2:wrong usage",
+            "3:a limit is broken",
+            "4:limits cannot be judged: something was not counted, or the baseline has other conditions"
+        },
+        footerHeading = "%nExamples:%n",
+        footer = {
+            "  postage read target/postage",
+            "  postage read --limit '*OrderTest.*:objects<=2000' target/postage/*.counts",
+            "  postage read --save-baseline main && git add baselines"
+        })
+final class ReadCommand implements Callable<Integer> {
+    private final Console console;
+
+    @Parameters(
+            arity = "0..*",
+            paramLabel = "FILE",
+            description = "Counts files, or folders that contain them. Default: target/postage and build/postage.")
+    private List<String> files = new ArrayList<>();
+
+    @Option(
+            names = "--all",
+            description = "List every test, not only the " + ReportSections.MAX_TESTS + " that cost most.")
+    private boolean all;
+
+    @Option(
+            names = "--limit",
+            paramLabel = "GLOB:METRIC<=VALUE",
+            description = {
+                "A limit on each run of the tests whose name (package.Class.method) matches the pattern; repeatable.",
+                "METRIC: instructions, objects, bytes or calls(package.Class#method). It applies to later runs if there"
+                        + " are any; put cold. in front for first runs."
+                        + " VALUE: a number, or +P%% against the baseline, or +P%%+F with an absolute floor."
+            })
+    private List<String> limits = new ArrayList<>();
+
+    @Option(
+            names = "--baseline",
+            paramLabel = "NAME",
+            description =
+                    "Compare with this baseline; by default at most 5 %% more instructions, and no more objects in later"
+                            + " runs.")
+    private Optional<String> baseline = Optional.empty();
+
+    @Option(
+            names = "--save-baseline",
+            paramLabel = "NAME",
+            description = "Save the costs as this baseline, baselines/NAME.tests, made for version control.")
+    private Optional<String> savedBaseline = Optional.empty();
+
+    @Option(
+            names = "--json",
+            paramLabel = "FILE|-",
+            description = "Write the result as JSON; '-' writes it to standard output and the table to standard error.")
+    private Optional<String> json = Optional.empty();
+
+    @Option(
+            names = "--markdown",
+            paramLabel = "FILE",
+            description = "Write the result as markdown for a pull request. In a job of GitHub Actions the same text is"
+                    + " added to the job's summary, without this option too.")
+    private Optional<String> markdown = Optional.empty();
+
+    @Option(
+            names = "--flame",
+            paramLabel = "FILE",
+            description =
+                    "Write a flame graph of the tests and listeners; the agent needs tree=on. The ending selects the"
+                            + " format: .html, .svg, .speedscope.json, .collapsed.")
+    private Optional<String> flame = Optional.empty();
+
+    @Option(
+            names = "--metric",
+            paramLabel = "METRIC",
+            converter = MetricIdConverter.class,
+            description = "The metric that the widths of the flame graph show. Default: instructions.")
+    private MetricId metric = Metric.INSTRUCTIONS;
+
+    ReadCommand(Console console) {
+        this.console = console;
+    }
+
+    @Override
+    public Integer call() throws IOException {
+        Optional<SuiteFlame> graph = flame.isPresent()
+                ? Optional.of(new SuiteFlame(console.directory().resolve(flame.get()), metric))
+                : Optional.empty();
+        DocumentWriter writer = new DocumentWriter(console, json, markdown);
+        writer.requireWritable();
+        SuiteGate gate = new SuiteGate(console.directory(), limits, checked(baseline), checked(savedBaseline));
+        gate.requireWritable();
+
+        SuiteCost suite = SuiteReader.read(console.directory(), files);
+        if (graph.isPresent()) {
+            graph.get().requireData(suite);
+        }
+        ReportDocument report = ReportDocument.of(judge(gate, suite), savedBaseline.isPresent());
+
+        writer.print(report, all);
+        writer.writeFiles(report);
+        if (graph.isPresent()) {
+            graph.get().write(suite);
+        }
+        if (savedBaseline.isPresent()) {
+            console.err()
+                    .println(gate.save(suite)
+                            .map(file -> "Saved " + console.directory().relativize(file))
+                            .orElse("postage: baseline " + savedBaseline.get()
+                                    + " is not saved, because the counts are incomplete"));
+        }
+        return report.exitCode();
+    }
+
+    private JudgedSuite judge(SuiteGate gate, SuiteCost suite) throws IOException {
+        try {
+            JudgedSuite judged = gate.judge(suite);
+            if (baseline.isPresent() && judged.baseline().isEmpty()) {
+                console.err()
+                        .println("postage: growth was NOT CHECKED, because baseline " + baseline.get()
+                                + " does not exist yet");
+            }
+            return judged;
+        } catch (LimitException e) {
+            throw new UsageException(e.getMessage());
+        }
+    }
+
+    private static Optional<String> checked(Optional<String> baselineName) {
+        if (baselineName.isPresent() && !Baselines.isName(baselineName.get())) {
+            throw new UsageException(
+                    "'" + baselineName.get() + "' cannot be the name of a baseline. Start with a letter or"
+                            + " digit, and use only letters, digits, dots, dashes and underscores");
+        }
+        return baselineName;
+    }
+}

@@ -1,0 +1,28 @@
+package dev.postage.report.cost;
+
+import dev.postage.report.runs.Counts;
+
+/**
+ * The cost of one or more runs of a test or listener.
+ *
+ * @param runs how many, at least 1
+ * @param total the sum of all runs
+ * @param lowest the minimum of each metric in a single run
+ * @param highest the maximum of each metric in a single run
+ */
+public record RunCosts(long runs, Counts total, Counts lowest, Counts highest) {
+
+    /** The mean cost of a run. */
+    public Amount mean(MetricId metric) {
+        return new Amount(metric.of(total), runs);
+    }
+
+    /** @throws ArithmeticException if a sum exceeds 64 bits */
+    RunCosts plus(RunCosts other) {
+        return new RunCosts(
+                runs + other.runs,
+                total.plus(other.total),
+                lowest.combine(other.lowest, Math::min),
+                highest.combine(other.highest, Math::max));
+    }
+}

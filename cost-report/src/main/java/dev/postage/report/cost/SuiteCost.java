@@ -1,0 +1,44 @@
+package dev.postage.report.cost;
+
+import dev.postage.report.runs.CallTree;
+import dev.postage.report.runs.Coverage;
+import dev.postage.report.runs.Fingerprint;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.stream.Stream;
+
+/**
+ * The costs of all tests and listeners that ran in one or more JVMs that the user started.
+ *
+ * @param jvms how many JVMs, at least 1
+ * @param fingerprint the conditions that the numbers depend on, which are the same in all JVMs
+ * @param metrics the metrics that were measured, the standard ones first
+ * @param tests sorted by method; at least one
+ * @param paths the cost by call path, starting at each test; empty unless the agent ran with {@code tree=on}
+ * @param failedClasses classes that could not be counted
+ * @param unfinishedFiles the names of counts files that a JVM reserved but never wrote
+ * @param metricProblems by label, why some of the JVMs could not count a metric that others did count
+ */
+public record SuiteCost(
+        int jvms,
+        Fingerprint fingerprint,
+        List<MetricId> metrics,
+        List<TestCost> tests,
+        CallTree paths,
+        List<Coverage.Uncounted> failedClasses,
+        List<String> unfinishedFiles,
+        SortedMap<String, String> metricProblems) {
+
+    /** Whether every class and every JVM was counted. Otherwise the numbers are lower bounds. */
+    public boolean isComplete() {
+        return failedClasses.isEmpty() && unfinishedFiles.isEmpty();
+    }
+
+    /** The number of runs of all tests together. */
+    public long runs() {
+        return tests.stream()
+                .flatMap(test -> Stream.concat(Stream.of(test.first()), test.later().stream()))
+                .mapToLong(RunCosts::runs)
+                .sum();
+    }
+}

@@ -1,0 +1,45 @@
+package dev.postage.report.cost;
+
+import dev.postage.report.runs.MethodKey;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The cost of one test or listener, including everything that it calls on its thread. Its first run in each JVM is its cold
+ * cost, and all later runs are its steady cost.
+ *
+ * @param method the method under its source name, in the class of the object that ran it
+ * @param jvmName the method's name in the class file, which older baselines and limits may use
+ * @param thrown how many runs ended with an exception
+ * @param first the first run in each JVM, which includes one-time work such as class loading
+ * @param later all other runs; empty if it ran only once in each JVM
+ */
+public record TestCost(MethodKey method, String jvmName, long thrown, RunCosts first, Optional<RunCosts> later) {
+
+    /** The names that limits and baselines may use: {@code package.Class.method} by source name, then by JVM name. */
+    public List<String> names() {
+        return List.of(method.className() + "." + method.name(), method.className() + "." + jvmName);
+    }
+
+    /** The phase that stands in for the requested one: a test without later runs has only a cold cost. */
+    public Phase available(Phase requested) {
+        return later.isPresent() ? requested : Phase.COLD;
+    }
+
+    /** The runs of the phase that is {@linkplain #available available}. */
+    public RunCosts runs(Phase phase) {
+        return phase == Phase.COLD ? first : later.orElse(first);
+    }
+
+    /**
+     * Adds the runs of the same test in another JVM.
+     *
+     * @throws ArithmeticException if a sum exceeds 64 bits
+     */
+    public TestCost plus(TestCost other) {
+        Optional<RunCosts> allLater =
+                Stream.concat(later.stream(), other.later.stream()).reduce(RunCosts::plus);
+        return new TestCost(method, jvmName, thrown + other.thrown, first.plus(other.first), allLater);
+    }
+}

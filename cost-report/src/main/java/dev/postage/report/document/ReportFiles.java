@@ -1,0 +1,62 @@
+package dev.postage.report.document;
+
+import dev.postage.report.files.TextFile;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Reads the JSON reports that a user names on the command line. */
+public final class ReportFiles {
+    private final Path directory;
+
+    /** @param directory what the names are relative to */
+    public ReportFiles(Path directory) {
+        this.directory = directory;
+    }
+
+    /**
+     * Reads several reports, for {@link ReportDocument#merged}.
+     *
+     * @param arguments each {@code LABEL=FILE}, or a file whose name without {@code .json} is its label
+     * @return the reports by label, in the order of the arguments
+     * @throws DocumentException if two files have the same label, or as {@link #read} does
+     * @throws IOException if a file cannot be read
+     */
+    public Map<String, ReportDocument> readLabelled(List<String> arguments) throws DocumentException, IOException {
+        Map<String, ReportDocument> reports = new LinkedHashMap<>();
+        for (String argument : arguments) {
+            int equals = argument.indexOf('=');
+            Path file = Path.of(argument.substring(equals + 1));
+            ReportDocument report = read(file);
+            String label = equals > 0
+                    ? argument.substring(0, equals)
+                    : file.getFileName().toString().replaceFirst("\\.json$", "");
+            if (reports.putIfAbsent(label, report) != null) {
+                throw new DocumentException(
+                        "two files have the label '" + label + "'. Give each a label of its own, as in one=" + file);
+            }
+        }
+        return reports;
+    }
+
+    /**
+     * Reads one report.
+     *
+     * @throws DocumentException if the file does not exist or is not a report; the message names the file
+     * @throws IOException if it cannot be read
+     */
+    public ReportDocument read(Path name) throws DocumentException, IOException {
+        Path file = directory.resolve(name);
+        if (!Files.exists(file) || Files.isDirectory(file)) {
+            throw new DocumentException("there is no file " + name + ". Name a result that --json has written");
+        }
+        try {
+            return ReportDocument.read(TextFile.read(file));
+        } catch (DocumentException e) {
+            throw new DocumentException(name + ", " + e.getMessage());
+        }
+    }
+}

@@ -1,0 +1,187 @@
+package dev.postage.report.render.section;
+
+import dev.postage.report.cost.MetricId;
+import dev.postage.report.document.TestSuite;
+import dev.postage.report.document.TestSuite.Test;
+import dev.postage.report.render.layout.Content;
+import dev.postage.report.render.layout.Prominence;
+import dev.postage.report.render.layout.Section;
+import dev.postage.report.render.layout.Tone;
+import dev.postage.report.render.text.Numbers;
+import dev.postage.report.render.text.PlainText;
+import dev.postage.report.runs.Fingerprint;
+import dev.postage.report.runs.Unit;
+import dev.postage.report.verdict.ExitCode;
+import dev.postage.report.verdict.LimitCheck.Outcome;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/** The sections for a suite of tests and listeners. A suite may have thousands, so each gets table rows and no section. */
+final class SuiteSections {
+    private static final int MAX_NAMED = 3;
+
+    private final TestSuite suite;
+    private final String label;
+    private final SuiteTables tables;
+
+    SuiteSections(TestSuite suite) {
+        this.suite = suite;
+        this.label = suite.label().map(name -> " (" + name + ")").orElse("");
+        this.tables = new SuiteTables(suite);
+    }
+
+    /** @param maxTests how many tests a cost table lists; the others go into a section that a terminal omits */
+    List<Section> sections(int maxTests) {
+        Content top = new Content();
+        Content rest = new Content();
+        addCosts(MetricId.standard(), maxTests, top, rest);
+        suite.extraMetrics().forEach(metric -> addCosts(List.of(metric), maxTests, top, rest));
+        String title =
+                "What a run of each test and listener costs" + label + ", in " + PlainText.counted(suite.jvms(), "JVM")
+                        + ", unit: " + suite.unit().label();
+        boolean passed = suite.outcome() == ExitCode.WITHIN_LIMITS;
+        return List.of(
+                top.toSection(title, Tone.STRONG, passed ? Prominence.LEAD : Prominence.OVERVIEW),
+                new Content()
+                        .gap()
+                        .items(Tone.FAINT, explanations())
+                        .toUntitledSection("What is counted in tests and listeners" + label, Prominence.EVIDENCE),
+                new Content()
+                        .items(Tone.WARNING, countingWarnings())
+                        .items(
+                                Tone.WARNING,
+                                suite.baseline().map(this::baselineWarnings).orElse(List.of()))
+                        .toUntitledSection("Notes on tests and listeners" + label, Prominence.FINDING),
+                new Content()
+                        .labelled("", tables.brokenLimits())
+                        .toSection("Broken limits of tests and listeners" + label, Tone.BAD, Prominence.FINDING),
+                rest.toSection("Tests and listeners that cost less" + label, Tone.STRONG, Prominence.REFERENCE));
+    }
+
+    private void addCosts(List<MetricId> metrics, int maxTests, Content top, Content rest) {
+        List<Test> tests = tables.ranked(metrics.get(0));
+        if (tests.isEmpty()) {
+            top.gap().paragraph(metrics.get(0).displayName() + " is 0 in every test and listener.");
+            return;
+        }
+        top.gap().add(tables.costs(tests.subList(0, Math.min(maxTests, tests.size())), metrics));
+        if (tests.size() > maxTests) {
+            top.paragraph("and " + Numbers.whole(tests.size() - maxTests)
+                    + " more that cost less; 'postage read --all' lists them here");
+            rest.add(tables.costs(tests.subList(maxTests, tests.size()), metrics));
+        }
+    }
+
+    private List<String> explanations() {
+        List<String> notes = new ArrayList<>(List.of("A first run includes one-time work such as class loading."
+                + " Work that a test hands to other threads is not counted."));
+        if (suite.unit() == Unit.OUTSIDE_INTRINSICS) {
+            notes.add(
+                    "Methods that the JIT may replace with intrinsics are not counted, nor is anything that they call.");
+        }
+        new Fingerprint(new TreeMap<>(suite.conditions()))
+                .otherAgents()
+                .ifPresent(agents -> notes.add("The counts include code that other agents add: " + agents + "."));
+        return notes;
+    }
+
+    private List<String> countingWarnings() {
+        List<String> notes = new ArrayList<>();
+        addList(notes, "Ended with an exception, perhaps early: %s.", names(test -> test.endedByException() > 0));
+        addList(
+                notes,
+                "Ran in several JVMs, which are added up: %s. Files of an earlier build count too, so delete them first.",
+                names(test -> test.first().runs() > 1));
+        addList(
+                notes,
+                "Missing: %s. A JVM that was killed or is still running has written no counts, so its tests are not listed.",
+                suite.unfinishedFiles());
+        addList(
+                notes,
+                "The numbers are lower bounds, because some code could not be counted: %s.",
+                suite.failedClasses().stream()
+                        .map(failed -> failed.className() + ", " + failed.reason())
+                        .toList());
+        suite.metricProblems()
+                .forEach((metric, problem) -> notes.add("Some JVMs could not count " + metric + ": " + problem));
+        return notes;
+    }
+
+    private List<String> baselineWarnings(TestSuite.Comparison baseline) {
+        if (!baseline.obstacles().isEmpty()) {
+            return List.of("Not compared with baseline " + baseline.name() + ", which has other conditions: "
+                    + baseline.obstacles().entrySet().stream()
+                            .map(each ->
+                                    each.getKey() + " was '" + each.getValue().before() + "' and is '"
+                                            + each.getValue().now() + "'")
+                            .collect(Collectors.joining(", "))
+                    + ". Save it again.");
+        }
+        List<String> notes = new ArrayList<>();
+        addList(
+                notes,
+                "The baseline does not have %s, so its growth was not checked. Save the baseline again.",
+                baseline.missingMetrics().stream().map(MetricId::displayName).toList());
+        addList(
+                notes,
+                "Not in the baseline, so growth was not checked: %s.",
+                suite.limits(Outcome.UNCHECKED).stream()
+                        .filter(check -> !baseline.missingMetrics()
+                                .contains(check.measure().id()))
+                        .map(TestSuite.Check::name)
+                        .distinct()
+                        .toList());
+        return notes;
+    }
+
+    private List<String> names(Predicate<Test> chosen) {
+        return suite.tests().stream().filter(chosen).map(Test::name).toList();
+    }
+
+    /** Adds the note with the first few items in place of {@code %s}, unless there are none. */
+    private static void addList(List<String> notes, String note, List<String> items) {
+        if (!items.isEmpty()) {
+            String more = items.size() > MAX_NAMED ? " and " + Numbers.whole(items.size() - MAX_NAMED) + " more" : "";
+            notes.add(note.replace("%s", items.stream().limit(MAX_NAMED).collect(Collectors.joining("; ")) + more));
+        }
+    }
+
+    /** For example {@code 5 tests and listeners: 1 over a limit}. */
+    static String summary(TestSuite suite) {
+        int tests = suite.tests().size();
+        String verdict = switch (suite.outcome()) {
+            case LIMIT_BREACHED -> Numbers.whole(tests(suite, Outcome.BROKEN).size()) + " over a limit";
+            case WITHIN_LIMITS -> suite.limits().isEmpty() ? "no limits" : passed(suite);
+            default -> "not comparable";
+        };
+        return (tests == 1 ? "1 test or listener" : Numbers.whole(tests) + " tests and listeners")
+                + suite.label().map(name -> " (" + name + ")").orElse("") + ": " + verdict;
+    }
+
+    private static String passed(TestSuite suite) {
+        int held = tests(suite, Outcome.HELD).size();
+        int unchecked = unchecked(suite);
+        if (unchecked == 0) {
+            return "within limits";
+        }
+        return (held == 0 ? "" : Numbers.whole(held) + " within limits, ") + Numbers.whole(unchecked) + " not checked";
+    }
+
+    /** How many tests have limits of which none could be checked. */
+    static int unchecked(TestSuite suite) {
+        Set<String> unchecked = tests(suite, Outcome.UNCHECKED);
+        unchecked.removeAll(tests(suite, Outcome.HELD));
+        return unchecked.size();
+    }
+
+    private static Set<String> tests(TestSuite suite, Outcome outcome) {
+        return suite.limits(outcome).stream()
+                .map(check -> check.name() + check.descriptor())
+                .collect(Collectors.toCollection(HashSet::new));
+    }
+}

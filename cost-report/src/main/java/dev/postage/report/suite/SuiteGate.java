@@ -1,0 +1,125 @@
+package dev.postage.report.suite;
+
+import dev.postage.report.baseline.BaselineFile;
+import dev.postage.report.baseline.Baselines;
+import dev.postage.report.baseline.SuiteBaseline;
+import dev.postage.report.cost.Measure;
+import dev.postage.report.cost.MetricId;
+import dev.postage.report.cost.Phase;
+import dev.postage.report.cost.SuiteCost;
+import dev.postage.report.files.OutputFile;
+import dev.postage.report.verdict.Judge;
+import dev.postage.report.verdict.JudgedSuite;
+import dev.postage.report.verdict.JudgedTest;
+import dev.postage.report.verdict.LimitCheck;
+import dev.postage.report.verdict.LimitException;
+import dev.postage.report.verdict.ScopedLimit;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Checks a suite against the limits and the baseline that the user asked for, and saves it as a baseline.
+ *
+ * @param directory the working directory, which holds the folder of baselines
+ * @param limits as the user wrote them: {@code GLOB:METRIC<=VALUE}
+ * @param baseline the {@linkplain Baselines#isName valid} name of the baseline to compare with
+ * @param savedBaseline the valid name of the baseline to save
+ */
+public record SuiteGate(
+        Path directory, List<String> limits, Optional<String> baseline, Optional<String> savedBaseline) {
+
+    /**
+     * Judges the suite. The baseline may be missing only if one is being saved; the result then names none.
+     *
+     * @throws LimitException if a limit is malformed or cannot apply to this suite
+     * @throws IOException if the baseline is missing or damaged
+     */
+    public JudgedSuite judge(SuiteCost suite) throws LimitException, IOException {
+        List<ScopedLimit> parsed = new ArrayList<>();
+        for (String text : limits) {
+            parsed.add(applicable(text, suite));
+        }
+        JudgedSuite judged = new Judge(readBaseline(), parsed).judge(suite);
+        for (JudgedTest test : judged.tests()) {
+            for (LimitCheck check : test.checks()) {
+                requireMeasured(check.limit().measure().id(), suite);
+            }
+        }
+        return judged;
+    }
+
+    /**
+     * Saves the baseline, if one is to be saved and the counts are complete.
+     *
+     * @return the file that was written
+     * @throws IOException if it cannot be written
+     */
+    public Optional<Path> save(SuiteCost suite) throws IOException {
+        Optional<SuiteBaseline> target =
+                savedBaseline.filter(name -> suite.isComplete()).map(this::named);
+        if (target.isPresent()) {
+            target.get().save(suite);
+        }
+        return target.map(SuiteBaseline::file);
+    }
+
+    /**
+     * Fails early, before any file is read.
+     *
+     * @throws IOException if {@link #save} could not write its file
+     */
+    public void requireWritable() throws IOException {
+        if (savedBaseline.isPresent()) {
+            OutputFile.requireWithFolder(named(savedBaseline.get()).file());
+        }
+    }
+
+    private ScopedLimit applicable(String text, SuiteCost suite) throws LimitException {
+        ScopedLimit scoped = ScopedLimit.parse(text);
+        Measure measure = scoped.limit().measure();
+        if (measure.phase() == Phase.RUN) {
+            throw new LimitException(text, "limits a whole run of a program. For a test or listener, leave out 'run.'");
+        }
+        if (suite.tests().stream().allMatch(test -> scoped.fitsNone(test.names()))) {
+            String name = suite.tests().get(0).names().get(0);
+            throw new LimitException(
+                    text,
+                    "matches no test or listener. For example, the pattern '*" + name.substring(name.lastIndexOf('.'))
+                            + "' matches " + name);
+        }
+        if (scoped.limit().needsBaseline() && baseline.isEmpty()) {
+            throw new LimitException(text, "limits growth, which needs a baseline. Add --baseline NAME");
+        }
+        return scoped;
+    }
+
+    /** Without this, a limit of the command line or of the baseline would take a metric that is absent for zero. */
+    private static void requireMeasured(MetricId metric, SuiteCost suite) throws LimitException {
+        if (!suite.metrics().contains(metric)) {
+            throw new LimitException(
+                    metric.label(),
+                    "needs a metric that the counts files do not have. Run the tests again"
+                            + " with the agent option metrics=" + metric.label());
+        }
+    }
+
+    private Optional<BaselineFile> readBaseline() throws IOException {
+        if (baseline.isEmpty()) {
+            return Optional.empty();
+        }
+        SuiteBaseline source = named(baseline.get());
+        Optional<BaselineFile> content = source.read();
+        if (content.isEmpty() && savedBaseline.isEmpty()) {
+            throw new IOException("the baseline " + directory.relativize(source.file())
+                    + " does not exist. Save it with --save-baseline " + baseline.get());
+        }
+        return content;
+    }
+
+    private SuiteBaseline named(String name) {
+        return new SuiteBaseline(new Baselines(directory.resolve("baselines")), name);
+    }
+}

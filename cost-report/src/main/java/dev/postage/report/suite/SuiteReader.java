@@ -1,0 +1,178 @@
+package dev.postage.report.suite;
+
+import dev.postage.agent.counts.CountedMetric;
+import dev.postage.agent.counts.CountsReader;
+import dev.postage.agent.counts.PointCounts;
+import dev.postage.agent.counts.RawCounts;
+import dev.postage.report.cost.MetricId;
+import dev.postage.report.cost.RunCosts;
+import dev.postage.report.cost.SuiteCost;
+import dev.postage.report.cost.TestCost;
+import dev.postage.report.runs.CallTreeBuilder;
+import dev.postage.report.runs.Counts;
+import dev.postage.report.runs.CountsDecoder;
+import dev.postage.report.runs.Coverage;
+import dev.postage.report.runs.Fingerprint;
+import dev.postage.report.runs.MethodKey;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/** Adds up the counts files of several JVMs, such as the forks of a build. */
+public final class SuiteReader {
+    /** Puts {@code $spock_feature_0_9} before {@code $spock_feature_0_10}. */
+    private static final Comparator<String> BY_POSITION =
+            Comparator.comparingInt(String::length).thenComparing(Comparator.naturalOrder());
+
+    private final Path firstFile;
+    private final Fingerprint fingerprint;
+    private final SortedSet<String> metrics;
+    private final Set<String> countedMetrics = new HashSet<>();
+    private final SortedMap<String, String> metricProblems = new TreeMap<>();
+    private final SortedMap<MethodKey, TestCost> tests = new TreeMap<>();
+    private final Set<Coverage.Uncounted> failed = new HashSet<>();
+    private final CallTreeBuilder paths = new CallTreeBuilder();
+
+    private SuiteReader(Path firstFile, RawCounts first) {
+        this.firstFile = firstFile;
+        this.fingerprint = SuiteFingerprint.of(first);
+        this.metrics = labels(first);
+    }
+
+    /**
+     * Reads the counts files that the user named.
+     *
+     * @param directory what the names are relative to
+     * @param names files, folders and patterns; if empty, the folders that the manual suggests
+     * @throws IOException if a file is missing or damaged, the files were counted under different conditions, no test ran, or
+     *     no JVM could count one of the metrics. The message tells the user what to do
+     */
+    public static SuiteCost read(Path directory, List<String> names) throws IOException {
+        List<Path> files = List.copyOf(new CountsFiles(directory).find(names));
+        RawCounts first = counts(files.get(0));
+        SuiteReader reader = new SuiteReader(files.get(0), first);
+        reader.add(first);
+        for (Path file : files.subList(1, files.size())) {
+            RawCounts counts = counts(file);
+            reader.requireSameConditions(file, counts);
+            reader.add(counts);
+        }
+        return reader.suite(files);
+    }
+
+    private static RawCounts counts(Path file) throws IOException {
+        try {
+            return CountsReader.read(file);
+        } catch (IOException e) {
+            throw new IOException(file + ": " + e.getMessage(), e);
+        }
+    }
+
+    private void requireSameConditions(Path file, RawCounts counts) throws IOException {
+        List<Fingerprint.Difference> differences = fingerprint.differencesTo(SuiteFingerprint.of(counts));
+        if (!differences.isEmpty()) {
+            Fingerprint.Difference first = differences.get(0);
+            throw incompatible(
+                    file, first.name(), first.now().orElse(""), first.before().orElse(""));
+        }
+        if (!labels(counts).equals(metrics)) {
+            throw incompatible(file, "metrics", String.join(", ", labels(counts)), String.join(", ", metrics));
+        }
+    }
+
+    private IOException incompatible(Path file, String condition, String value, String firstValue) {
+        return new IOException(
+                file + " was counted with " + condition + " '" + value + "' and " + firstFile + " with '" + firstValue
+                        + "', so their numbers cannot be added. Delete the outdated file, or read them one by one");
+    }
+
+    private void add(RawCounts counts) {
+        CountsDecoder decoder = new CountsDecoder(counts);
+        for (PointCounts test : counts.points()) {
+            MethodKey method = MethodKey.normalised(
+                    test.className(),
+                    uniqueName(test, counts.points()),
+                    test.method().descriptor());
+            tests.merge(method, cost(method, test, decoder), TestCost::plus);
+        }
+        for (CountedMetric metric : counts.metrics()) {
+            if (metric.problem().isEmpty()) {
+                countedMetrics.add(metric.label());
+            } else {
+                metricProblems.putIfAbsent(metric.label(), metric.problem());
+            }
+        }
+        counts.coverage().failed().forEach(each -> failed.add(new Coverage.Uncounted(each.className(), each.reason())));
+        SuiteCallTree.add(counts, paths);
+    }
+
+    /** Spock lets features share a name. All but the first are numbered, so that they do not count as runs of one test. */
+    private static String uniqueName(PointCounts test, List<PointCounts> all) {
+        String name = test.sourceName();
+        if (name.equals(test.method().name())) {
+            return name;
+        }
+        long earlier = all.stream()
+                .filter(other ->
+                        other.sourceName().equals(name) && other.className().equals(test.className()))
+                .map(PointCounts::method)
+                .filter(other -> other.descriptor().equals(test.method().descriptor()))
+                .filter(other -> BY_POSITION.compare(other.name(), test.method().name()) < 0)
+                .count();
+        return earlier == 0 ? name : name + " (" + (earlier + 1) + ")";
+    }
+
+    private static TestCost cost(MethodKey method, PointCounts test, CountsDecoder decoder) {
+        Counts first = decoder.of(test.first());
+        Optional<RunCosts> later = test.runs() > 1
+                ? Optional.of(new RunCosts(
+                        test.runs() - 1,
+                        decoder.of(test.later()),
+                        decoder.of(test.lowest()),
+                        decoder.of(test.highest())))
+                : Optional.empty();
+        return new TestCost(method, test.method().name(), test.thrown(), new RunCosts(1, first, first, first), later);
+    }
+
+    private SuiteCost suite(List<Path> files) throws IOException {
+        if (tests.isEmpty()) {
+            throw new IOException("the counts files have no test and no listener. Name yours with the agent option"
+                    + " test=package.Class#method or delivery=package.Class#method. With apart=off or pin=on, the agent"
+                    + " does not count tests separately");
+        }
+        for (String label : metrics) {
+            if (!countedMetrics.contains(label)) {
+                throw new IOException("cannot count " + label + ": " + metricProblems.get(label)
+                        + " Correct the agent option metrics= and run the tests again");
+            }
+            if (MetricId.parse(label).isEmpty()) {
+                throw new IOException(firstFile + " has the metric " + label
+                        + ", which this release does not know. Read it with the release whose agent wrote it");
+            }
+        }
+        return new SuiteCost(
+                files.size(),
+                fingerprint,
+                MetricId.standardAnd(metrics),
+                List.copyOf(tests.values()),
+                paths.build(),
+                failed.stream()
+                        .sorted(Comparator.comparing(Coverage.Uncounted::className))
+                        .toList(),
+                CountsFiles.unfinished(files),
+                metricProblems);
+    }
+
+    private static SortedSet<String> labels(RawCounts counts) {
+        return counts.metrics().stream().map(CountedMetric::label).collect(Collectors.toCollection(TreeSet::new));
+    }
+}

@@ -1,0 +1,49 @@
+package dev.postage.report.verdict;
+
+import dev.postage.report.cost.MetricId;
+import dev.postage.report.cost.SuiteCost;
+import dev.postage.report.runs.Fingerprint;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The tests and listeners of a suite with their checked limits.
+ *
+ * @param cost what they cost
+ * @param baseline the name of the baseline that they were to be compared with
+ * @param differences the conditions that differ from the baseline's; any difference prevents the comparison
+ * @param tests in the order of the cost
+ */
+public record JudgedSuite(
+        SuiteCost cost, Optional<String> baseline, List<Fingerprint.Difference> differences, List<JudgedTest> tests) {
+
+    /** Whether there is a baseline with the same conditions. */
+    public boolean isCompared() {
+        return baseline.isPresent() && differences.isEmpty();
+    }
+
+    /** The metrics whose growth is limited but which the baseline did not measure. */
+    public List<MetricId> missingInBaseline() {
+        return tests.stream().flatMap(JudgedTest::missingInBaseline).distinct().toList();
+    }
+
+    /**
+     * The verdict on the whole suite. Tests that are new since the baseline do not affect it, unless all of them are. Incomplete
+     * counts can break a limit but cannot pass one.
+     *
+     * @param saving whether the costs are to be saved as a baseline, which also needs complete counts
+     */
+    public ExitCode exitCode(boolean saving) {
+        List<LimitCheck> checks =
+                tests.stream().flatMap(test -> test.checks().stream()).toList();
+        if (checks.stream().anyMatch(check -> check.outcome() == LimitCheck.Outcome.BROKEN)) {
+            return ExitCode.LIMIT_BREACHED;
+        }
+        boolean incomplete = !cost.isComplete() && (saving || !checks.isEmpty());
+        boolean nothingCompared = baseline.isPresent()
+                && checks.stream().allMatch(check -> check.before().isEmpty());
+        return incomplete || nothingCompared || !missingInBaseline().isEmpty()
+                ? ExitCode.NOT_COMPARABLE
+                : ExitCode.WITHIN_LIMITS;
+    }
+}
