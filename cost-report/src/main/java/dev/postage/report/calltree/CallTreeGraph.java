@@ -4,7 +4,7 @@ import dev.postage.report.baseline.CallTreeFile;
 import dev.postage.report.baseline.RecordedTree;
 import dev.postage.report.baseline.StoredTree;
 import dev.postage.report.console.Console;
-import dev.postage.report.cost.Metric;
+import dev.postage.report.cost.MetricId;
 import dev.postage.report.cost.Owners;
 import dev.postage.report.output.FlameOutput;
 import dev.postage.report.render.flame.LargestGrowth;
@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  * @param metric what the widths show
  * @param byOwner whether frames are coloured by who pays for them
  */
-public record CallTreeGraph(Console console, FlameOutput output, Metric metric, boolean byOwner) {
+public record CallTreeGraph(Console console, FlameOutput output, MetricId metric, boolean byOwner) {
 
     /**
      * Draws the change from one saved tree to another.
@@ -30,6 +30,8 @@ public record CallTreeGraph(Console console, FlameOutput output, Metric metric, 
     public void drawDifference(Path before, Path after) throws IOException {
         StoredTree first = CallTreeFile.stored(console.directory().resolve(before));
         StoredTree second = CallTreeFile.stored(console.directory().resolve(after));
+        requireMetric(first, before.toString());
+        requireMetric(second, after.toString());
         requireComparable(first, second.recorded());
         second.requireNoPartOf(first.recorded());
         tellDoubts(Stream.of(first, second));
@@ -38,6 +40,14 @@ public record CallTreeGraph(Console console, FlameOutput output, Metric metric, 
                 Optional.of(new FlameOutput.Named(before.toString(), first.recorded())),
                 Owners.standard(),
                 List.of());
+    }
+
+    /** A tree that was saved without the metric must not be taken for one in which it is zero. */
+    void requireMetric(StoredTree saved, String name) throws IOException {
+        if (!saved.recorded().metrics().contains(metric)) {
+            throw new IOException(name + " was saved without " + metric.displayName()
+                    + ": save it again with --metric '" + metric.displayName() + "'");
+        }
     }
 
     /** Checks that a new tree can be compared with a saved one, and prints any caveat. */

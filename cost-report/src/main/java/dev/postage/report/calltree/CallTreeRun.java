@@ -4,6 +4,7 @@ import dev.postage.report.baseline.CallTreeFile;
 import dev.postage.report.baseline.RecordedTree;
 import dev.postage.report.baseline.StoredTree;
 import dev.postage.report.console.Console;
+import dev.postage.report.cost.MetricId;
 import dev.postage.report.files.OutputFile;
 import dev.postage.report.launch.LaunchException;
 import dev.postage.report.launch.ScenarioPlan;
@@ -17,6 +18,7 @@ import dev.postage.report.session.Session;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -39,11 +41,14 @@ public record CallTreeRun(Session session, GraphSubject subject, TreeShape shape
             throws LaunchException, IOException, InterruptedException {
         long count = checked(messages.orElse(subject.defaultMessages()));
         Optional<StoredTree> saved = baseline.isPresent() ? Optional.of(read(baseline.get())) : Optional.empty();
+        if (saved.isPresent()) {
+            graph.requireMetric(saved.get(), "baseline '" + baseline.orElseThrow() + "'");
+        }
         if (saveAs.isPresent()) {
             OutputFile.requireWithFolder(file(saveAs.get()));
         }
         ConsoleProgress progress = session.progress();
-        RecordedTree tree = measure(count, progress);
+        RecordedTree tree = measure(count, graph.metric(), progress);
         Optional<FlameOutput.Named> earlier = saved.isPresent()
                 ? Optional.of(graph.asBaseline(baseline.orElseThrow(), saved.get(), tree))
                 : Optional.empty();
@@ -58,9 +63,10 @@ public record CallTreeRun(Session session, GraphSubject subject, TreeShape shape
         return shape.wholeRun() && messages == 1 ? 1 : Requests.checked(messages);
     }
 
-    private RecordedTree measure(long messages, ConsoleProgress progress) throws LaunchException, InterruptedException {
+    private RecordedTree measure(long messages, MetricId metric, ConsoleProgress progress)
+            throws LaunchException, InterruptedException {
         Engine engine = subject.engine(session);
-        ScenarioPlan plan = session.timed(subject.plan());
+        ScenarioPlan plan = session.timed(subject.plan()).withMetrics(MetricId.requested(List.of(metric)));
         try (progress) {
             return sideBySide
                     ? engine.treeSideBySide(plan, messages, shape, progress)

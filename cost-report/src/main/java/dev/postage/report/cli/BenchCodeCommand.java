@@ -1,5 +1,6 @@
 package dev.postage.report.cli;
 
+import dev.postage.report.baseline.BaselineFile;
 import dev.postage.report.baseline.Baselines;
 import dev.postage.report.config.Configuration;
 import dev.postage.report.config.ConfigurationException;
@@ -16,11 +17,13 @@ import dev.postage.report.measure.RunSeries;
 import dev.postage.report.measure.StoppedException;
 import dev.postage.report.output.ReportWriter;
 import dev.postage.report.runs.Fingerprint;
+import dev.postage.report.session.BaselineConditions;
 import dev.postage.report.session.Requests;
 import dev.postage.report.session.ScenarioSelection;
 import dev.postage.report.session.Session;
 import dev.postage.report.verdict.Judge;
 import dev.postage.report.verdict.Report;
+import dev.postage.report.verdict.ScopedLimit;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -92,8 +95,10 @@ final class BenchCodeCommand extends LaunchingCommand {
         Configuration configuration = source.configuration(console, example);
         ScenarioSelection selection = ScenarioSelection.all(configuration).matching(scenarios);
         Baselines baselines = Baselines.nextTo(configuration.file());
-        Judge judge = reporting.judge(baselines, selection.names());
-        BaselineConditions conditions = BaselineConditions.of(spec, baselines);
+        List<ScopedLimit> limits = reporting.limits(selection.names());
+        Optional<BaselineFile> baseline = reporting.baseline(baselines);
+        Judge judge = new Judge(baseline, limits);
+        BaselineConditions conditions = new BaselineConditions(baseline);
         Session session = jvmOptions.session(console, cleanup);
         RunSeries series = reporting.series(Requests.deliveries(messages.orElse(configuration.messages())), judge);
         Request request = selection.request(

@@ -1,5 +1,6 @@
 package dev.postage.report.cli;
 
+import dev.postage.report.baseline.BaselineFile;
 import dev.postage.report.baseline.Baselines;
 import dev.postage.report.console.Console;
 import dev.postage.report.console.UsageException;
@@ -11,10 +12,12 @@ import dev.postage.report.measure.Engine;
 import dev.postage.report.measure.Request;
 import dev.postage.report.output.ReportWriter;
 import dev.postage.report.runs.Fingerprint;
+import dev.postage.report.session.BaselineConditions;
 import dev.postage.report.session.Requests;
 import dev.postage.report.session.Session;
 import dev.postage.report.verdict.Judge;
 import dev.postage.report.verdict.Report;
+import dev.postage.report.verdict.ScopedLimit;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -82,8 +85,10 @@ final class CountCommand extends LaunchingCommand {
         }
         Baselines baselines = new Baselines(console.directory().resolve("baselines"));
         ReportWriter writer = reporting.writer(console, baselines);
-        Judge judge = reporting.judge(baselines, List.of(plan.name()));
-        BaselineConditions conditions = BaselineConditions.of(spec, baselines);
+        List<ScopedLimit> limits = reporting.limits(List.of(plan.name()));
+        Optional<BaselineFile> baseline = reporting.baseline(baselines);
+        Judge judge = new Judge(baseline, limits);
+        BaselineConditions conditions = new BaselineConditions(baseline);
         Session session = jvmOptions.session(console, cleanup);
         Request request = Requests.single(
                 conditions.in(plan, session.settings().clock()),

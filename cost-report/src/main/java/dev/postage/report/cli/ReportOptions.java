@@ -1,5 +1,6 @@
 package dev.postage.report.cli;
 
+import dev.postage.report.baseline.BaselineFile;
 import dev.postage.report.baseline.Baselines;
 import dev.postage.report.console.Console;
 import dev.postage.report.console.UsageException;
@@ -146,16 +147,19 @@ final class ReportOptions {
     }
 
     /**
-     * What judges scenarios of these names.
+     * Reads the baseline to compare with, if any.
      *
-     * @throws IOException when the baseline asked for cannot be read
+     * @throws IOException if it cannot be read
      */
-    Judge judge(Baselines baselines, Collection<String> scenarios) throws IOException {
-        List<ScopedLimit> parsed =
-                limits.stream().map(text -> limit(text, scenarios)).toList();
+    Optional<BaselineFile> baseline(Baselines baselines) throws IOException {
         return baseline.isEmpty()
-                ? new Judge(Optional.empty(), parsed)
-                : new Judge(Optional.of(baselines.read(Requests.baselineName(baseline.get()))), parsed);
+                ? Optional.empty()
+                : Optional.of(baselines.read(Requests.baselineName(baseline.get())));
+    }
+
+    /** The limits of the command line, for scenarios with these names. */
+    List<ScopedLimit> limits(Collection<String> scenarios) {
+        return limits.stream().map(text -> limit(text, scenarios)).toList();
     }
 
     private ScopedLimit limit(String text, Collection<String> scenarios) {

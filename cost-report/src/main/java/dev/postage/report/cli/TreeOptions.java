@@ -1,6 +1,7 @@
 package dev.postage.report.cli;
 
 import dev.postage.report.cost.Metric;
+import dev.postage.report.cost.MetricId;
 import dev.postage.report.measure.TreeShape;
 import java.util.Arrays;
 import java.util.stream.Collectors;
@@ -13,9 +14,10 @@ final class TreeOptions {
     @Option(
             names = "--metric",
             paramLabel = "METRIC",
-            converter = MetricConverter.class,
-            description = "What the widths are: instructions, objects or bytes. Default: instructions.")
-    private Metric metric = Metric.INSTRUCTIONS;
+            converter = MetricIdConverter.class,
+            description =
+                    "What the widths show: instructions, objects, bytes or calls(package.Class#method). Default: instructions.")
+    private MetricId metric = Metric.INSTRUCTIONS;
 
     @Option(
             names = "--whole-run",
@@ -30,7 +32,7 @@ final class TreeOptions {
     @Option(names = "--by-thread", description = "Begin each path with the name of its thread, without its numbers.")
     private boolean byThread;
 
-    Metric metric() {
+    MetricId metric() {
         return metric;
     }
 

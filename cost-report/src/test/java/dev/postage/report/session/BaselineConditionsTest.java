@@ -1,4 +1,4 @@
-package dev.postage.report.cli;
+package dev.postage.report.session;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
