@@ -57,9 +57,13 @@ record ChildRun(TestJdk jdk, List<String> flags, List<String> agentOptions, Stri
         return with("woven=" + woven);
     }
 
-    /** The same with classes of the JDK that are woven already. */
+    /**
+     * The same with JDK classes that are already instrumented, as in the JVMs that Postage starts. This halves the time of a
+     * short run. It needs {@code pin=on}, and the options {@code tree} and {@code clock} must have been added before.
+     */
     ChildRun beforehand() throws IOException {
-        return with("jdk=" + PinnedBase.woven(jdk));
+        boolean byPath = agentOptions.contains("tree=on") || agentOptions.contains("tree=deliveries");
+        return with("jdk=" + PinnedBase.woven(jdk, byPath, agentOptions.contains("clock=work")));
     }
 
     /** The same with one more option of the agent. */

@@ -92,7 +92,7 @@ class ClockIT {
                 List.of("delivery=" + PROGRAM + "#deliver", "pin=on", "clock=work"),
                 PROGRAM,
                 List.of(arguments));
-        List<String> command = new ArrayList<>(run.command(folder.resolve("run.counts")));
+        List<String> command = new ArrayList<>(run.beforehand().command(folder.resolve("run.counts")));
         ChildJvm.Ended ended = ChildJvm.run(jdk, command, folder);
         assertThat(ended.exitCode()).as(ended.err()).isZero();
         assertThat(ended.err()).isEmpty();

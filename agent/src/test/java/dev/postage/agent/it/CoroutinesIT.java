@@ -92,7 +92,7 @@ class CoroutinesIT {
         }
         Path out = folder.resolve("run.counts");
         List<String> command =
-                new ChildRun(jdk, Mode.FIRST_COMPILER.flags(jdk.feature()), options, PROGRAM, List.of()).command(out);
+                new ChildRun(jdk, Mode.FIRST_COMPILER.flags(jdk.feature()), options, PROGRAM, List.of()).beforehand().command(out);
         command.set(command.indexOf("-cp") + 1, System.getProperty("java.class.path"));
         ChildJvm.Ended ended = ChildJvm.run(jdk, command, folder);
         assertThat(ended.exitCode()).as(ended.err()).isZero();

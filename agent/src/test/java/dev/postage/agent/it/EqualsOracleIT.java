@@ -9,8 +9,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -21,6 +24,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 @Tag("each-jdk")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class EqualsOracleIT {
     private static final List<String> FEW =
             List.of("CollectionsProgram", "StreamsProgram", "ExceptionsProgram", "ReflectionProgram");
@@ -47,20 +51,28 @@ class EqualsOracleIT {
                 .toList();
     }
 
+    static List<Subject> others() {
+        return programs().stream().filter(subject -> !few().contains(subject)).toList();
+    }
+
+    @Order(1)
     @ParameterizedTest(name = "{0}")
     @MethodSource("few")
-    void countsWhatTheVmReportsInFewPrograms(Subject subject) throws IOException {
+    void countsWhatTheVmReportsInFewProgramsWhenCompiled(Subject subject) throws IOException {
         assertEqual(Mode.FIRST_COMPILER, subject);
     }
 
     @Tag("ci")
+    @Order(2)
     @ParameterizedTest(name = "{0}")
-    @MethodSource("programs")
-    void countsWhatTheVmReportsWhenCompiled(Subject subject) throws IOException {
+    @MethodSource("others")
+    void countsWhatTheVmReportsInTheOthersWhenCompiled(Subject subject) throws IOException {
         assertEqual(Mode.FIRST_COMPILER, subject);
     }
 
+    /** Last, so that it finds the classes that the compiled runs have instrumented: the interpreter is slow at that. */
     @Tag("ci")
+    @Order(3)
     @ParameterizedTest(name = "{0}")
     @MethodSource("programs")
     void countsWhatTheVmReportsInTheInterpreter(Subject subject) throws IOException {
@@ -69,8 +81,8 @@ class EqualsOracleIT {
 
     private void assertEqual(Mode mode, Subject subject) throws IOException {
         Cost expected = oracle.of(subject);
-        // classes of the JDK are woven already; the shorter run weaves the others, the longer one takes them from there
-        Path woven = newFolder().resolve("woven");
+        // the JDK's classes are already instrumented; a program's first run instruments the rest for all later runs
+        Path woven = folder.resolve(subject.program() + ".woven");
         AgentWindow once = run(mode, subject, subject.units(), woven);
         assertThat(woven).isNotEmptyFile();
         AgentWindow twice = run(mode, subject, 2 * subject.units(), woven);

@@ -78,7 +78,7 @@ class HandoverIT {
                         List.of("pin=on", "inside=" + PROGRAM + "#handle", option),
                         PROGRAM,
                         ways)
-                .counts(folder);
+                .beforehand().counts(folder);
     }
 
     private static Handovers handovers(RawCounts counts) {

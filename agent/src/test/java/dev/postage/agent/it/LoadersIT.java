@@ -113,7 +113,8 @@ class LoadersIT {
 
     private String printed(Program program, Path out, String option) throws IOException {
         ChildRun run = ChildRun.ofProgram(jdk, Mode.FIRST_COMPILER, PROGRAMS + program.name(), UNITS)
-                .with(option);
+                .with(option)
+                .beforehand();
         List<String> command = new ArrayList<>(program.flags());
         command.addAll(run.command(out));
         command.add(program.argument());

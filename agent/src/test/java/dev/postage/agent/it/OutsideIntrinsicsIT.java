@@ -20,6 +20,14 @@ class OutsideIntrinsicsIT {
     private static final int COLD = 200;
     private static final int WARM = 200_000;
 
+    /**
+     * C2 gives up at once on the agent's own code, where it would spend half a minute, and compiles the program, the JDK and
+     * the counters as usual. The last rule that matches wins.
+     */
+    private static final List<String> BOTH_COMPILERS = List.of(
+            "-XX:CompileCommand=MaxNodeLimit,dev.postage.agent.*::*,1",
+            "-XX:CompileCommand=MaxNodeLimit,dev.postage.agent.programs.*::*,80000");
+
     private final TestJdk jdk = TestJdk.tested();
 
     @TempDir
@@ -29,8 +37,8 @@ class OutsideIntrinsicsIT {
     @Test
     void aTurnCostsTheSameColdAndWarmAndInTheInterpreter() throws IOException {
         AgentWindow interpreted = turns(List.of("-Xint"), List.of("unit=outside-intrinsics"), COLD);
-        AgentWindow cold = turns(List.of(), List.of(), COLD);
-        AgentWindow warm = turns(List.of(), List.of(), WARM);
+        AgentWindow cold = turns(BOTH_COMPILERS, List.of(), COLD);
+        AgentWindow warm = turns(BOTH_COMPILERS, List.of(), WARM);
 
         assertThat(cold.differencesTo(interpreted)).isEmpty();
         assertThat(warm.differencesTo(times(interpreted, WARM / COLD))).isEmpty();

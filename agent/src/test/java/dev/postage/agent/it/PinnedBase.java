@@ -26,9 +26,20 @@ final class PinnedBase {
     }
 
     /** The file with classes of the JDK that are woven already. */
-    static synchronized Path woven(TestJdk jdk) throws IOException {
+    static Path woven(TestJdk jdk) throws IOException {
+        return woven(jdk, false, false);
+    }
+
+    /**
+     * The same for runs whose options change how the JDK's classes are instrumented.
+     *
+     * @param byPath whether they count by call path
+     * @param timed whether they have {@code clock=work}
+     */
+    static synchronized Path woven(TestJdk jdk, boolean byPath, boolean timed) throws IOException {
         String base = flag(jdk);
-        Path woven = FOLDER.resolve(jdk.feature() + ".woven");
+        String options = (byPath ? ",tree=on" : "") + (timed ? ",clock=work" : "");
+        Path woven = FOLDER.resolve(jdk.feature() + (byPath ? "-paths" : "") + (timed ? "-timed" : "") + ".woven");
         if (!Files.exists(woven)) {
             run(
                     jdk,
@@ -38,7 +49,7 @@ final class PinnedBase {
                             "-Xverify:all",
                             base,
                             "-javaagent:" + ChildRun.AGENT + "=out=" + FOLDER.resolve(jdk.feature() + ".counts")
-                                    + ",pin=on,unit=instructions,woven=" + woven,
+                                    + options + ",pin=on,unit=instructions,woven=" + woven,
                             "-cp",
                             ChildRun.AGENT.toString(),
                             "dev.postage.agent.JdkClassPreloader"));

@@ -24,6 +24,10 @@ class PointsIT {
     private static final PointCounts.Cost CHEAP = new PointCounts.Cost(7, 1, 24);
     private static final PointCounts.Cost DEAR = new PointCounts.Cost(116, 10, 240);
 
+    /** Runs with the same options share their instrumented classes. */
+    @TempDir
+    private static Path cache;
+
     private final TestJdk jdk = TestJdk.tested();
 
     @TempDir
@@ -145,6 +149,7 @@ class PointsIT {
 
     private RawCounts counts(List<String> options, String... methods) throws IOException {
         return new ChildRun(jdk, Mode.FIRST_COMPILER.flags(jdk.feature()), options, PROGRAM, List.of(methods))
+                .keeping(cache.resolve(Integer.toHexString(options.hashCode())))
                 .counts(folder);
     }
 }

@@ -31,8 +31,9 @@ public final class ClockProgram {
             System.out.println("date " + Instant.now());
             return;
         }
-        long before = System.nanoTime();
+        // The other thread goes first: real time that passes after this thread's first reading counts toward a deadline.
         long began = elsewhere();
+        long before = System.nanoTime();
         wait(way);
         long seen = System.nanoTime() - before;
         System.out.println(way + " " + seen + " " + (elsewhere() - began));
