@@ -30,6 +30,8 @@ record PostageJar(Path folder) {
     String java(int expectedExit, String... words) throws IOException, InterruptedException {
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+        // these JVMs are too short-lived for the optimising compiler and the concurrent collector to pay off
+        Collections.addAll(command, "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC");
         Collections.addAll(command, words);
         return run(expectedExit, Map.of(), command);
     }

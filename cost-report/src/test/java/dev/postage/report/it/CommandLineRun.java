@@ -42,10 +42,10 @@ final class CommandLineRun {
         Path temporary = Files.createDirectories(folder.resolve("temporary"));
         List<String> words = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-XX:TieredStopAtLevel=1",
                 "-Djava.io.tmpdir=" + temporary));
+        words.addAll(ReportingJvm.options());
         words.addAll(options);
-        words.addAll(List.of("-cp", System.getProperty("java.class.path"), Main.class.getName()));
+        words.addAll(List.of("-cp", ReportingJvm.classPath(), Main.class.getName()));
         words.addAll(List.of(arguments));
         ProcessBuilder command = new ProcessBuilder(words)
                 .directory(folder.toFile())

@@ -135,6 +135,7 @@ final class ProjectUpgradeIT {
     void aGradleProjectGetsItsBill() throws Exception {
         git("rm", "--quiet", "pom.xml", "text/pom.xml", "app/pom.xml");
         write("settings.gradle", "include 'text', 'app'");
+        write("gradle.properties", "org.gradle.jvmargs=-XX:TieredStopAtLevel=1 -XX:+UseSerialGC");
         write("app/build.gradle", GRADLE.formatted("project(':text')"));
         write("text/build.gradle", GRADLE.formatted("'org.yaml:snakeyaml:2.2'"));
         git("add", ".");

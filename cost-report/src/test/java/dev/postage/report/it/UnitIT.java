@@ -19,6 +19,11 @@ final class UnitIT {
             Path.of("target", "test-classes").toAbsolutePath().toString();
     private static final String OUTSIDE = "instructions outside intrinsics";
 
+
+    /** C2 gives up at once on the agent's own code, where it would spend half a minute in each JVM. */
+    private static final String WITH_C2 =
+            "-XX:TieredStopAtLevel=4 -XX:CompileCommand=MaxNodeLimit,dev.postage.agent.*::*,1";
+
     @TempDir
     private Path folder;
 
@@ -36,7 +41,6 @@ final class UnitIT {
         return new ObjectMapper().readTree(folder.resolve("result.json").toFile());
     }
 
-    /** The second compiler takes minutes for classes that it meets woven. */
     @Tag("ci")
     @Test
     void anotherUnitThanTheBaselinesOrTheLimitsIsNotComparable() throws Exception {
@@ -46,7 +50,7 @@ final class UnitIT {
                 .startsWith("What one message costs over 1 message, unit: instructions\n");
         assertRanWith("fast", "instructions");
         String[] judged = {"--baseline", "main", "--limit", "*:instructions<=1000000"};
-        CommandLineRun run = count("-XX:TieredStopAtLevel=4", judged).ends(4);
+        CommandLineRun run = count(WITH_C2, judged).ends(4);
         assertThat(run.out())
                 .startsWith("What one message costs over 1 message, unit: " + OUTSIDE + "\n")
                 .contains("  Limits are in instructions, this run counted " + OUTSIDE + ": ")
