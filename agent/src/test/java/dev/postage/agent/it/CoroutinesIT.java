@@ -91,8 +91,9 @@ class CoroutinesIT {
             List.of("handle", "tailCall", "fails").forEach(method -> options.add(key + "=" + PROGRAM + "#" + method));
         }
         Path out = folder.resolve("run.counts");
-        List<String> command =
-                new ChildRun(jdk, Mode.FIRST_COMPILER.flags(jdk.feature()), options, PROGRAM, List.of()).beforehand().command(out);
+        List<String> command = new ChildRun(jdk, Mode.FIRST_COMPILER.flags(jdk.feature()), options, PROGRAM, List.of())
+                .beforehand()
+                .command(out);
         command.set(command.indexOf("-cp") + 1, System.getProperty("java.class.path"));
         ChildJvm.Ended ended = ChildJvm.run(jdk, command, folder);
         assertThat(ended.exitCode()).as(ended.err()).isZero();

@@ -78,7 +78,8 @@ class HandoverIT {
                         List.of("pin=on", "inside=" + PROGRAM + "#handle", option),
                         PROGRAM,
                         ways)
-                .beforehand().counts(folder);
+                .beforehand()
+                .counts(folder);
     }
 
     private static Handovers handovers(RawCounts counts) {

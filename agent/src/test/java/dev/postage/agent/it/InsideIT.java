@@ -69,7 +69,8 @@ class InsideIT {
         List<String> options = new ArrayList<>(List.of("pin=on", "inside=" + PROGRAM + "#" + method));
         options.addAll(more);
         return new ChildRun(jdk, Mode.FIRST_COMPILER.flags(jdk.feature()), options, PROGRAM, List.of(ways))
-                .beforehand().counts(folder);
+                .beforehand()
+                .counts(folder);
     }
 
     private static Map<String, Cost> threads(RawCounts counts) {

@@ -95,7 +95,8 @@ class PathsIT {
 
     private RawCounts run(Subject subject, String option) throws IOException {
         return ChildRun.ofProgram(jdk, Mode.FIRST_COMPILER, subject.program(), 2 * subject.lastMark())
-                .with(option).beforehand()
+                .with(option)
+                .beforehand()
                 .counts(Files.createTempDirectory(folder, "run"));
     }
 
@@ -156,7 +157,8 @@ class PathsIT {
                         options,
                         THREADS,
                         List.of("paths before messages", "20"))
-                .beforehand().counts(folder);
+                .beforehand()
+                .counts(folder);
 
         assertThat(stacks(counts, "answer")).containsExactly("message;answer 40");
         assertThat(sums(counts, Mark.Kind.EXIT)).isEqualTo(totals(counts));
@@ -171,7 +173,8 @@ class PathsIT {
                         options,
                         THREADS,
                         List.of("paths before messages", "5"))
-                .beforehand().counts(folder);
+                .beforehand()
+                .counts(folder);
 
         assertThat(stacks(counts, "answer")).containsExactly("main;serve;message;answer 40");
         assertThat(stacks(counts, "left")).isEmpty();
@@ -184,7 +187,8 @@ class PathsIT {
         List<String> options = List.of("pin=on", "tree=deliveries");
         RawCounts counts = new ChildRun(
                         jdk, Mode.FIRST_COMPILER.flags(jdk.feature()), options, THREADS, List.of("paths", "0"))
-                .beforehand().counts(folder);
+                .beforehand()
+                .counts(folder);
 
         assertThat(stacks(counts, "left")).containsExactly("main;left 3");
     }
@@ -242,7 +246,8 @@ class PathsIT {
     private RawCounts threads(String... arguments) throws IOException {
         List<String> options = List.of("pin=on", "tree=on");
         return new ChildRun(jdk, Mode.FIRST_COMPILER.flags(jdk.feature()), options, THREADS, List.of(arguments))
-                .beforehand().counts(folder);
+                .beforehand()
+                .counts(folder);
     }
 
     private static SortedMap<String, Cost> sums(RawCounts counts, Mark.Kind mark) {

@@ -31,7 +31,8 @@ public final class ClockProgram {
             System.out.println("date " + Instant.now());
             return;
         }
-        // The other thread goes first: real time that passes after this thread's first reading counts toward a deadline.
+        // The other thread goes first: real time that passes after this thread's first reading counts toward a
+        // deadline.
         long began = elsewhere();
         long before = System.nanoTime();
         wait(way);

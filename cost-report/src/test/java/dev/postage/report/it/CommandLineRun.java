@@ -41,8 +41,7 @@ final class CommandLineRun {
             Path folder, List<String> options, Map<String, String> variables, String... arguments) throws IOException {
         Path temporary = Files.createDirectories(folder.resolve("temporary"));
         List<String> words = new ArrayList<>(List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-Djava.io.tmpdir=" + temporary));
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-Djava.io.tmpdir=" + temporary));
         words.addAll(ReportingJvm.options());
         words.addAll(options);
         words.addAll(List.of("-cp", ReportingJvm.classPath(), Main.class.getName()));

@@ -19,7 +19,6 @@ final class UnitIT {
             Path.of("target", "test-classes").toAbsolutePath().toString();
     private static final String OUTSIDE = "instructions outside intrinsics";
 
-
     /** C2 gives up at once on the agent's own code, where it would spend half a minute in each JVM. */
     private static final String WITH_C2 =
             "-XX:TieredStopAtLevel=4 -XX:CompileCommand=MaxNodeLimit,dev.postage.agent.*::*,1";
