@@ -38,8 +38,8 @@ record ClassCache(Optional<Path> folder) {
     private static final String PART = ".part";
     private static final long LONGEST_COPY_MS = 3_600_000;
 
-    /** What a command makes for itself has another name each time. */
-    private static final Pattern RUN_FOLDER = Pattern.compile("postage-[0-9a-f]{16}");
+    /** The temporary folders of a command and of {@code @MessageCost}, whose random names must not be part of a key. */
+    private static final Pattern RUN_FOLDER = Pattern.compile("postage-([0-9a-f]{16}|junit[0-9]+)");
 
     private static final String OFF = "off";
     private static final String SUFFIX = ".woven";
