@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 
 /** What measured programs start with, made once by each test JVM. */
@@ -57,7 +58,10 @@ final class PinnedBase {
         return woven;
     }
 
-    private static void run(TestJdk jdk, List<String> command) throws IOException {
+    private static void run(TestJdk jdk, List<String> arguments) throws IOException {
+        // C2 would double the processor time of so short a run
+        List<String> command = new ArrayList<>(List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"));
+        command.addAll(arguments);
         ChildJvm.Ended ended = ChildJvm.run(jdk, command, FOLDER);
         assertThat(ended.exitCode()).as(ended.err()).isZero();
     }

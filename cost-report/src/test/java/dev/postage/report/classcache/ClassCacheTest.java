@@ -60,8 +60,10 @@ class ClassCacheTest {
     @Test
     void findsTheClassesOfATestWhateverItsTemporaryFolderIsCalled() throws IOException {
         cache.store(program("FrameTest", "/tmp/postage-junit8154/properties"), woven);
-        assertThat(cache.copy(program("FrameTest", "/tmp/postage-junit277/properties"), target)).isTrue();
-        assertThat(cache.copy(program("OtherTest", "/tmp/postage-junit277/properties"), target)).isFalse();
+        assertThat(cache.copy(program("FrameTest", "/tmp/postage-junit277/properties"), target))
+                .isTrue();
+        assertThat(cache.copy(program("OtherTest", "/tmp/postage-junit277/properties"), target))
+                .isFalse();
     }
 
     private ClassCache.Key program(String... words) {
