@@ -47,7 +47,9 @@ final class HtmlTable {
             content = content.in(span(cell.kind() == Cell.Kind.VERDICT ? "verdict" : "", cell.text()));
         }
         if (!cell.note().isEmpty()) {
-            content = content.then(Html.text(cell.note()).in(span("note", cell.note())));
+            // a note may wrap, but not between a number and its per cent sign
+            Html note = Html.text(cell.note().plain().replace(" %", "\u00a0%"));
+            content = content.then(note.in(span("note", cell.note())));
         }
         return content.in(tag
                 + (cell.isNumber() ? " class=\"number\"" : "")

@@ -45,6 +45,17 @@ final class MarkdownReportTest {
     }
 
     @Test
+    void foldsTheEndOfALongTable() throws Exception {
+        Judge judge = new Judge(Optional.empty(), List.of());
+        List<ScenarioResult> results = new ArrayList<>();
+        for (int i = 1; i <= 32; i++) {
+            results.add(judge.judge(cost("s" + i, consumer(1, 1, 16)), List.of()));
+        }
+        assertThat(MarkdownReport.render(new Report(results, false)))
+                .containsSubsequence("| `s30` | 42,346.0", "<details><summary>and 2 more</summary>", "| `s32` | 42,346.0");
+    }
+
+    @Test
     void neverIsLongerThanGitHubTakesAndSaysWhatIsMissing() throws Exception {
         Judge judge = new Judge(Optional.empty(), List.of());
         List<ScenarioResult> results = new ArrayList<>();
