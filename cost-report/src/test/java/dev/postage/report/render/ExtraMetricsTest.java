@@ -9,8 +9,8 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.postage.report.baseline.BaselineFile;
 import dev.postage.report.document.ReportDocument;
 import dev.postage.report.render.chart.CostChart;
-import dev.postage.report.render.ci.JUnitXml;
 import dev.postage.report.render.ci.BenchmarkJson;
+import dev.postage.report.render.ci.JUnitXml;
 import dev.postage.report.render.html.HtmlReport;
 import dev.postage.report.render.markdown.MarkdownReport;
 import dev.postage.report.render.terminal.TerminalReport;
@@ -63,7 +63,8 @@ final class ExtraMetricsTest {
     void benchmarkJsonHasASeriesOnlyWhereOneWasMeasured() throws Exception {
         assertThat(new JsonMapper().readTree(BenchmarkJson.render(report())))
                 .filteredOn(point -> point.path("unit").asText().equals("calls/message"))
-                .extracting(point -> point.path("name").asText() + " = " + point.path("value").asLong())
+                .extracting(point -> point.path("name").asText() + " = "
+                        + point.path("value").asLong())
                 .containsExactly(
                         "grown " + LOOK_UP + " = 3",
                         "never " + LOOK_UP + " = 0",
@@ -84,7 +85,8 @@ final class ExtraMetricsTest {
     @Test
     void aRenewalShowsAMetricThatTheBaselineLacked() throws Exception {
         List<BaselineUpdate> renewed = List.of(
-                BaselineUpdate.of(baseline(), cost("grown", shop(3))), BaselineUpdate.of(baseline(), cost("newly", shop(2))));
+                BaselineUpdate.of(baseline(), cost("grown", shop(3))),
+                BaselineUpdate.of(baseline(), cost("newly", shop(2))));
 
         assertThat(TerminalReport.renewal("main", renewed, false).replaceAll(" +", " "))
                 .contains("\n " + LOOK_UP + " 1.0 3.0 +2.0 +200.0 %\n", "\n " + LOOK_UP + " - 2.0\n");

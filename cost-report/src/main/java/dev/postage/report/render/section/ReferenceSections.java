@@ -15,9 +15,10 @@ final class ReferenceSections {
 
     static Section glossary() {
         return new Content()
-                .paragraph("Instructions are the bytecode instructions executed. Objects are the objects and arrays"
-                        + " allocated, and bytes are their size in the JVM. All Java code that works on a message is"
-                        + " counted, including the JDK's.")
+                .paragraph(
+                        "Instructions are the bytecode instructions executed. Objects are the objects and arrays"
+                                + " allocated, and bytes are their size in the JVM. All Java code that works on a message is"
+                                + " counted, including the JDK's. The cost of a method never includes the methods that it calls.")
                 .paragraph("Steady is the cost of one more message once the program is running. Postage runs two fresh"
                         + " JVMs, one with twice as many messages as the other, and divides the difference by the extra"
                         + " messages. If the numbers vary, it is the cost of a message in the middle of a run, in the"

@@ -51,18 +51,21 @@ final class CollapsedFlameTest {
     @Test
     void anExtraMetricIsDrawnWithoutTheFramesOfTypes() throws IOException {
         MetricId calls = MetricId.parse("calls(Type#b)").orElseThrow();
-        FlameGraph graph = FlameGraph.of(new Caption("any", calls.displayName(), "any", List.of()), calls, 1, calling(calls, 3))
+        FlameGraph graph = FlameGraph.of(
+                        new Caption("any", calls.displayName(), "any", List.of()), calls, 1, calling(calls, 3))
                 .comparedWith(new Comparison("before", "after", calling(calls, 1)));
 
         assertThat(FlameSamples.text(FlameFormat.COLLAPSED, graph)).isEqualTo("Type.a();Type.b() 1 3\n");
         assertThat(FlameSamples.text(FlameFormat.SPEEDSCOPE, graph)).contains("\"weights\":[3]", "\"weights\":[1]");
-        assertThat(FlameSamples.text(FlameFormat.SVG, graph)).contains("calls(Type#b) of 1 message", "1.0 before, 3.0 after");
+        assertThat(FlameSamples.text(FlameFormat.SVG, graph))
+                .contains("calls(Type#b) of 1 message", "1.0 before, 3.0 after");
         assertThat(FlameSamples.text(FlameFormat.HTML, graph)).contains("\"self\":[0,3],\"selfBefore\":[0,1]");
     }
 
     private static CallTree calling(MetricId calls, long times) {
         CallTreeBuilder builder = new CallTreeBuilder();
-        int callee = builder.call(builder.call(-1, new MethodKey("Type", "a", "()V")), new MethodKey("Type", "b", "()V"));
+        int callee =
+                builder.call(builder.call(-1, new MethodKey("Type", "a", "()V")), new MethodKey("Type", "b", "()V"));
         builder.add(callee, calls.counts(times).plus(new Counts(9, 0, 0)));
         builder.add(builder.call(callee, new MethodKey("new byte[]", "", "")), new Counts(0, 1, 16));
         return builder.build();

@@ -52,7 +52,8 @@ final class MarkdownReportTest {
             results.add(judge.judge(cost("s" + i, consumer(1, 1, 16)), List.of()));
         }
         assertThat(MarkdownReport.render(new Report(results, false)))
-                .containsSubsequence("| `s30` | 42,346.0", "<details><summary>and 2 more</summary>", "| `s32` | 42,346.0");
+                .containsSubsequence(
+                        "| `s30` | 42,346.0", "<details><summary>and 2 more</summary>", "| `s32` | 42,346.0");
     }
 
     @Test
