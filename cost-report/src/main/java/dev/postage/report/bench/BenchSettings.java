@@ -4,12 +4,12 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * How much is measured.
+ * How long and how often throughput is measured.
  *
- * @param rounds how often each loop runs; by default as often as {@link #TIME} allows, within {@link #FEWEST} and
+ * @param rounds how often each loop runs; by default as often as fits into {@link #TIME}, between {@link #FEWEST} and
  *     {@link #MOST}
- * @param runSeconds how long each run lasts at least, 1 or more
- * @param prefetch messages that may be on their way to the consumer, 1 to 65,535
+ * @param runSeconds the minimum duration of a run, at least 1
+ * @param prefetch how many unacknowledged messages the consumer may have, 1 to 65,535
  */
 public record BenchSettings(Optional<Integer> rounds, int runSeconds, int prefetch) {
     /** What a person waits for; six minutes with the start of a broker and all else. */

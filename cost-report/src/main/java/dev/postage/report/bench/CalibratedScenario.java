@@ -5,12 +5,12 @@ import java.util.Collections;
 import java.util.List;
 
 /**
- * A scenario whose runs are the same each time, because probes have set how long they are.
+ * A scenario whose run length has been fixed by trial runs.
  *
  * @param scenario the loops to compare
- * @param messages of each run
- * @param head how many wait in the queue before the consumer begins
- * @param runSeconds how long a run takes, its head start included
+ * @param messages in each run
+ * @param head how many messages are in the queue before the consumer starts
+ * @param runSeconds how long a run takes, including filling the queue
  */
 record CalibratedScenario(Capabilities.Scenario scenario, long messages, long head, double runSeconds) {
     /** Of connecting, declaring, and beginning. */

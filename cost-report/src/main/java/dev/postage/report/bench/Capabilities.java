@@ -3,7 +3,7 @@ package dev.postage.report.bench;
 import java.util.List;
 
 /**
- * What the consumer says can be measured on a broker.
+ * What the consumer reports about the broker, and which scenarios it can run there.
  *
  * @param product the broker's name for itself
  * @param version of the broker

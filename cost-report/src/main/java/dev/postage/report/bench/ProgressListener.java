@@ -1,6 +1,6 @@
 package dev.postage.report.bench;
 
-/** Is told how far the runs have come. */
+/** Receives the progress of throughput runs. */
 public interface ProgressListener {
 
     /** So many runs there will be, those that have ended among them; may be corrected later. */

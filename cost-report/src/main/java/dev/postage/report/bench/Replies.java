@@ -1,6 +1,6 @@
 package dev.postage.report.bench;
 
-/** What the programs answer, beside {@link Capabilities}; each field is described where the program writes it. */
+/** The JSON replies of the feeder and the consumer. The programs that write them document the fields. */
 final class Replies {
     private Replies() {}
 

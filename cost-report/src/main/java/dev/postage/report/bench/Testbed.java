@@ -12,7 +12,7 @@ import java.time.Duration;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 
-/** Broker, feeder and consumer, ready for runs. One thread uses it. */
+/** Makes single throughput runs with a running broker, feeder and consumer. Not thread-safe. */
 public final class Testbed {
     /** The programs give up much earlier when nothing moves. */
     private static final Duration RUN_LIMIT = Duration.ofMinutes(20);

@@ -8,7 +8,10 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** Measures scenarios: probes first, then the rounds, then how long messages take below the highest rate. */
+/**
+ * Measures throughput in three phases: trial runs that calibrate the run length, the rounds, and runs at a low fixed
+ * rate that measure latency.
+ */
 public final class ThroughputBenchmark {
     private static final long DELAY_SECONDS = 3;
 

@@ -1,7 +1,5 @@
 /**
- * Throughput runs: a feeder and a consumer beside a broker, probes that set how many messages a run has, rounds whose order
- * changes. What comes out goes to {@code bench.result}; {@code bench.page} shows it.
- *
- * <p>May import: {@code bench.result}, {@code launch}, Jackson for the answers of the programs.
+ * Measures throughput with a feeder and a consumer on a real broker. The results are kept in {@code bench.result} and
+ * shown by {@code bench.page}.
  */
 package dev.postage.report.bench;

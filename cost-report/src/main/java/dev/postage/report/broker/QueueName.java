@@ -3,10 +3,10 @@ package dev.postage.report.broker;
 import java.util.random.RandomGenerator;
 
 /**
- * A queue name nobody has used, of one length and one hash code for all runs of all scenarios.
+ * Generates unused queue names that all have the same length and hash code.
  *
- * <p>A client compares, decodes and hashes the name with each delivery: a longer name in the run of 2N than in the run
- * of N, or one that falls into another bucket of a hash table, would be counted as a cost of the message.
+ * <p>A client compares, decodes and hashes the name for each delivery. If it were longer in one run, or fell into
+ * another bucket of a hash table, the difference would be counted as a cost of the message.
  */
 final class QueueName {
     /** Gives names, whatever pairs follow, the hash code under which the costs in saved baselines were counted. */

@@ -25,11 +25,10 @@ import java.util.zip.Adler32;
 import java.util.zip.CRC32;
 
 /**
- * Classes kept from one command to the next: those of JDKs, fixed and woven, which follow from JDK and agent alone, and the
- * woven ones of programs, which a later run takes by their content. Losing them costs time only, so that whatever goes wrong
- * here is as if there were none. Commands that run at the same time may use one folder.
+ * The folder in which patched and instrumented classes are kept between commands, for JDKs and for programs. Losing it
+ * only costs time, so every error counts as a cache miss. Concurrent commands can share it.
  *
- * @param folder where they are; empty when nothing is to be kept
+ * @param folder empty if caching is turned off
  */
 record ClassCache(Optional<Path> folder) {
     /** Names the folder, or says {@code off}. */

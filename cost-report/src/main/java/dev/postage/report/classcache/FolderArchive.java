@@ -11,7 +11,9 @@ import java.util.List;
 import java.util.stream.Stream;
 import java.util.zip.CRC32;
 
-/** A folder of small files as one file: for each its path, its length and its content; last the CRC-32 of all before. */
+/**
+ * Packs a folder of small files into one file: the path, length and content of each, followed by a CRC-32 of the whole.
+ */
 final class FolderArchive {
     private FolderArchive() {}
 

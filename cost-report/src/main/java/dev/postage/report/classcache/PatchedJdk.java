@@ -20,12 +20,12 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What a measured JVM starts with: classes of {@code java.base} in which the clock or a salt would steer what the JVM does
- * before any agent can act, and classes of the JDK that are woven already, so that no start has to weave them. The
- * agent's jar makes both, in JVMs of the same installation.
+ * The JDK classes that a measured JVM starts with. Some classes of {@code java.base} are patched, because the clock or
+ * a random salt would influence them before any agent can act. Others are instrumented in advance to save time. The
+ * agent's jar produces both, in JVMs of the same installation.
  *
- * @param folder holds them
- * @param clock what time goes by in the woven ones
+ * @param folder contains the patched classes
+ * @param clock the clock that the instrumented classes use
  */
 public record PatchedJdk(Path folder, Clock clock) {
     private static final String OPTION = "--patch-module";

@@ -19,8 +19,8 @@ import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 
 /**
- * What the class files on a program's class path say. Whatever cannot be read is as if it were not there. Thousands of
- * classes may be asked for, most of them the JDK's: what is in the jars is looked at once, when the first is. One thread.
+ * Looks up class files on a class path; anything unreadable counts as absent. Callers ask for thousands of classes, so
+ * the jars are indexed once, on first use. Not thread-safe.
  */
 public final class ClassFiles implements Function<String, Set<MethodKey>> {
     private static final String SUFFIX = ".class";

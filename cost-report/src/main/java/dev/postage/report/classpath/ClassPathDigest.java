@@ -18,7 +18,10 @@ import java.util.zip.Adler32;
 import java.util.zip.CRC32;
 import java.util.zip.CheckedOutputStream;
 
-/** Tells whether two runs had the same classes: a digest of what the class path holds, wherever it lies. Threads: any. */
+/**
+ * Computes a digest of the content of a class path, regardless of its location, to show whether two runs had the same
+ * classes. Thread-safe.
+ */
 public final class ClassPathDigest {
     /** Digests by checksums of the same content, which take a tenth of the time. Dates of files would miss a quick change. */
     private final Map<List<Long>, String> known = new HashMap<>();

@@ -12,7 +12,7 @@ import java.util.stream.Stream;
  * One entry of a class path.
  *
  * @param path a folder or a jar, which need not exist
- * @param wildcard whether the jars in the folder are meant, and not the folder
+ * @param wildcard whether the entry ended in {@code *}, and so stands for the jars in the folder
  */
 record ClassPathEntry(Path path, boolean wildcard) {
     /**

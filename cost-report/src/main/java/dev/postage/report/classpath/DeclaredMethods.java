@@ -10,9 +10,9 @@ import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
 
 /**
- * What a class file declares.
+ * The methods that a class file declares.
  *
- * @param parent binary name of the class that it extends
+ * @param parent the binary name of its superclass
  * @param methods in the order of the file
  */
 public record DeclaredMethods(String parent, List<MethodKey> methods) {

@@ -5,7 +5,7 @@ import java.util.HashSet;
 import java.util.Set;
 import org.objectweb.asm.ClassReader;
 
-/** The methods a class file refers to, from its table of constants. */
+/** Reads the methods that a class refers to from its constant pool. */
 final class MethodReferences {
     private static final int METHOD = 10;
     private static final int INTERFACE_METHOD = 11;

@@ -33,7 +33,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Measures configured scenarios. */
+/** {@code postage bench-code}: measures the scenarios of a configuration. */
 @Command(
         name = "bench-code",
         description = "Measures the scenarios of postage.yaml: what one message costs each, steady and at the start.",

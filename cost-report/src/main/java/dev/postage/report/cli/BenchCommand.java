@@ -18,7 +18,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Measures throughput. */
+/** {@code postage bench}: measures throughput. */
 @Command(
         name = "bench",
         description =

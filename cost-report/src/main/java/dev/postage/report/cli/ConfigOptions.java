@@ -10,7 +10,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 import picocli.CommandLine.Option;
 
-/** Options on where scenarios come from and where their messages do. */
+/** The options that choose the configuration and the broker. */
 final class ConfigOptions {
     private static final String INIT = "postage init -- -cp app.jar com.example.Main {n}";
 

@@ -27,7 +27,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Measures any Java program. */
+/** {@code postage count}: measures a program that is given on the command line. */
 @Command(
         name = "count",
         description = "Measures what one message costs any Java program that can be told how many to handle.",

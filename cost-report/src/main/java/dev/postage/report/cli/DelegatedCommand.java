@@ -13,8 +13,8 @@ import java.util.Locale;
 import picocli.CommandLine.Model.CommandSpec;
 
 /**
- * Commands that read their own words, because they also work where there is no library: the help lists them, and what stands
- * behind their name reaches them as it was written.
+ * Subcommands that parse their own arguments, because they also run on their own without picocli. They are listed in
+ * the help, and their arguments are passed on unchanged.
  */
 enum DelegatedCommand {
     AMQP("Shows, checks and converts AMQP 1.0 messages as RabbitMQ 4 keeps them.") {

@@ -4,7 +4,7 @@ import java.util.List;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.UsageMessageSpec;
 
-/** What the help says of exit codes: they are the same for all commands that judge, and for all that only write. */
+/** Adds the list of exit codes to the help of each subcommand. */
 final class ExitCodeHelp {
     private static final String FAILED = "1:something failed: a program, a broker, the agent, or a file";
     private static final String WRONG = "2:wrong usage";

@@ -21,7 +21,7 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.UnmatchedArgumentException;
 
-/** Says on {@code err} why a command could not do its work, and chooses the exit code. */
+/** Prints why a command failed and maps the exception to an exit code. */
 final class FailureHandler implements IParameterExceptionHandler, IExecutionExceptionHandler {
     /** Of a process that Ctrl-C has ended. */
     private static final int INTERRUPTED = 128 + 2;

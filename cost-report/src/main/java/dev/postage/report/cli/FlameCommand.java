@@ -20,7 +20,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Shows by call path what messages cost. */
+/** {@code postage flame}: draws the exact cost of messages by call path. */
 @Command(
         name = "flame",
         description =

@@ -13,7 +13,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Writes the first configuration of a program. */
+/** {@code postage init}: writes a program's first configuration. */
 @Command(
         name = "init",
         description =

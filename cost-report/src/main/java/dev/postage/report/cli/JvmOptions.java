@@ -11,7 +11,7 @@ import java.time.Duration;
 import java.util.Optional;
 import picocli.CommandLine.Option;
 
-/** Options on how programs are run. */
+/** The options for the JVM that programs are measured in. */
 final class JvmOptions {
 
     @Option(

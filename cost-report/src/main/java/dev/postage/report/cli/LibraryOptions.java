@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Option;
 
-/** Options on what stands beside a library whose releases are compared. */
+/** The options for what a program needs besides the library that is upgraded. */
 final class LibraryOptions {
 
     @Option(

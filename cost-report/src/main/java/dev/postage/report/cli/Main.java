@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
-/** Where the process begins and ends. */
+/** The entry point of the command line. */
 public final class Main {
     /** For the result when the command is stopped; whoever stops a build kills it some seconds later. */
     private static final long LONGEST_WRITING_SECONDS = 10;

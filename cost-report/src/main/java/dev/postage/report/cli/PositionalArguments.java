@@ -6,10 +6,10 @@ import java.util.Optional;
 import picocli.CommandLine;
 
 /**
- * The words of a command that belong to no option.
+ * The arguments that belong to no option.
  *
- * @param names those before {@code --}, such as a scenario's name
- * @param program those behind it, which are typed after {@code java}; empty without {@code --}
+ * @param names those before {@code --}, such as the name of a scenario
+ * @param program those after {@code --}, which are passed to {@code java}; empty if there is no {@code --}
  */
 record PositionalArguments(List<String> names, Optional<List<String>> program) {
 

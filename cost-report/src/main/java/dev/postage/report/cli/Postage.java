@@ -16,7 +16,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** The command that only knows its sub-commands. */
+/** The top-level command, which dispatches to the subcommands. */
 @Command(
         name = "postage",
         description =

@@ -21,7 +21,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Shows by call path where a scenario spends time or allocates when nothing counts it. */
+/** {@code postage profile}: draws samples of a program that runs without the agent. */
 @Command(
         name = "profile",
         description =

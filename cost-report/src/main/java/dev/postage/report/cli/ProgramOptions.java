@@ -18,7 +18,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** Options on how a program is run and counted that stands on the command line, behind {@code --}. */
+/** The options for running and counting a program that is given after {@code --}. */
 final class ProgramOptions {
 
     private static final List<Long> USUAL = List.of(1L, 1_000L, 2_000L);

@@ -19,7 +19,7 @@ import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** Options on how costs are judged and where the result goes, and what all commands that have them say of themselves. */
+/** The options for limits, baselines, repetitions and output files. */
 @Command(sortOptions = false)
 final class ReportOptions {
     private static final int MOST_REPEATS = 1_000;

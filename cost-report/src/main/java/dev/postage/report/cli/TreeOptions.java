@@ -9,7 +9,7 @@ import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.TypeConversionException;
 
-/** Options on which call paths are shown. */
+/** The options for the shape of a call tree and the metric that it shows. */
 final class TreeOptions {
     @Option(
             names = "--metric",

@@ -25,7 +25,7 @@ import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Tells what another release of a library makes of a message's cost, or a change of a project's dependencies. */
+/** {@code postage upgrade}: compares the cost of messages between releases of a library or commits of a project. */
 @Command(
         name = "upgrade",
         description = {

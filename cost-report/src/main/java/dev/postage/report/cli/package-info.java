@@ -1,6 +1,4 @@
 /**
- * The commands: each reads its options, runs the whole chain and returns an exit code. Only {@code Main} ends the process.
- *
- * <p>May import: every package.
+ * The command line. Each subcommand parses its options, calls the package that does the work, and returns an exit code.
  */
 package dev.postage.report.cli;

@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * The user's command, from which follow-up commands are derived that can be pasted into the same shell.
+ * The user's command line, from which Postage derives follow-up commands that can be pasted into the same shell.
  *
  * @param launcher the words that start Postage
  * @param arguments the words after them

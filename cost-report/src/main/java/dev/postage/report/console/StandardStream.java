@@ -8,7 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Locale;
 
-/** The streams of this process at which a person may look. */
+/** Finds out whether standard output and standard error are terminals, and how large. */
 enum StandardStream {
     OUT(1),
     ERR(2);

@@ -9,8 +9,8 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * By the locale of its environment the JVM reads words and names of files. The start script replaces a locale that knows
- * ASCII alone; without the script, letters are lost.
+ * Detects characters that were lost because the JVM decodes arguments and file names in the locale's charset. The start
+ * script avoids this by replacing a locale that only supports ASCII.
  */
 public final class UserLocale {
     /** What the start script has replaced: {@code NAME=VALUE}, or {@code NAME} of a variable that was not there. */

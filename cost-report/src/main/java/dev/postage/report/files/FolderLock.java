@@ -10,8 +10,8 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Says that a folder is in use: a lock on a file in it, which the system gives back however its process ends. So it holds
- * between containers that share a folder too, where numbers of processes say nothing. Threads: any.
+ * Marks a folder as in use by locking a file in it. The operating system releases the lock however the process ends.
+ * Unlike a process ID, this also works between containers that share the folder. Thread-safe.
  */
 public final class FolderLock implements AutoCloseable {
     private static final String FILE = "in-use";

@@ -13,8 +13,8 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 
 /**
- * Writes what a user has named. Of a file, readers see the old one or the new one, never a part; a symbolic link stays, and
- * the file that it leads to is replaced. A device, a pipe or a descriptor such as {@code /dev/fd/3} is written into.
+ * Writes a file that the user named. A regular file is replaced atomically; for a symbolic link that is its target. A
+ * device, a pipe or a descriptor such as {@code /dev/fd/3} is appended to.
  */
 public final class OutputFile {
     private OutputFile() {}

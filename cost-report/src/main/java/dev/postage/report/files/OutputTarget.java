@@ -7,7 +7,7 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.regex.Pattern;
 
-/** What stands behind a name that results go to. */
+/** What an output path refers to: a file that can be replaced, or a stream that can only be written to. */
 sealed interface OutputTarget {
     /** As many as Linux follows. */
     int MOST_LINKS = 40;

@@ -7,8 +7,8 @@ import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermissions;
 
 /**
- * Makes folders that only their owner may read. Where the file system knows no such permissions, as on Windows, they have
- * those of the folder they are in, which there is the user's own.
+ * Creates folders that only their owner can read. Without POSIX permissions, as on Windows, a folder inherits those of
+ * its parent, which there belongs to the user.
  */
 public final class PrivateFolder {
     private static final FileAttribute<?> OWNER_ONLY =

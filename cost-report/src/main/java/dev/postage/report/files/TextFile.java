@@ -10,7 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** Text that a user named, in whatever way editors, shells and git have saved it. */
+/** Reads a text file that the user named, whatever encoding and line endings it was saved with. */
 public final class TextFile {
     private TextFile() {}
 

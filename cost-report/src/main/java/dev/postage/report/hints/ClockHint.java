@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** The end of a sentence on a program that failed because somebody refused a date of its clock. */
+/** Suggests the real clock when a program seems to have failed because of the fixed date. */
 public final class ClockHint {
     /** What services say of dates that are too old, or to come. */
     private static final Pattern REFUSED =

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** The sentence among the last lines of a JVM that tells why it ended as it did. */
+/** Picks the line of a JVM's output that best explains why it failed. */
 public final class FailureReason {
     /** Its notes, which are no reason to end, begin otherwise. */
     private static final String AGENT = "postage agent: ";

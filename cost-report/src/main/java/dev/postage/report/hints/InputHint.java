@@ -4,7 +4,10 @@ import dev.postage.report.process.Command;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/** The end of a sentence on a program that failed, for those that miss what they get when they are started from a shell. */
+/**
+ * Reminds the user that a measured program gets few environment variables and no standard input, which may be why it
+ * failed.
+ */
 public final class InputHint {
     /** Begins of lines that tell of another reason. */
     private static final Pattern OTHER_REASON = Pattern.compile(

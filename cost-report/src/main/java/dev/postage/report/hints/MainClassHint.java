@@ -5,7 +5,7 @@ import dev.postage.report.classpath.ClassPath;
 import java.util.List;
 import java.util.Optional;
 
-/** The end of a sentence on a program whose main class the JVM did not find. */
+/** Suggests a correction when the JVM could not find the main class. */
 public final class MainClassHint {
     private static final String NOT_FOUND = "Error: Could not find or load main class ";
 

@@ -10,8 +10,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Says what is wrong with the name of a method that never ran. It asks the class path, since counts know nothing of what ran
- * outside the methods of {@code inside}.
+ * Explains what is wrong with a {@code delivery} or {@code inside} method that never ran. It searches the class path,
+ * because the counts contain nothing that ran outside those methods.
  */
 public final class MethodNameHint {
     private static final int MOST_NAMED = 5;

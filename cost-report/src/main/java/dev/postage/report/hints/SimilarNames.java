@@ -7,7 +7,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** Finds what a mistyped name of a class or a method may stand for. */
+/** Finds the class or method names that a misspelt one may stand for. */
 final class SimilarNames {
     private static final int MOST_SLIPS = 2;
 

@@ -5,7 +5,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** What a system may refuse to a process, as the JVM and the C library say it, and what to do. */
+/** Recognises in a process's output that it hit a limit of the operating system, and says which limit to raise. */
 public enum SystemLimitHint {
     FILES("error=24\\b|Too many open files", "more open files", "ulimit -n"),
     THREADS(

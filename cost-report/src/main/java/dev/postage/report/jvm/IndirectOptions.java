@@ -12,8 +12,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Finds the options of a JVM that do not stand on its command line: in files that are named there behind an {@code @}, and in
- * variables.
+ * Finds the JVM options that are not on the command line itself, but in {@code @argfiles} or in variables such as
+ * {@code JAVA_TOOL_OPTIONS}.
  */
 public final class IndirectOptions {
     /** A comment, or a word: anything but white space outside quotes. Possessive, because class paths are long. */

@@ -10,9 +10,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * What is typed after {@code java}.
+ * Splits the arguments of the {@code java} launcher into JVM options, class path, main class or jar, and program
+ * arguments.
  *
- * @param words all of them, in order
+ * @param words everything after {@code java}
  */
 public record JavaArguments(List<String> words) {
     /** The launcher's options that take the word behind them; all others carry their value or have none. */

@@ -9,7 +9,9 @@ import java.security.CodeSource;
 import java.util.jar.JarFile;
 import java.util.jar.Manifest;
 
-/** Finds the agent: the jar the counts file's reader itself comes from, so that both are of one version. */
+/**
+ * Finds the agent's jar. It is the jar that the reader of counts files was loaded from, so both have the same version.
+ */
 public final class AgentJar {
     private AgentJar() {}
 

@@ -3,11 +3,11 @@ package dev.postage.report.launch;
 import java.nio.file.Path;
 
 /**
- * The agent in a measured JVM.
+ * The agent of a measured JVM.
  *
- * @param jar the agent
- * @param byPath whether it counts by call path too
- * @param wholeRun whether paths are wanted of what runs before the first delivery and after the last too
+ * @param jar the agent's jar
+ * @param byPath whether it also counts by call path
+ * @param wholeRun whether call paths are also kept for the code before the first delivery and after the last
  */
 public record AgentOptions(Path jar, boolean byPath, boolean wholeRun) {
 

@@ -3,14 +3,13 @@ package dev.postage.report.launch;
 import java.util.Map;
 
 /**
- * The JVM programs are measured in, as a value: the same for every run but for the program's words and the number of
- * deliveries.
+ * The kind of JVM that programs are measured in. All runs of a measurement use the same one.
  *
  * @param java the installation
- * @param mode how it runs bytecode
- * @param agent what counts in it
- * @param pages of its memory
- * @param environment this process's environment, of which little is passed on
+ * @param mode how it executes bytecode
+ * @param agent the agent that counts in it
+ * @param pages whether its heap uses huge pages
+ * @param environment this process's environment; only a few variables are passed on
  */
 public record ChildJvm(JavaHome java, Mode mode, AgentOptions agent, HugePages pages, Map<String, String> environment) {
 

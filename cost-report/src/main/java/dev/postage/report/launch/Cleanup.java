@@ -5,11 +5,11 @@ import java.util.Deque;
 import java.util.function.Consumer;
 
 /**
- * What must be ended or removed when the command ends, in whatever way it ends: children, services, queues, files.
+ * Releases the processes, queues and files of a command, however the command ends.
  *
- * <p>Newest first, because a later thing may need an earlier one: a queue is deleted through a service that still runs.
- * Threads: any; the command's own thread and a shutdown hook may both close it. Each action runs once, and closing waits
- * for an action another thread has begun.
+ * <p>The newest resource is released first, because it may depend on an older one: a queue is deleted through a feeder
+ * that is still running. Thread-safe, so the command's thread and a shutdown hook may both close it. Each action runs
+ * once, and closing waits for an action that another thread has begun.
  */
 public final class Cleanup implements AutoCloseable {
     private final Deque<Held<?>> open = new ArrayDeque<>();

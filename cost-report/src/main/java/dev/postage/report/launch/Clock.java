@@ -2,7 +2,7 @@ package dev.postage.report.launch;
 
 import java.util.Locale;
 
-/** What a measured program's time goes by. */
+/** The clock that a measured program sees. */
 public enum Clock {
     /**
      * Threads that handle deliveries see time pass by what they do, all others see real time. The date is the same in every run,

@@ -6,11 +6,11 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * Whether measured JVMs have their heap in huge pages. It is never collected, so all it hands out is memory that no one has
- * touched, and the system makes that ready page by page: 77,000 times in a start, or 25,000 times with them. No count depends
- * on it, which is why it is not in the fingerprint.
+ * Whether measured JVMs use transparent huge pages. Their heap is never collected, so every allocation touches new
+ * memory; huge pages cut the page faults of a startup from 77,000 to 25,000. No count depends on this, so it is not
+ * part of the fingerprint.
  *
- * @param offered whether this system gives them to who asks
+ * @param offered whether this system provides them on request
  */
 public record HugePages(boolean offered) {
     /** Linux alone knows the flag; where pages are not to be had, the JVM warns. */

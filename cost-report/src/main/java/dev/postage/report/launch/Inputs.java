@@ -12,11 +12,11 @@ import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 
 /**
- * What a program gets beside its words. Values and the file's name may hold placeholders.
+ * The environment variables and standard input of a program. Values and the file name may contain placeholders.
  *
- * @param variables of its environment, by name; one without a value has that of this process
- * @param standardInput name of a file that each run reads from its begin; empty for no input
- * @param others variables of its environment that are no condition of its numbers, because every place has other ones
+ * @param variables by name; a variable without a value inherits that of this process
+ * @param standardInput the name of a file that each run reads from the start; empty for no input
+ * @param others further variables, which differ between machines and are therefore not part of the fingerprint
  */
 public record Inputs(
         SortedMap<String, Optional<String>> variables, Optional<String> standardInput, Map<String, String> others) {

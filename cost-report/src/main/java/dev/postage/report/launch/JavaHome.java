@@ -12,7 +12,7 @@ import java.util.Properties;
  * A Java installation on this machine.
  *
  * @param home its folder
- * @param feature its feature version, 17 or above
+ * @param feature its feature release, 17 or later
  */
 public record JavaHome(Path home, int feature) {
     private static final int OLDEST = 17;

@@ -4,10 +4,7 @@ import dev.postage.report.hints.SystemLimitHint;
 import java.io.Serial;
 import java.util.List;
 
-/**
- * A program could not be started, failed, or did not end in time. The message is one sentence that names the program
- * and the next step; the last lines the program printed are kept beside it.
- */
+/** A program could not be started, failed, or timed out. The message names the program and says what to do next. */
 public final class LaunchException extends Exception {
     @Serial
     private static final long serialVersionUID = 1L;

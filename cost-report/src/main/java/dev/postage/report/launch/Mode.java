@@ -6,7 +6,7 @@ import dev.postage.agent.flags.MeasuredJvmFlags;
 import java.util.List;
 import java.util.Locale;
 
-/** The two ways a measured JVM runs bytecode such that no method body is replaced by something uncounted. */
+/** The two ways to run a measured JVM so that no method is replaced by an intrinsic, which could not be counted. */
 public enum Mode {
     /** Interpreter only: the reference. */
     XINT {

@@ -6,12 +6,11 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * A Java program as it is typed after {@code java}: options, class or jar, arguments. Words may hold placeholders such
- * as <code>{n}</code>.
+ * A Java program. Its arguments may contain placeholders such as <code>{n}</code>.
  *
- * @param words all of them, in order
- * @param directory where it runs
- * @param inputs what it gets beside its words
+ * @param words everything after {@code java}: JVM options, the main class or jar, and the program's arguments
+ * @param directory its working directory
+ * @param inputs its environment variables and standard input
  */
 public record Program(List<String> words, Path directory, Inputs inputs) {
 

@@ -16,8 +16,8 @@ import java.security.SecureRandom;
 import java.util.HexFormat;
 
 /**
- * A folder for counts files that is removed with all it holds when the command ends. What a killed command has left is
- * removed by the next one of the same user.
+ * Creates temporary folders that are deleted when the command ends. If a command is killed, the same user's next
+ * command deletes its folders.
  */
 public final class TempFolder {
     private static final String PREFIX = "postage-";

@@ -12,11 +12,11 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * What the VM of an installation can be counted with, found out once for each. Threads: any.
+ * Which modes the VM of an installation can be counted in. The result is computed once for each installation.
  *
- * @param fast the fast mode; empty when it is not known to be exact there
- * @param reason why it is not, as a clause; empty when it is
- * @param name of a VM that cannot be counted with at all; empty for HotSpot
+ * @param fast the fast mode; empty if it is not known to be exact on this VM
+ * @param reason why it is not, as a clause; otherwise empty
+ * @param name the name of the VM if it is not HotSpot, and so cannot be counted at all
  */
 record VmCapabilities(Optional<FastMode> fast, String reason, Optional<String> name) {
     private static final Map<JavaHome, VmCapabilities> DONE = new ConcurrentHashMap<>();

@@ -7,7 +7,7 @@ import dev.postage.report.launch.Messaging;
 import dev.postage.report.launch.Program;
 import java.nio.file.Path;
 
-/** The broker scenarios use. */
+/** The broker that scenarios get their messages from. */
 public sealed interface Broker {
 
     /**

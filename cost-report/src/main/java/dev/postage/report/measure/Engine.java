@@ -14,10 +14,10 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Measures what messages cost, each run in a JVM of its own.
+ * Measures what messages cost, with a fresh JVM for each run.
  *
- * <p>Threads: any, several at once too. Closing ends every process that was started, removes every temporary file, and may
- * be done while others measure; a process that can be ended by a signal closes it in a shutdown hook.
+ * <p>Thread-safe. Closing it ends every process that it started and deletes its temporary files, even while other
+ * threads are measuring. An application that can be ended by a signal should close it in a shutdown hook.
  */
 public final class Engine implements AutoCloseable {
     private final Cleanup cleanup = new Cleanup();

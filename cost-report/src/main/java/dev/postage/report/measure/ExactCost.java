@@ -5,10 +5,10 @@ import dev.postage.report.runner.ScenarioRunner.Start;
 import dev.postage.report.runs.Counts;
 
 /**
- * What messages cost in bytecode, to hold samples against.
+ * The exact cost of some messages, to compare a profiler's samples with.
  *
- * @param counts of all of them, without the start
- * @param messages how many
+ * @param counts the total of all messages, without the startup
+ * @param messages their number
  */
 public record ExactCost(Counts counts, long messages) {
 

@@ -3,8 +3,8 @@ package dev.postage.report.measure;
 import java.util.List;
 
 /**
- * Is told how a measurement goes on. Whoever wants to hear nothing implements nothing. Threads: any; several at once where
- * scenarios are measured side by side.
+ * Receives the progress of a measurement. Its methods may be called from several threads at once if scenarios are
+ * measured in parallel.
  */
 public interface Listener {
 

@@ -6,13 +6,7 @@ import dev.postage.report.runner.ScenarioRunner;
 import dev.postage.report.runner.ScenarioRunner.Start;
 import dev.postage.report.runs.Run;
 
-/**
- * Runs one scenario and tells of it.
- *
- * @param runner what runs it
- * @param plan how
- * @param listener hears when runs begin and end
- */
+/** Runs one scenario and notifies a listener when each run begins and ends. */
 record NotifyingRunner(ScenarioRunner runner, ScenarioPlan plan, Listener listener) {
 
     /**

@@ -6,7 +6,10 @@ import dev.postage.report.verdict.ScenarioResult;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** The scenarios of a request that are measured, for the case that the others never will be. Threads: any. */
+/**
+ * Collects the results of finished scenarios, so that they can be reported if the measurement is interrupted.
+ * Thread-safe.
+ */
 final class PartialResults {
     private final Request request;
     private final Map<String, ScenarioResult> results = new ConcurrentHashMap<>();

@@ -17,7 +17,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Puts together what runs scenarios. What runners can share is made when the first one needs it. Threads: any. */
+/**
+ * Creates the runners of an engine. The broker and the patched JDK are shared, and are set up on first use.
+ * Thread-safe.
+ */
 final class RunnerFactory {
     private final Setting setting;
     private final Cleanup cleanup;

@@ -11,8 +11,9 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.UnaryOperator;
 
 /**
- * Which scenarios run beside others, and which alone. Where nobody has said that they are independent, exact numbers have to show
- * it: programs that are in each other's way fail, or count something else in each JVM. For one request.
+ * Decides which scenarios of a request run in parallel. Unless they are known to be independent, a parallel result is
+ * accepted only if it is exact, because programs that interfere with each other fail or count differently in each JVM.
+ * The other scenarios are then measured one at a time.
  */
 final class Scheduler {
     private final Request request;

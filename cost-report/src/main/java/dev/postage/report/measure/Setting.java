@@ -14,12 +14,12 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What scenarios are measured with.
+ * The configuration of an {@link Engine}.
  *
- * @param jvm what they run in
+ * @param jvm the kind of JVM that scenarios run in
  * @param timeLimit how long one run may take
- * @param broker where their messages come from; empty when no scenario needs one
- * @param output gets everything that measured programs print
+ * @param broker empty if no scenario needs one
+ * @param output receives all output of the measured programs
  */
 public record Setting(ChildJvm jvm, Duration timeLimit, Optional<Broker> broker, PrintStream output) {
 

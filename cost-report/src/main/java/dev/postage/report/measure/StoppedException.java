@@ -2,7 +2,7 @@ package dev.postage.report.measure;
 
 import dev.postage.report.verdict.Report;
 
-/** A measurement was interrupted when some of its scenarios had been measured. */
+/** A measurement was interrupted after some of its scenarios had finished. */
 public final class StoppedException extends InterruptedException {
     private static final long serialVersionUID = 1L;
 

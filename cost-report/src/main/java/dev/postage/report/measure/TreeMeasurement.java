@@ -11,10 +11,10 @@ import dev.postage.report.runs.Run;
 import java.util.List;
 
 /**
- * From runs to what messages cost by call path.
+ * Measures a call tree: the difference between the trees of two runs, or the tree of one whole run.
  *
- * @param runs of a JVM that counts by path
- * @param shape of the tree
+ * @param runs counts by call path
+ * @param shape which paths are kept
  */
 record TreeMeasurement(NotifyingRunner runs, TreeShape shape) {
     private static final String JDK = "java.runtime.version";

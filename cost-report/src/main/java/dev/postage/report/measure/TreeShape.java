@@ -1,10 +1,11 @@
 package dev.postage.report.measure;
 
 /**
- * Which call paths are kept, and how.
+ * Which call paths a call tree contains.
  *
- * @param wholeRun those of one run from the start of its JVM to its end, not the difference of two
- * @param foldRecursion whether what a method costs that is on the path already is added to where it first stands
- * @param byThread whether each path begins with the name of its thread, without its numbers
+ * @param wholeRun whether it covers one run from the start of the JVM to its exit, instead of the difference of two
+ *     runs
+ * @param foldRecursion whether a recursive call is merged into the first occurrence of its method on the path
+ * @param byThread whether each path starts with the name of its thread, without any numbers in it
  */
 public record TreeShape(boolean wholeRun, boolean foldRecursion, boolean byThread) {}

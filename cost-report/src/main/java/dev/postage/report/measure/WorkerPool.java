@@ -13,10 +13,9 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Some work done by several threads at once, each with tools of its own. Scenarios may be measured side by side where their
- * programs are not in each other's way: a JVM that another one disturbs is seen to count something else, and reported.
+ * Runs jobs in parallel, each with exclusive use of one worker.
  *
- * @param <T> a thread's tools
+ * @param <T> the type of the workers
  */
 final class WorkerPool<T> {
     private static final int LONGEST_END_SECONDS = 10;

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Finds the flame graphs of scenarios: files whose names begin with that of the scenario. */
+/** Finds the flame graphs that an HTML report links to: files whose names start with the name of a scenario. */
 public final class FlameLinks {
     private static final String ENDING = ".html";
 

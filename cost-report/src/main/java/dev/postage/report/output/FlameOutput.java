@@ -20,10 +20,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Where a graph goes, and as what.
+ * The file that a flame graph is written to.
  *
- * @param file its name says it
- * @param format empty for call paths that are kept to compare others with
+ * @param file an absolute path
+ * @param format chosen by the file name extension; empty for the raw data, such as a {@code .tree} file
  */
 public record FlameOutput(Path file, Optional<FlameFormat> format) {
     /**

@@ -7,8 +7,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * What can be said to a program when it is started: the JVM writes words and variables by the encoding of its locale, with a
- * question mark for each letter that this lacks.
+ * Checks that a command survives the trip to the child. The JVM encodes arguments and variables in the locale's
+ * charset, and silently replaces any character that it lacks with a question mark.
  */
 final class ArgumentEncoding {
     /** From this release on it is that of the locale; before, it is the one for the content of files too. */

@@ -8,12 +8,12 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * A program to start.
+ * Everything that is needed to start a process.
  *
- * @param words the program and its arguments
- * @param environment its whole environment
- * @param directory where it runs
- * @param input the file behind its standard input; empty for a pipe to this process
+ * @param words the executable and its arguments
+ * @param environment its complete environment
+ * @param directory its working directory
+ * @param input the file to use as standard input; empty for a pipe from this process
  */
 public record Command(List<String> words, SortedMap<String, String> environment, Path directory, Optional<Path> input) {
 

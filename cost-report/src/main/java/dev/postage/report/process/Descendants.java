@@ -7,8 +7,8 @@ import java.io.InputStream;
 import java.util.stream.Stream;
 
 /**
- * Finds what a process has started. The JDK reads the state of every process of the machine for it, which takes from the
- * measured program if it is done five times a second; Linux can tell sooner that there is nothing.
+ * Lists the descendants of a process cheaply. The JDK scans every process on the machine, which slows the measured
+ * program down when it is done five times a second. On Linux, {@code /proc} shows much sooner that there are none.
  */
 final class Descendants {
     /** Of more threads it takes as long to ask each. */

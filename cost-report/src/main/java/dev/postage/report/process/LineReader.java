@@ -12,7 +12,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 
-/** The lines a service prints, one at a time and with a time limit; everything is kept in a tail too. */
+/** Reads a service's output line by line with a time limit, and keeps its tail for error messages. */
 final class LineReader {
     /** A line of the protocol is a word and a sentence; the rest of a longer one is dropped. */
     private static final int LONGEST = 4 * 1024;

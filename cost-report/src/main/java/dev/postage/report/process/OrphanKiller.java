@@ -11,9 +11,9 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * Ends processes when this one is killed and cannot do so itself. A shell that sleeps beside them reads whom to end, and
- * acts when its input ends; the measured JVM knows nothing of it. Where there is no {@code /bin/sh}, as on Windows, nobody
- * is there to act. Threads: one at a time.
+ * Kills child processes if Postage itself is killed and cannot clean up. A shell reads their process IDs from a pipe
+ * and kills them when the pipe closes; the measured JVM notices nothing. It does nothing without {@code /bin/sh}, as on
+ * Windows. Not thread-safe.
  */
 final class OrphanKiller implements AutoCloseable {
     private static final Path SHELL = Path.of("/bin/sh");

@@ -5,7 +5,10 @@ import java.io.InputStream;
 import java.io.PrintStream;
 import java.util.List;
 
-/** Reads all a program prints, so that it never blocks on a full pipe: keeps the end, passes the whole on. */
+/**
+ * Drains a process's output on a background thread, so that the process never blocks on a full pipe. It copies all of
+ * the output to a stream and keeps the tail.
+ */
 final class OutputPump {
     private static final long LAST_WORDS_MS = 2_000;
 

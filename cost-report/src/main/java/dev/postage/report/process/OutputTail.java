@@ -3,7 +3,7 @@ package dev.postage.report.process;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
-/** The end of a program's output, whatever its length. Threads: any. */
+/** A ring buffer with the last lines of a process's output. Thread-safe. */
 final class OutputTail {
     /** Enough for a stack trace with causes; a program may print without end. */
     private static final int CAPACITY = 32 * 1024;

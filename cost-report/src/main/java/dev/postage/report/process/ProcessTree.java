@@ -11,8 +11,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * A process and every process it started, directly or not, as far as they were seen while it ran: once a parent has
- * ended, its children can no longer be found through it. Threads: any.
+ * A process and its descendants. They are collected while it runs, because the children of a process that has exited
+ * can no longer be found through it. Thread-safe.
  */
 final class ProcessTree {
     private static final long GRACE_MS = 3_000;

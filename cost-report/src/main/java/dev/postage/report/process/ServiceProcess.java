@@ -13,10 +13,10 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A program that runs beside the measured ones and is spoken with line by line: it prints {@code ready}, or {@code failed}
- * and one sentence; answers each order with {@code ok}, or {@code failed} and one sentence; and ends on the line
- * {@code stop} or when its standard input ends. Lines that begin with no such word are only kept for error messages.
- * Threads: any; orders are given one after the other.
+ * A helper process, such as a broker or a feeder, that speaks a line protocol on its standard streams. It first prints
+ * {@code ready}, then answers each request with {@code ok}, and exits on {@code stop} or at the end of its input. In
+ * place of either answer it may print {@code failed} and a sentence. Other lines are only kept for error messages.
+ * Thread-safe; requests are sent one at a time.
  */
 public final class ServiceProcess implements AutoCloseable {
     private static final long DYING_MS = 500;

@@ -3,8 +3,8 @@ package dev.postage.report.process;
 import java.util.Set;
 
 /**
- * A signal that ends a child and this process as well. Ctrl-C reaches every process of the terminal, and a child may have
- * died of it before this process has begun to end: that is no failure of the child.
+ * Recognises a child that died of a signal meant for Postage. Ctrl-C reaches every process of the terminal, and a child
+ * may die of it before Postage starts to shut down. That is not a failure of the child.
  */
 final class TerminalSignal {
     /** Of a program that was ended by SIGHUP, SIGINT or SIGTERM. */

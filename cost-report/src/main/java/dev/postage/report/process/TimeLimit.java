@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** How time limits are written: {@code 500ms}, {@code 60s}, {@code 5min}. */
+/** Parses and formats time limits such as {@code 500ms}, {@code 60s} and {@code 5min}. */
 public final class TimeLimit {
     /** What to write instead, for error messages. */
     public static final String EXPECTED = "a time such as 500ms, 60s or 5min";

@@ -8,9 +8,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * How much the threads that do the work had allocated as a run went on, by the VM's own count.
+ * How many bytes the working threads had allocated at each point of a run, according to the JVM.
  *
- * @param readings in the order of time, one or more; the VM is asked every 20 ms
+ * @param readings one or more, in chronological order, 20 ms apart
  */
 record AllocationTimeline(List<Reading> readings) {
 

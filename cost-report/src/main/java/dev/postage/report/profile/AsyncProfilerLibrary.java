@@ -10,10 +10,10 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The native part of async-profiler, which lies in its jar.
+ * Extracts async-profiler's native library from its jar.
  *
- * @param system the operating system, as {@code os.name} says it
- * @param processor its architecture, as {@code os.arch} says it
+ * @param system the value of {@code os.name}
+ * @param processor the value of {@code os.arch}
  */
 record AsyncProfilerLibrary(String system, String processor) {
     private static final String FILE = "libasyncProfiler.so";

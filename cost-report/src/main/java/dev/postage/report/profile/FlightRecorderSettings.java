@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Tells the Flight Recorder what to record. */
+/** Writes the settings file and the JVM options that start a Flight Recorder recording. */
 final class FlightRecorderSettings {
     /** Deeper than calls through any framework known. */
     private static final int FRAMES = 1024;

@@ -7,7 +7,7 @@ import one.jfr.event.ContendedLock;
 import one.jfr.event.Event;
 import one.jfr.event.ExecutionSample;
 
-/** What is sampled. */
+/** The event that a profiler samples. */
 public enum ProfiledEvent {
     /** Where threads use a processor: a sample for each millisecond of it. */
     CPU("event=cpu,interval=1ms", ExecutionSample.class),

@@ -14,7 +14,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongConsumer;
 
-/** Samples one scenario: short runs show how long messages take and are its warm-up, then longer ones are sampled. */
+/**
+ * Samples one scenario. Short runs estimate the time per message and define the warm-up; longer runs are then sampled.
+ */
 public final class Profiler {
     private static final long FIRST = 1_000;
     private static final long GROWTH = 8;

@@ -11,8 +11,7 @@ import one.jfr.JfrReader;
 import one.jfr.event.Event;
 
 /**
- * A file in the format of the JDK's Flight Recorder, which async-profiler writes too: chunks that each begin with their
- * length and with the places of their constants and types.
+ * Reads a JFR file, as the Flight Recorder and async-profiler write it, after checking that its chunks are complete.
  */
 record Recording(Path file) {
     private static final int SIGNATURE = 0x464c5200;

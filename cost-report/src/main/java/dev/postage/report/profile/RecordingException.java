@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.io.Serial;
 import java.nio.file.Path;
 
-/** A file is no whole recording: it is empty, ends too early, is of another kind, or its parts contradict each other. */
+/** A JFR file is empty, truncated, inconsistent or of another format. */
 public final class RecordingException extends IOException {
     @Serial
     private static final long serialVersionUID = 1;

@@ -11,7 +11,7 @@ import one.jfr.event.AllocationSample;
 import one.jfr.event.ContendedLock;
 import one.jfr.event.Event;
 
-/** Puts the samples of one or more recordings together. */
+/** Adds up the samples of one or more recordings by call path. */
 final class SampleAggregator {
     private final ProfiledEvent event;
     private final SampledThreads threads;

@@ -6,17 +6,17 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * What was sampled of a scenario.
+ * The result of profiling a scenario.
  *
- * @param java feature version of the Java that ran it
+ * @param java the feature release of the JVM
  * @param event what was sampled
- * @param sampler what took the samples
- * @param tree by call path: samples, or nanoseconds that were waited for locks, in the place of instructions; samples in that
- *     of objects; and the bytes they stand for
- * @param samples how many there are in the tree
- * @param others how many were of other threads, such as compilers and collectors
- * @param windows what they were taken in, for each JVM; one or more
- * @param recording a file with all samples, those of the warm-up too; it goes with the command
+ * @param sampler which profiler took the samples
+ * @param tree by call path; its instructions hold samples or nanoseconds of waiting for locks, its objects hold
+ *     samples, and its bytes hold the bytes that allocation samples stand for
+ * @param samples how many samples the tree contains
+ * @param others how many more came from other threads, such as compilers and collectors
+ * @param windows the sampled part of each JVM; one or more
+ * @param recording a temporary file with all samples, including those of the warm-up
  */
 public record SampledProfile(
         int java,

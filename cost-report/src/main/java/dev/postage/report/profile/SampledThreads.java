@@ -3,11 +3,7 @@ package dev.postage.report.profile;
 import dev.postage.report.runs.ThreadFilter;
 import one.jfr.JfrReader;
 
-/**
- * Chooses the threads that do the work, as the exact counts do.
- *
- * @param filter by name
- */
+/** Selects the samples of the working threads, by the same filter as the exact counts. */
 record SampledThreads(ThreadFilter filter) {
     private static final String MAIN = "main";
 

@@ -4,7 +4,7 @@ import dev.postage.report.launch.LaunchException;
 import dev.postage.report.launch.PlainRunner;
 import java.nio.file.Path;
 
-/** What takes the samples. */
+/** The profiler that takes the samples. */
 public sealed interface Sampler {
 
     /**

@@ -6,12 +6,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * Tries whether async-profiler runs.
- *
- * @param library its native part
- * @param runner what starts JVMs
- */
+/** Chooses async-profiler if a JVM starts with it, and the Flight Recorder otherwise. */
 record SamplerSelector(AsyncProfilerLibrary library, PlainRunner runner) {
     private static final String ERROR = "[ERROR] ";
     private static final String HEADLINE = "Error occurred during initialization";

@@ -12,8 +12,8 @@ import one.jfr.MethodRef;
 import one.jfr.StackTrace;
 
 /**
- * Reads the call path of a sample. Code that is no method of a class gets the library it is in for a class, in brackets, which
- * no name of a class has: {@code [libjvm]}, {@code [kernel]}.
+ * Converts the stack trace of a sample to a call path. A native frame gets its library in brackets as its class name,
+ * such as {@code [libjvm]} or {@code [kernel]}.
  */
 public final class StackFrames {
     /** How names of what is no Java class begin. */

@@ -3,7 +3,7 @@ package dev.postage.report.profile;
 import one.jfr.JfrReader;
 import one.jfr.event.Event;
 
-/** What a thread had allocated since it began, as the VM counts it and {@code ThreadMXBean} tells it. */
+/** The JFR event with the bytes that a thread has allocated since it started. */
 public final class ThreadAllocationEvent extends Event {
     static final String NAME = "jdk.ThreadAllocationStatistics";
 

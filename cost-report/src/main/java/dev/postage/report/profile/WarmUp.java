@@ -1,9 +1,9 @@
 package dev.postage.report.profile;
 
 /**
- * What a run handles before samples count: what a shorter run handled in all.
+ * The part of a run that is not sampled: as many messages as a shorter run handled in total.
  *
- * @param messages how many
- * @param run that shorter run
+ * @param messages their number
+ * @param run the allocations of that shorter run
  */
 record WarmUp(long messages, AllocationTimeline run) {}

@@ -1,7 +1,5 @@
 /**
- * Samples scenarios that run as their users run them, uncounted: async-profiler or the JDK's Flight Recorder write
- * recordings, which are read into call paths.
- *
- * <p>May import: {@code launch}, {@code runs}, the reader of async-profiler's {@code jfr-converter}.
+ * Samples scenarios that run without the agent, using async-profiler or the Flight Recorder, and converts the
+ * recordings to call trees.
  */
 package dev.postage.report.profile;

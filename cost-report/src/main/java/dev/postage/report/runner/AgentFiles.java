@@ -6,11 +6,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * The files the agent writes and reads in the runs of one runner.
+ * The files that a runner exchanges with the agent.
  *
- * @param counts what was counted in the run that has just ended
- * @param instrumented the classes the first run of a measurement has woven; the longer ones of the same scenario take them from
- *     there
+ * @param counts the counts of the run that has just ended
+ * @param instrumented the classes that the first run of a measurement instrumented, which later runs reuse
  */
 record AgentFiles(Path counts, Path instrumented) {
 

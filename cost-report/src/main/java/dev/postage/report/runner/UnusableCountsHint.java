@@ -6,7 +6,7 @@ import dev.postage.report.launch.Program;
 import dev.postage.report.launch.ScenarioPlan;
 import dev.postage.report.runs.RunException;
 
-/** Says why the counts of a run cannot be used, with what is known of how it was started. */
+/** Explains why the counts of a run are unusable, taking into account how the run was started. */
 final class UnusableCountsHint {
     private UnusableCountsHint() {}
 

@@ -5,7 +5,7 @@ import dev.postage.report.config.Configuration;
 import dev.postage.report.measure.Request;
 import java.lang.management.ManagementFactory;
 
-/** How many scenarios are tried at once where nobody has said it. */
+/** Chooses how many scenarios to measure at once if neither the command line nor the configuration says so. */
 final class DefaultParallelism {
     /** A heap of 1 GB, the JVM around it, and as much again for the build that has started this. */
     private static final long BYTES_EACH = 3L << 30;

@@ -18,12 +18,12 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * The first configuration of a program, as a person would write it by hand.
+ * The text of a program's first {@code postage.yaml}, laid out and commented as a person would write it.
  *
- * @param plan how it was measured
+ * @param plan how the program was measured
  * @param messages N
- * @param clock the one that was asked for
- * @param cost what came out
+ * @param clock the clock that the user chose, if any
+ * @param cost the result, from which the limits are derived
  */
 record StarterConfiguration(ScenarioPlan plan, long messages, Optional<Clock> clock, Cost cost) {
     /** Longer runs than those of the default time limit leave room for. */

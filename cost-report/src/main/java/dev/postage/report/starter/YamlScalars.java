@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** Writes values as a person would: with quotes where they are needed. */
+/** Formats YAML values, quoting them only if necessary. */
 final class YamlScalars {
     /** Without what means something to YAML at the begin, within a list, or as another type. */
     private static final Pattern PLAIN = Pattern.compile("[A-Za-z./][A-Za-z0-9_./$#<=+%-]*");

@@ -13,7 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Starts the benchmarks of the codecs in a JVM with a class path of their own, which JMH hands on to those it starts. */
+/** Starts the JMH benchmarks of the codecs in a separate JVM, because they need their own class path. */
 public final class CodecBenchmarks {
     private static final String MAIN = "dev.postage.fixtures.bench.BenchMain";
     private static final String JAR = "fixtures-bench.jar";

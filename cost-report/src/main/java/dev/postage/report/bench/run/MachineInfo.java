@@ -9,7 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/** What a result of today tells of the place it was measured at. */
+/** Describes the machine and the commit that throughput is measured on. */
 final class MachineInfo {
     private static final Path PROCESSORS = Path.of("/proc/cpuinfo");
     private static final String MODEL = "model name";

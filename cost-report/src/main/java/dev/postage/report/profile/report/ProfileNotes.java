@@ -16,11 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/**
- * What has to be known of samples, a sentence or two for each thing.
- *
- * @param report whose samples they are
- */
+/** Summarises a profile in a few sentences: how it was taken, who pays, and which allocations the JIT removed. */
 record ProfileNotes(ProfileReport report) {
 
     List<String> sentences() {

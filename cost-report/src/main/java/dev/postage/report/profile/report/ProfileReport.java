@@ -14,12 +14,12 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Samples as they are shown.
+ * A profile, ready to be drawn.
  *
- * @param scenario its name
- * @param profile what was sampled
- * @param owners who pays for which class, native code included
- * @param exact what messages cost in bytecode, if that was counted
+ * @param scenario the scenario's name
+ * @param profile the samples
+ * @param owners who pays for which class, including native code
+ * @param exact the exact cost, if that was counted too
  */
 record ProfileReport(String scenario, SampledProfile profile, Owners owners, Optional<ExactCost> exact) {
     private static final String NATIVE = "JVM and system";

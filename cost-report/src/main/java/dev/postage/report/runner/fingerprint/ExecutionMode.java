@@ -10,7 +10,9 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Concludes from what the VM said of itself how bytecode was run and what was therefore counted. */
+/**
+ * Derives the execution mode and the unit of the counts from what the JVM reported about its compiler and intrinsics.
+ */
 final class ExecutionMode {
     private static final String VERSION = "java.runtime.version";
     private static final String COMPILER = "jvm.compiler";

@@ -12,9 +12,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * What a program can see of the place it runs in, and what cannot be fixed: taking it away would change what the program
- * does. It is the same in all JVMs of a measurement. A baseline may be from another place, and is public at times: so it
- * holds digests and no names.
+ * Records what a program can see of its machine and Postage cannot fix: the host, the user and several folders. A
+ * baseline may come from another machine and may be public, so only digests are stored.
  */
 final class HostConditions {
     private static final Path HOST = Path.of("/proc/sys/kernel/hostname");

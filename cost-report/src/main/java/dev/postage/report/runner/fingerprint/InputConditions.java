@@ -13,8 +13,8 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * What a program was given beside its words, as a condition of its numbers. Baselines are public at times: they hold names and
- * digests, and nothing at all of a value that was set where the command ran, which may be a password.
+ * Records a program's environment variables and standard input. Baselines may be public, so they hold only names and
+ * digests, and nothing at all about an inherited value, which may be a password.
  */
 final class InputConditions {
     private InputConditions() {}

@@ -16,8 +16,8 @@ import java.util.jar.Manifest;
 import java.util.stream.Stream;
 
 /**
- * Tells the packages of a program from those of its libraries: it begins in its own, and handles its messages there. The others
- * of the same company are its own too.
+ * Guesses which packages belong to a program and not to its libraries: those of the organisation that wrote its main
+ * class and its message handlers.
  */
 final class OwnPackages {
     /** Names below which many have their projects: of {@code org.apache.kafka} the third one tells whose it is. */

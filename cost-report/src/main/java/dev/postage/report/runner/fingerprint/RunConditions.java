@@ -17,7 +17,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Adds to what the agent knows of a run's conditions what only the starting side knows. */
+/** Completes a run's fingerprint with the conditions that only the launching side knows. */
 public final class RunConditions {
     /** The agent's entry for the JVM's flags. */
     private static final String FLAGS = "jvm.flags";
