@@ -16,15 +16,15 @@ import java.util.jar.JarEntry;
 import java.util.jar.JarFile;
 
 /**
- * Undoes what agents before this one do to the agent's own classes as they load. Such code would be run by the counters,
- * and what it links would count, and run it again.
+ * Undoes the changes that earlier agents make to Postage's own classes. Code added by another agent would run inside
+ * the counters, be counted, and so call the counters again.
  */
 final class AgentClassGuard implements ClassFileTransformer {
     private static final String PACKAGE = "dev/postage/agent/";
     private static final String CLASS = ".class";
 
     private final ProtectionDomain own = AgentClassGuard.class.getProtectionDomain();
-    /** Kept, because asking for it is counted. */
+    /** Cached, because {@code getClassLoader} is instrumented. */
     private final ClassLoader ownLoader = AgentClassGuard.class.getClassLoader();
 
     private final Set<String> undone = Collections.synchronizedSet(new HashSet<>());
@@ -32,14 +32,15 @@ final class AgentClassGuard implements ClassFileTransformer {
     /** Whether no other agent was there at the start. */
     private volatile boolean alone;
 
-    /** Spares reading each class a second time, until another agent joins. The counters have to be there. */
+    /** Skips rereading each class until another agent attaches. The boot classes must be defined already. */
     void startsAlone() {
         alone = true;
     }
 
     /**
-     * Loads and links every class of the agent. One that would be loaded while another class is woven is shown to an agent after this
-     * one, and what that agent loads for it is shown to nobody, because this one is at work already.
+     * Loads and links every class of the agent. Otherwise one might be loaded during a transformation and trigger a
+     * later agent, and the classes which that agent loads would go uninstrumented, because transformers are not
+     * reentrant.
      */
     static void loadAll() throws IOException {
         try (JarFile jar = new JarFile(file())) {
@@ -52,7 +53,7 @@ final class AgentClassGuard implements ClassFileTransformer {
         }
     }
 
-    /** Tells this agent from others: the size of its jar, and when that was written. */
+    /** Identifies this build of the agent by the size and modification time of its jar. */
     static String stamp() throws IOException {
         File jar = file();
         return Long.toString(jar.length()).concat(" of ").concat(Long.toString(jar.lastModified()));
@@ -63,7 +64,7 @@ final class AgentClassGuard implements ClassFileTransformer {
         try {
             return new File(place.toURI());
         } catch (URISyntaxException e) {
-            throw new IOException("the agent's jar is at " + place + ", which is no file", e);
+            throw new IOException("the agent's jar is at " + place + ", which is not a file", e);
         }
     }
 
@@ -78,7 +79,7 @@ final class AgentClassGuard implements ClassFileTransformer {
         }
     }
 
-    /** Not the form without the module, to which the JDK leads by bytecode that is counted. */
+    /** Overrides the variant with a module, because the JDK's default for it is bytecode that would be counted. */
     @Override
     public byte[] transform(
             Module module,
@@ -87,15 +88,14 @@ final class AgentClassGuard implements ClassFileTransformer {
             Class<?> redefined,
             ProtectionDomain domain,
             byte[] classFile) {
-        // the entry and the loader itself come from the class path, before this transformer, and may be loaded a second
-        // time
+        // CostAgent and AgentLoader come from the class path, were loaded earlier, and may be loaded a second time
         if (loader != ownLoader || domain != own || name == null) {
             return null;
         }
         if (redefined == null) {
             undone.add(name);
         } else if (!undone.contains(name)) {
-            // loaded before this transformer was there: what another agent has added can't be taken away any more
+            // loaded before this transformer existed; retransformation can't remove members that another agent added
             return null;
         }
         if (alone && PostageAttachedAgents.mainClasses().length == 0) {
@@ -104,7 +104,7 @@ final class AgentClassGuard implements ClassFileTransformer {
         try (InputStream original = loader.getResourceAsStream(name.concat(CLASS))) {
             return original == null ? null : original.readAllBytes();
         } catch (IOException e) {
-            // then it stays as the others made it, which may still work
+            // keep the other agents' version, which may still work
             return null;
         }
     }

@@ -20,7 +20,10 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/** Answers what the counters ask. */
+/**
+ * Implements the callbacks that the boot classes make for rare events, such as snapshots, hidden classes and ending
+ * threads.
+ */
 final class AgentHooks extends PostageHooks {
     private static final String DELIVERY = "(a delivery point)";
 
@@ -34,7 +37,7 @@ final class AgentHooks extends PostageHooks {
     private final Optional<ContactTracker> contacts;
     private final Thread main = Thread.currentThread();
     private final HeapReserve exitReserve = new HeapReserve();
-    /** By name: by class would give the class an identity hash code, and the program's objects other ones. */
+    /** Keyed by name: hashing a class would use up an identity hash code and shift those of the program's objects. */
     private volatile Map<String, Cloning> clones = new HashMap<>();
 
     AgentHooks(
@@ -72,7 +75,7 @@ final class AgentHooks extends PostageHooks {
         try {
             marks.mark(kind, delivery);
         } catch (RuntimeException | Error e) {
-            // the program must not meet it, and the report must not keep quiet about it
+            // the failure must not reach the program, but it has to show up in the report
             coverage.failed("(the counters at delivery " + delivery + ")", "they could not be read: " + e);
         }
     }
@@ -82,7 +85,7 @@ final class AgentHooks extends PostageHooks {
         try {
             points.enters(state, classNumber, method, self, call);
         } catch (RuntimeException | Error e) {
-            coverage.failed(DELIVERY, "its cost could not be told apart: " + e);
+            coverage.failed(DELIVERY, "its cost could not be counted separately:  " + e);
         }
     }
 
@@ -100,7 +103,7 @@ final class AgentHooks extends PostageHooks {
         try {
             points.leaves(state, thrown);
         } catch (RuntimeException | Error e) {
-            coverage.failed(DELIVERY, "its cost could not be told apart: " + e);
+            coverage.failed(DELIVERY, "its cost could not be counted separately:  " + e);
         }
     }
 
@@ -109,7 +112,7 @@ final class AgentHooks extends PostageHooks {
         try {
             points.completes(call, thrown);
         } catch (RuntimeException | Error e) {
-            coverage.failed(DELIVERY, "its cost could not be told apart: " + e);
+            coverage.failed(DELIVERY, "its cost could not be counted separately:  " + e);
         }
     }
 
@@ -133,7 +136,7 @@ final class AgentHooks extends PostageHooks {
         Cloning known = clones.get(from.getName());
         if (known == null || known.type != from) {
             known = new Cloning(from, !overridesClone(from));
-            // a copy, so that none waits who asks; what two learn at once, one of them may have to learn again
+            // copy on write, so that lookups never wait; an entry lost in a race is simply computed again
             Map<String, Cloning> more = new HashMap<>(clones);
             more.put(from.getName(), known);
             clones = more;
@@ -168,7 +171,7 @@ final class AgentHooks extends PostageHooks {
         }
     }
 
-    // what conditions and timers take; a subclass need not have toInstant
+    // Condition and Timer take a Date, and subclasses such as java.sql.Date don't support toInstant
     @SuppressWarnings("JavaUtilDate")
     @Override
     protected Object dateBy(Object date, long ahead) {
@@ -205,7 +208,7 @@ final class AgentHooks extends PostageHooks {
             marks.ends(state);
         } finally {
             if (state.thread == main) {
-                // the VM makes another thread to end itself on, and where it cannot, it ends at once without a word
+                // the JVM creates a thread to shut down on, and exits silently if there is no memory for it
                 exitReserve.release();
             }
         }

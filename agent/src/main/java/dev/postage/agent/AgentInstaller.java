@@ -35,12 +35,17 @@ import java.util.ArrayList;
 import java.util.List;
 import jdk.internal.misc.VM;
 
-/** Builds the parts of the agent and lets them begin; the counters are in {@code java.lang} by now. */
+/**
+ * Creates the parts of the agent, instruments the classes that are already loaded, and starts counting. The
+ * {@linkplain BootClasses boot classes} must be defined first.
+ */
 final class AgentInstaller {
-    /** Behind the console (0), the application's shutdown hooks (1) and delete-on-exit (2); the VM has ten places. */
+    /**
+     * The last of the JDK's ten shutdown slots: after the console (0), application hooks (1) and delete-on-exit (2).
+     */
     private static final int SHUTDOWN_SLOT = 9;
 
-    /** What is fixed besides where time follows the work. */
+    /** What the fingerprint lists as fixed when the virtual clock is on. */
     private static final String TIMED = "clock,thread-locals";
 
     private AgentInstaller() {}
@@ -90,9 +95,8 @@ final class AgentInstaller {
         SnapshotRecorder.tryOut(allocated);
         PostageDeliveries.expected = options.expected();
         PostageDeliveries.apart = options.apart();
-        // what each delivery point costs is told without images, which take long where many threads are; who names
-        // deliveries may
-        // want them all the same
+        // per-test costs need no snapshots, which are slow with many threads; take them only if deliveries were asked
+        // for
         PostageDeliveries.marked = !options.apart()
                 || options.expected() > 0
                 || !options.deliveries().isEmpty();
@@ -129,14 +133,14 @@ final class AgentInstaller {
         PostageThreads.begin(threads, allocated.of(threads));
     }
 
-    /** What is fixed, as words separated by commas. */
+    /** Lists the fixed sources of nondeterminism, separated by commas. */
     private static String pinned(ConstantPatcher patcher, AgentOptions options) {
         return options.timed() ? patcher.names().concat(",").concat(TIMED) : patcher.names();
     }
 
     /**
-     * Weaves what is loaded. The VM does not show a class to an agent that is at work on another one, so the weaver is
-     * first tried out, which loads most of what it needs, and what it has loaded all the same is woven in a second round.
+     * Instruments the classes that are already loaded. The JVM does not call a transformer for classes that it loads
+     * while transforming. So a warm-up loads most of what the instrumenter needs, and a second round catches the rest.
      */
     private static void instrumentLoadedClasses(
             Instrumentation instrumentation, CountingTransformer transformer, CoverageLog coverage)
@@ -184,16 +188,16 @@ final class AgentInstaller {
         return cache;
     }
 
-    /** A JVM that Postage starts has a file of its own measurement; any other may have one of another agent. */
+    /** Postage gives each measurement its own cache file. A user's file may come from another version of the agent. */
     private static String cacheKey(AgentOptions options, CountingUnit unit) throws IOException {
         String key = options.cacheKey(unit);
         return options.pinned() ? key : key.concat(", by agent ").concat(AgentClassGuard.stamp());
     }
 
-    /** A file that cannot be used costs time, not numbers: what is in it is woven again. */
+    /** An unusable cache only costs time; the counts are the same. */
     private static void notUsed(Path file, IOException reason) {
-        System.err.println("postage agent, note: the woven classes in " + file
-                + " are not used and all are woven again: " + reason.getMessage() + "; delete the file");
+        System.err.println("postage agent, note: ignoring the class cache " + file + " because " + reason.getMessage()
+                + "; delete the file");
     }
 
     private static void retransform(Instrumentation instrumentation, List<Class<?>> loaded)
@@ -201,7 +205,7 @@ final class AgentInstaller {
         try {
             instrumentation.retransformClasses(loaded.toArray(new Class<?>[0]));
         } catch (UnmodifiableClassException e) {
-            throw new ReflectiveOperationException("a class of the JDK refused to be woven", e);
+            throw new ReflectiveOperationException("a JDK class could not be retransformed", e);
         }
     }
 

@@ -12,9 +12,9 @@ import java.util.jar.JarFile;
 import java.util.zip.ZipEntry;
 
 /**
- * Holds the agent's classes apart from the program's. The loader of the class path remembers each name it was ever asked
- * for in a hash table, and what it does for the next name depends on the names before: with the agent's in it, the count
- * of a program would depend on which classes the agent happened to need, and when.
+ * Loads the agent's classes separately from the program's. The application class loader keeps every name it was asked
+ * for in a hash table, so the cost of loading a class depends on the names before it. If the agent used that loader,
+ * the program's counts would depend on which classes the agent had needed, and when.
  */
 final class AgentLoader extends ClassLoader {
     private static final String START = "dev.postage.agent.AgentStart";
@@ -33,11 +33,11 @@ final class AgentLoader extends ClassLoader {
     }
 
     /**
-     * Starts the agent. Reached by name from {@link CostAgent}.
+     * Starts the agent. {@link CostAgent} calls this by reflection.
      *
-     * @return what is wrong, in one sentence, or null when counting has begun
-     * @throws ReflectiveOperationException when a class is missing from the agent's jar
-     * @throws InvocationTargetException when the agent fails in a way it has no sentence for
+     * @return an error message, or null if the program can start
+     * @throws ReflectiveOperationException if a class is missing from the agent's jar
+     * @throws InvocationTargetException if the agent fails unexpectedly
      */
     static String start(String options, Instrumentation instrumentation) throws ReflectiveOperationException {
         ProtectionDomain domain = AgentLoader.class.getProtectionDomain();
@@ -55,7 +55,7 @@ final class AgentLoader extends ClassLoader {
 
     private static File file(CodeSource source) throws IOException, URISyntaxException {
         if (source == null) {
-            throw new IOException("the JVM does not say where it is; start the agent by -javaagent");
+            throw new IOException("its location is unknown; start the agent with -javaagent");
         }
         return new File(source.getLocation().toURI());
     }
@@ -73,7 +73,7 @@ final class AgentLoader extends ClassLoader {
         }
     }
 
-    /** What the jar holds under this name; null when nothing. */
+    /** Opens an entry of the agent's jar; returns null if there is no such entry. */
     @Override
     public InputStream getResourceAsStream(String name) {
         ZipEntry entry = jar.getEntry(name);

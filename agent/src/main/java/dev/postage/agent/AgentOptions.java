@@ -13,26 +13,28 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * The agent's options, {@code key=value} separated by commas. A comma in a value is written twice: {@code
- * delivery=shop.Till#rings up,, twice}.
+ * The agent's options: {@code key=value} pairs separated by commas. A comma in a value is doubled, as in
+ * {@code delivery=shop.Till#rings up,, twice}.
  *
  * @param out where the counts file goes
  * @param deliveries delivery points; empty for the known listener annotations
- * @param inside methods below which alone is counted, each on its thread; empty where everything is
+ * @param inside count only these methods and what they call; empty to count everything
  * @param expected number of deliveries planned, 0 when unknown
  * @param threads name patterns of the threads written to the file; empty for all
  * @param excluded class name patterns that are not counted
- * @param pinned whether what moves counts from run to run is fixed
- * @param cacheFile where woven classes are kept; empty when each JVM weaves them anew
- * @param unit what instruction counts count; empty for what this VM allows
- * @param tree whether counts are kept by call path too
- * @param jdkCacheFile where classes of the JDK are kept that were woven beforehand, for no delivery point; empty when there are none
- * @param follows whether tasks count too that the methods of {@code inside} hand to other threads
- * @param timed whether time follows the work; only in a JVM whose {@code java.base} is Postage's
- * @param apart whether the costs of delivery points are told apart, and tests are delivery points
- * @param tests tests besides the methods with a known annotation
- * @param treeOfDeliveries whether only those call paths are written that ran from the first delivery to the last
- * @param realDate whether the program gets the real date from the start, even if time follows the work
+ * @param pinned whether sources of nondeterminism, such as seeds and hash codes, are fixed
+ * @param cacheFile the cache of instrumented classes (option {@code woven}); empty to instrument every class in every
+ *     JVM
+ * @param unit what counts as an instruction; empty for the most exact unit that this JVM allows
+ * @param tree whether to count by call path too
+ * @param jdkCacheFile a read-only cache of JDK classes that were instrumented without delivery points; empty if there
+ *     is none
+ * @param follows whether to count the tasks that the {@code inside} methods hand to other threads
+ * @param timed whether the program gets the virtual clock; requires Postage's patched {@code java.base}
+ * @param apart whether each test and listener is counted separately
+ * @param tests further test methods, besides those with a known annotation
+ * @param treeOfDeliveries whether to write only the call paths that ran between the first and the last delivery
+ * @param realDate whether the program gets the real date from the start, even with the virtual clock
  * @param contacts where the program's contacts with the outside world are logged; empty if nobody will read them
  * @param metrics what is counted in addition to instructions, objects and bytes
  */
@@ -60,7 +62,7 @@ record AgentOptions(
     private static final String VALID =
             "valid keys are out (required), delivery, test, apart, inside, follow, expect, metrics, threads, exclude, pin, unit, tree, woven, jdk, clock, date and contacts";
 
-    /** Stands in {@code out} for the number of the process. */
+    /** The placeholder for the process ID in {@code out}. */
     private static final String PID = "{pid}";
 
     /**
@@ -74,14 +76,14 @@ record AgentOptions(
             int equals = option.indexOf('=');
             if (equals < 1 || equals == option.length() - 1) {
                 throw new IllegalArgumentException("option '" + option
-                        + "' found, key=value expected, with a comma in a value written twice: " + VALID);
+                        + "' is not of the form key=value (write a comma in a value twice): " + VALID);
             }
             parser.option(option.substring(0, equals), option.substring(equals + 1));
         }
         return parser.options();
     }
 
-    /** Two commas cannot part options, of which none is empty: they are one comma of a value. */
+    /** Splits at single commas. No option is empty, so two commas in a row always stand for a literal comma. */
     private static List<String> split(String text) {
         List<String> options = new ArrayList<>();
         StringBuilder option = new StringBuilder();
@@ -100,7 +102,10 @@ record AgentOptions(
         return options;
     }
 
-    /** What decides how a class is woven. The texts of records would be made by method handles. */
+    /**
+     * Describes the options that affect instrumentation. Built by hand, because a record's {@code toString} uses method
+     * handles.
+     */
     String cacheKey(CountingUnit counted) {
         StringBuilder text = new StringBuilder(jdkCacheKey(counted));
         for (DeliveryPoint delivery : deliveries) {
@@ -118,7 +123,7 @@ record AgentOptions(
         return text.toString();
     }
 
-    /** What decides how a class without a delivery point is woven. */
+    /** Describes the options that affect the instrumentation of classes without delivery points. */
     String jdkCacheKey(CountingUnit counted) {
         return (pinned ? "pinned, " : "not pinned, ")
                 .concat(tree ? "by call path, " : "")
@@ -131,7 +136,7 @@ record AgentOptions(
         return pinned || timed;
     }
 
-    /** Whether classes of the JDK are woven in a way of their own: one may hold a delivery point. */
+    /** Whether a delivery point may be in a JDK class, in which case the shared JDK cache can't be used. */
     boolean mayDeliverInJdk() {
         for (DeliveryPoint delivery : deliveries) {
             if (delivery.mayBeInJdk()) {
@@ -206,8 +211,7 @@ record AgentOptions(
             treeOfDeliveries = value.equals("deliveries");
             tree = treeOfDeliveries || value.equals("on");
             if (!tree && !value.equals("off")) {
-                throw new IllegalArgumentException(
-                        "option tree=" + value + " found, on, off or deliveries expected: choose one");
+                throw new IllegalArgumentException("option tree=" + value + " is invalid: use on, off or deliveries");
             }
         }
 
@@ -223,16 +227,17 @@ record AgentOptions(
             try {
                 return Path.of(value).toAbsolutePath();
             } catch (InvalidPathException e) {
-                throw new IllegalArgumentException("option " + key + "=" + value + " is no path: " + e.getReason(), e);
+                throw new IllegalArgumentException(
+                        "option " + key + "=" + value + " is not a valid path: " + e.getReason(), e);
             }
         }
 
-        /** What the agent itself does with classes of the JDK would be below their methods too. */
+        /** Refuses JDK methods: the agent calls the JDK too, so its own work would count as inside them. */
         private static DeliveryPoint inside(String value) {
             DeliveryPoint method = DeliveryPoint.parse(value);
             if (method.mayBeInJdk()) {
                 throw new IllegalArgumentException("option inside=" + value
-                        + " found, a method of the program expected: name the one that calls it");
+                        + " names a JDK method, which is not supported: name the method of your program that calls it");
             }
             return method;
         }
@@ -244,19 +249,19 @@ record AgentOptions(
                     return number;
                 }
             } catch (NumberFormatException e) {
-                // falls through to the sentence below
+                // reported below
             }
-            throw new IllegalArgumentException("option expect=" + value
-                    + " found, a whole number from 1 expected: say how many deliveries are planned");
+            throw new IllegalArgumentException(
+                    "option expect=" + value + " is invalid: give the planned number of deliveries, 1 or more");
         }
 
-        /** Whether it is the first of the two words. */
+        /** Returns true for the first of two allowed values, and false for the second. */
         private static boolean choice(String key, String value, String one, String other) {
             if (value.equals(one) || value.equals(other)) {
                 return value.equals(one);
             }
             throw new IllegalArgumentException(
-                    "option " + key + "=" + value + " found, " + one + " or " + other + " expected: choose one");
+                    "option " + key + "=" + value + " is invalid: use " + one + " or " + other);
         }
 
         private static CountingUnit unit(String value) {
@@ -265,8 +270,8 @@ record AgentOptions(
                     return unit;
                 }
             }
-            throw new IllegalArgumentException("option unit=" + value
-                    + " found, instructions or outside-intrinsics expected: choose one, or leave it out");
+            throw new IllegalArgumentException(
+                    "option unit=" + value + " is invalid: use instructions or outside-intrinsics, or leave it out");
         }
 
         private AgentOptions options() {
@@ -288,7 +293,7 @@ record AgentOptions(
                     jdkCacheFile,
                     follows,
                     timed,
-                    // a JVM that is measured by itself is told what to count
+                    // a JVM that Postage starts (pin=on) is told what to count, so it does not look for tests
                     apart.isPresent() ? apart.get() : !pinned,
                     List.copyOf(tests),
                     treeOfDeliveries,

@@ -7,18 +7,20 @@ import java.lang.instrument.Instrumentation;
 import java.util.Optional;
 import jdk.internal.misc.VM;
 
-/** Wires the agent. Reached by name from {@link AgentLoader}. */
+/**
+ * Checks the JVM and the options, defines the boot classes and starts counting. {@link AgentLoader} calls it by
+ * reflection.
+ */
 public final class AgentStart {
-    /** Says what threads have allocated and how the VM was started. */
+    /** Provides the bytes that each thread has allocated, and the JVM's arguments. */
     private static final String NEEDED = "jdk.management";
 
     private AgentStart() {}
 
     /**
-     * Starts counting, unless another JVM that still runs has the counts file: then a note says so and the program runs
-     * as without the agent.
+     * Starts counting. If another running JVM owns the counts file, prints a note and lets the program run uncounted.
      *
-     * @return what is wrong, in one sentence, or null when the program can begin
+     * @return an error message, or null if the program can start
      */
     public static String start(String text, Instrumentation instrumentation) {
         if (ModuleLayer.boot().findModule(NEEDED).isEmpty()) {
@@ -41,7 +43,7 @@ public final class AgentStart {
             AgentClassGuard own = new AgentClassGuard();
             instrumentation.addTransformer(own, true);
             BootClasses.define(instrumentation);
-            // to a JVM that is not Postage's a native agent may attach unseen
+            // a native agent can attach unnoticed to a JVM that Postage did not start
             if (options.pinned() && !OtherAgents.anyIn(VM.getRuntimeArguments())) {
                 own.startsAlone();
             }

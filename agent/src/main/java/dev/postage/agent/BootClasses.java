@@ -8,11 +8,11 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Puts the counters into {@code java.lang}. A class there is visible to every class of every loader and module, which
- * the unnamed module of a bootstrap search path is not, and needs no change to the boot class path.
+ * Defines the classes of the {@code boot} package in {@code java.lang}. There they are visible to every class loader
+ * and module, which would not be true on the boot class path.
  */
 final class BootClasses {
-    /** Without the package. */
+    /** Simple names, in the order in which the classes are defined. */
     static final String[] NAMES = {
         "PostageExecution",
         "PostageThread",
@@ -63,7 +63,7 @@ final class BootClasses {
 
     private BootClasses() {}
 
-    /** Defines the classes; to be called before any class that mentions them is linked. */
+    /** Defines the classes. Must be called before any class that refers to them is linked. */
     static void define(Instrumentation instrumentation) throws IOException, ReflectiveOperationException {
         open(instrumentation, Object.class, "java.lang");
         open(instrumentation, Object.class, "jdk.internal.misc");

@@ -5,13 +5,15 @@ import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 
 /**
- * The agent's entry. This one class is compiled for Java 8, so that an older JVM can load it and say what is wrong; the
- * rest is reached by name.
+ * The agent's entry point. This is the only class compiled for Java 8, so that an older JVM can load it and print a
+ * helpful error. It reaches the rest of the agent by reflection.
  */
 public final class CostAgent {
     private static final int OLDEST = 17;
 
-    /** Parts of the names of virtual machines that load classes, lay out objects and compile in ways of their own. */
+    /**
+     * Parts of the names of unsupported JVMs, whose class loading, object layout and compilers differ from HotSpot's.
+     */
     private static final String[] OTHERS = {"J9", "Substrate", "Espresso"};
 
     private CostAgent() {}
@@ -28,26 +30,25 @@ public final class CostAgent {
         if (problem != null) {
             System.err.println("postage agent: " + problem);
             System.err.flush();
-            // where a security manager denies this too, the VM ends itself
+            // if a security manager denies this too, the JVM aborts because premain failed
             Runtime.getRuntime().halt(1);
         }
     }
 
-    /** What is wrong with the Java version, or null. */
+    /** Returns an error message if the Java version is too old, or else null. */
     static String problemWith(String specificationVersion) {
         String major = specificationVersion.startsWith("1.") ? specificationVersion.substring(2) : specificationVersion;
         return Integer.parseInt(major) < OLDEST
-                ? "Java " + major + " found, Java " + OLDEST + " or newer expected: start the program on a newer JVM"
+                ? "Java " + OLDEST + " or newer is required, but this is Java " + major
+                        + ". Run the program on a newer JVM."
                 : null;
     }
 
-    /** What is wrong with the virtual machine, or null. */
+    /** Returns an error message if the JVM is not supported, or else null. */
     static String problemWithVm(String name) {
         for (String other : OTHERS) {
             if (name.contains(other)) {
-                return "the virtual machine " + name
-                        + " found, HotSpot expected: start the program with an OpenJDK build"
-                        + " that has it, such as Temurin";
+                return name + " is not supported. Run the program on a HotSpot-based JDK, such as Temurin.";
             }
         }
         return null;
@@ -69,7 +70,7 @@ public final class CostAgent {
         }
     }
 
-    /** Each loader on the way calls the next one by reflection, which wraps what was thrown. */
+    /** Unwraps the exception, which has passed through several reflective calls. */
     private static Throwable innermost(InvocationTargetException e) {
         Throwable thrown = e;
         while (thrown instanceof InvocationTargetException && thrown.getCause() != null) {

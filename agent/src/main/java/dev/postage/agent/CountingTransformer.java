@@ -23,9 +23,12 @@ import java.security.ProtectionDomain;
 import java.util.List;
 import java.util.Optional;
 
-/** Weaves each class the VM loads. Never breaks the program: whatever goes wrong, the class keeps its bytes and is listed. */
+/**
+ * Instruments each class that the JVM loads. It never breaks the program: if anything goes wrong, the class keeps its
+ * original bytes and is reported as not counted.
+ */
 final class CountingTransformer implements ClassFileTransformer {
-    /** Values in annotations are boxed. */
+    /** Reading an annotation boxes its values, which loads these classes. */
     private static final String[] BOXES = {
         "java.lang.Byte$ByteCache",
         "java.lang.Short$ShortCache",
@@ -78,7 +81,7 @@ final class CountingTransformer implements ClassFileTransformer {
         }
     }
 
-    /** A class may be defined without its name being said. */
+    /** The name is null if the class was defined without one. */
     private byte[] instrument(String className, Optional<ClassLoader> loader, byte[] classFile) {
         try {
             String name = className == null ? ClassFileHeader.name(classFile) : className;
@@ -90,9 +93,10 @@ final class CountingTransformer implements ClassFileTransformer {
     }
 
     /**
-     * Weaves a class of the agent and throws the result away, and loads what only odd classes would make the weaver load.
+     * Instruments one of the agent's own classes and discards the result, in order to load the classes that
+     * instrumenting needs.
      *
-     * @throws IOException when the class file cannot be read from the agent's jar
+     * @throws IOException if the class file can't be read from the agent's jar
      */
     void warmUp() throws IOException, ClassNotFoundException {
         for (String cache : BOXES) {
@@ -106,20 +110,20 @@ final class CountingTransformer implements ClassFileTransformer {
         }
     }
 
-    /** Accounts for a loaded class without being shown its bytes, which takes the VM long; false when it has to be shown. */
+    /** Whether a loaded class needs no retransformation, which is slow. Records the agent's own classes as excluded. */
     boolean accountsFor(Class<?> loaded) {
         if (coverage.knows(loaded.getName())) {
             return true;
         }
         String className = loaded.getName().replace('.', '/');
         if (ClassFilter.isOwn(className)) {
-            // no lambda here: it would be a hidden class that nobody has seen
+            // no lambda here: it would be a hidden class that is defined before the agent can see it
             coverage.excluded(loaded.getName(), filter.excluded(className).orElseThrow());
         }
         return coverage.knows(loaded.getName());
     }
 
-    /** The woven class, or null when it keeps its bytes. */
+    /** Returns the instrumented class, or null to leave it unchanged. */
     byte[] instrument(String className, Optional<ClassLoader> loader, byte[] classFile, boolean hidden) {
         if (hidden) {
             coverage.hiddenSeen();
@@ -144,8 +148,8 @@ final class CountingTransformer implements ClassFileTransformer {
             coverage.failed(name, e.getMessage());
             return null;
         } catch (RuntimeException | Error e) {
-            // also when stack or heap are at their end: the program goes on, and so does the count of the rest
-            coverage.failed(name, "it could not be woven: " + e);
+            // includes stack overflow and out of memory: the program goes on, and other classes are still counted
+            coverage.failed(name, "it could not be instrumented:  " + e);
             return null;
         }
     }
@@ -173,7 +177,7 @@ final class CountingTransformer implements ClassFileTransformer {
         }
     }
 
-    /** The class with what is fixed in it and no more, or null when that is nothing. */
+    /** Gives an excluded class its fixed constants and the virtual clock; returns null if nothing changes. */
     private byte[] uncounted(String className, byte[] classFile) {
         try {
             byte[] patched = patcher.patch(className, classFile);

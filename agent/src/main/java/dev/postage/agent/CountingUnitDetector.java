@@ -5,9 +5,9 @@ import java.util.Locale;
 import jdk.internal.misc.VM;
 
 /**
- * Concludes from how this VM was started whether each body runs as bytecode: in the interpreter, and with the first compiler
- * when somebody has switched intrinsics off and nobody some of them on. The VM is asked at its end whether all were off; what
- * beans would tell is not asked here, because they bring a hundred classes along.
+ * Infers from the JVM's flags whether every method runs as bytecode. That is so in the interpreter, and with C1 if
+ * intrinsics are disabled and no other flag enables some again. The flags are only verified at exit, because the
+ * management beans that report them load a hundred classes.
  */
 final class CountingUnitDetector {
     private static final String[] STEERING = {
@@ -46,7 +46,7 @@ final class CountingUnitDetector {
                 return true;
             }
         }
-        // a command to the compiler may be about anything else
+        // most compile commands have nothing to do with intrinsics
         return argument.startsWith("-XX:CompileCommand=")
                 && argument.toLowerCase(Locale.ROOT).contains("intrinsic");
     }

@@ -12,9 +12,9 @@ import java.util.function.Supplier;
 import jdk.internal.misc.Unsafe;
 
 /**
- * Has the lambdas behind {@code findFirst} and {@code findAny} made again. The start of the VM uses both, and static
- * fields keep the lambdas it has made: hidden classes, which nothing can change. Other lambdas of that time are made anew
- * when their code is next run, because it has been woven since.
+ * Recreates the lambdas behind {@code Stream.findFirst} and {@code findAny}, so that they are counted. JVM startup uses
+ * both before the agent runs, and static fields keep their lambdas, which are hidden classes and can't be
+ * retransformed. Other early lambdas need no help: retransforming a class makes the JVM link its call sites again.
  */
 final class FindOpsLambdas {
     private static final Unsafe UNSAFE = Unsafe.getUnsafe();
@@ -26,7 +26,7 @@ final class FindOpsLambdas {
         this.lookup = lookup;
     }
 
-    /** Replaces the lambdas, unless they are still to be made; hidden classes must be woven by now. */
+    /** Replaces the lambdas if they exist yet. Hidden classes must already be instrumented as they are defined. */
     static void recreate() throws ReflectiveOperationException {
         Class<?> sink = Class.forName(SINK, false, null);
         if (UNSAFE.shouldBeInitialized(sink)) {
@@ -43,7 +43,7 @@ final class FindOpsLambdas {
         }
     }
 
-    /** The one of {@code java.lang.invoke} itself: only a lookup of the class's own module may make its lambdas. */
+    /** Returns the JDK's trusted lookup, since only a lookup in the same module may create a class's lambdas. */
     private static MethodHandles.Lookup lookup() throws NoSuchFieldException {
         return (MethodHandles.Lookup) read(MethodHandles.Lookup.class.getDeclaredField("IMPL_LOOKUP"));
     }
@@ -71,7 +71,7 @@ final class FindOpsLambdas {
                 MethodType.methodType(sink));
     }
 
-    /** What the method reference would be in the code of the lookup's class. */
+    /** Creates the object that a method reference in the lookup class would evaluate to. */
     private Object lambda(
             Class<?> type, String name, MethodType erased, MethodHandle implementation, MethodType instantiated)
             throws ReflectiveOperationException {
@@ -83,7 +83,7 @@ final class FindOpsLambdas {
         } catch (ReflectiveOperationException | RuntimeException | Error e) {
             throw e;
         } catch (Throwable e) {
-            throw new ReflectiveOperationException("a lambda of " + SINK + " could not be made again: " + e, e);
+            throw new ReflectiveOperationException("a lambda of " + SINK + " could not be recreated: " + e, e);
         }
     }
 

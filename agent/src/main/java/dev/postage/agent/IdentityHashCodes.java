@@ -1,24 +1,24 @@
 package dev.postage.agent;
 
 /**
- * Identity hash codes, where the VM gives them as numbers in sequence ({@code -XX:hashCode=3}). A program that keeps objects
- * in tables by identity looks at other places for other numbers, and how many the agent's start has used up depends on its
- * options and its release. So the program begins behind a round one.
+ * Aligns the sequential identity hash codes of {@code -XX:hashCode=3}. The cost of a hash table depends on the codes of
+ * its keys, and how many codes the agent uses up during startup depends on its options and version. So the program
+ * always starts just after a round number.
  */
 final class IdentityHashCodes {
-    /** A power of two, and several times what a start uses up. */
+    /** A power of two, several times larger than the number of codes that startup uses. */
     private static final int ROUND = 1 << 14;
 
     private IdentityHashCodes() {}
 
-    /** Uses up numbers until the next one follows a round one; nothing where they are not in sequence. */
+    /** Uses up hash codes until the last one was a round number. Does nothing if they are not sequential. */
     static void skipToRoundNumber() {
         int number = next();
         if (next() != number + 1) {
             return;
         }
         while (next() % ROUND != 0) {
-            // the number is used up
+            // asking for a code is what uses it up
         }
     }
 

@@ -8,19 +8,21 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * Runs before a measured JVM, in another one of the same installation, with the agent there to keep what it weaves: loads
- * the classes of the JDK that programs commonly use, and initialises none of them.
+ * A program that loads the commonly used JDK classes without initializing them. Postage runs it with the agent before a
+ * measurement, to fill the cache of instrumented JDK classes.
  */
 public final class JdkClassPreloader {
-    /** A JDK brings the list for its class archive: a name a line, remarks and call sites besides. */
+    /** The JDK's own list for class data sharing: one name per line, mixed with comments and call sites. */
     private static final Path LIST = Path.of(System.getProperty("java.home"), "lib", "classlist");
 
-    /** What that list leaves out: it is made from a few small programs. */
+    /** Common classes that the JDK's list lacks, because it is generated from a few small programs. */
     private static final String MORE = "jdk-classes.txt";
 
     private JdkClassPreloader() {}
 
-    /** Loads what is listed. Small images lack the JDK's list; then more is left for each program to weave. */
+    /**
+     * Loads the listed classes. Small runtime images lack the JDK's list, which only leaves more to instrument later.
+     */
     public static void main(String[] arguments) throws IOException {
         if (Files.isReadable(LIST)) {
             load(Files.readAllLines(LIST));
@@ -47,7 +49,7 @@ public final class JdkClassPreloader {
         try {
             Class.forName(name, false, ClassLoader.getSystemClassLoader());
         } catch (ClassNotFoundException | LinkageError e) {
-            // listed, but not there, such as a hidden class: a program that has it weaves it itself
+            // not in this JDK, or a hidden class; a program that needs it gets it instrumented on demand
             return;
         }
     }

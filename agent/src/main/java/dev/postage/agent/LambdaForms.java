@@ -18,9 +18,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import jdk.internal.misc.Unsafe;
 
 /**
- * Has the code of the lambda forms generated again. Before an agent can act, the start of the VM has made some already:
- * hidden classes, which nothing can change, kept by the caches of {@code java.lang.invoke} for every later method handle
- * of the same shape. What is generated from here on is counted.
+ * Recompiles the lambda forms that JVM startup created before the agent ran, so that they are counted. Their code is in
+ * hidden classes, which can't be retransformed, and the caches of {@code java.lang.invoke} would reuse it for every
+ * later method handle of the same shape.
  */
 final class LambdaForms {
     private static final Unsafe UNSAFE = Unsafe.getUnsafe();
@@ -34,7 +34,7 @@ final class LambdaForms {
 
     private LambdaForms() throws ClassNotFoundException {}
 
-    /** Generates the code of every form in the caches anew; hidden classes must be woven by now. */
+    /** Recompiles every cached form. Hidden classes must already be instrumented as they are defined. */
     static void regenerate(Instrumentation instrumentation) throws ReflectiveOperationException {
         BootClasses.open(instrumentation, Object.class, "java.lang.invoke");
         LambdaForms found = new LambdaForms();
@@ -61,7 +61,7 @@ final class LambdaForms {
         }
     }
 
-    /** Whether the object can be on the way to a form: of the package, or what its caches are made of. */
+    /** Whether the object may lead to a form: it belongs to {@code java.lang.invoke} or is part of a cache. */
     private static boolean leadsOn(Object object) {
         String name = object.getClass().getName();
         return object instanceof Object[]
@@ -90,7 +90,9 @@ final class LambdaForms {
         }
     }
 
-    /** Where references are in instances of the type. No lambda here: it would make one more form. */
+    /**
+     * Returns the offsets of the type's reference fields. Avoids {@code computeIfAbsent}: a lambda would add a form.
+     */
     private long[] offsetsIn(Class<?> type) {
         long[] known = offsets.get(type);
         if (known == null) {

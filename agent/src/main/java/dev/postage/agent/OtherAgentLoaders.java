@@ -5,9 +5,9 @@ import java.util.IdentityHashMap;
 import java.util.Set;
 
 /**
- * Has the class loaders that other agents brought along find the counters before their classes are woven. An agent may
- * have changed {@code ClassLoader.loadClass} so that it runs a class of its own: that class, woven, would need the counters,
- * look for them by {@code loadClass} and so run itself again without end.
+ * Makes the class loaders of other agents resolve the boot classes before anything is instrumented. Another agent may
+ * have changed {@code ClassLoader.loadClass} to call one of its own classes. Once instrumented, that class would look
+ * up the counters through {@code loadClass}, and so recurse forever.
  */
 final class OtherAgentLoaders {
     private static final ClassLoader OWN = OtherAgentLoaders.class.getClassLoader();
@@ -34,7 +34,7 @@ final class OtherAgentLoaders {
             try {
                 Class.forName("java.lang." + name, false, loader);
             } catch (ClassNotFoundException | LinkageError e) {
-                // a loader that does not ask its parent: woven classes of it will not find the counters later either
+                // this loader doesn't delegate to its parent, so there is nothing to prepare
                 return;
             }
         }

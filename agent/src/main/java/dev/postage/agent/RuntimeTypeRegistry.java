@@ -7,7 +7,10 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/** Numbers for the classes of objects that native code makes. Safe for use by several threads. */
+/**
+ * Assigns class numbers to the types of objects that native code allocates, so that they can be counted by type.
+ * Thread-safe.
+ */
 final class RuntimeTypeRegistry {
     private final SiteRegistry registry;
     private final Map<String, Integer> numbers = new HashMap<>();
@@ -16,7 +19,7 @@ final class RuntimeTypeRegistry {
         this.registry = registry;
     }
 
-    /** The number of the class, the same for all of this name. */
+    /** Returns the type's number. Types with the same name share one. */
     synchronized int number(Class<?> type) {
         String name = name(type);
         Integer known = numbers.get(name);
@@ -29,7 +32,7 @@ final class RuntimeTypeRegistry {
         return known;
     }
 
-    /** As the Java language has it for arrays, and for hidden classes without the address in which their names end. */
+    /** Returns the name as written in source code. For a hidden class, drops the address at the end. */
     private static String name(Class<?> type) {
         if (type.isArray()) {
             return name(type.getComponentType()).concat("[]");

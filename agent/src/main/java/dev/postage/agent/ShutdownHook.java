@@ -8,7 +8,7 @@ import dev.postage.agent.collect.ExitWriter;
 import dev.postage.agent.library.LibraryCheck;
 import java.io.IOException;
 
-/** What the agent does when the JVM ends: first the counts, then what makes the next JVM start sooner. */
+/** Runs when the JVM exits: writes the counts file, prints warnings and saves the class cache. */
 record ShutdownHook(ExitWriter counts, InstrumentedClassCache cache, LibraryCheck libraries) implements Runnable {
 
     @Override
@@ -23,7 +23,7 @@ record ShutdownHook(ExitWriter counts, InstrumentedClassCache cache, LibraryChec
             }
             cache.save();
         } catch (IOException e) {
-            System.err.println("postage agent, note: the woven classes could not be kept: " + e.getMessage());
+            System.err.println("postage agent, note: the class cache could not be saved:  " + e.getMessage());
         } finally {
             PostageThreads.unmute(state);
         }

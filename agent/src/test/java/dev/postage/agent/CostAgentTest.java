@@ -13,7 +13,8 @@ class CostAgentTest {
     @CsvSource({"1.5, 5", "1.8, 8", "9, 9", "11, 11", "16, 16"})
     void saysInOneSentenceThatTheJavaVersionIsTooOld(String specification, String major) {
         assertThat(CostAgent.problemWith(specification))
-                .isEqualTo("Java " + major + " found, Java 17 or newer expected: start the program on a newer JVM");
+                .isEqualTo("Java 17 or newer is required, but this is Java " + major
+                        + ". Run the program on a newer JVM.");
     }
 
     @ParameterizedTest
@@ -26,9 +27,7 @@ class CostAgentTest {
     @ValueSource(strings = {"Eclipse OpenJ9 VM", "IBM J9 VM", "Substrate VM", "Espresso 64-Bit VM"})
     void saysInOneSentenceThatItIsMadeForAnotherVirtualMachine(String name) {
         assertThat(CostAgent.problemWithVm(name))
-                .isEqualTo("the virtual machine " + name
-                        + " found, HotSpot expected: start the program with an OpenJDK build"
-                        + " that has it, such as Temurin");
+                .isEqualTo(name + " is not supported. Run the program on a HotSpot-based JDK, such as Temurin.");
     }
 
     @ParameterizedTest

@@ -3,8 +3,9 @@ package dev.postage.agent.boot;
 import jdk.internal.misc.Unsafe;
 
 /**
- * Sums of the JDK to which several threads add, such as the size of a {@code ConcurrentHashMap}. Two that do so at once would split
- * such a sum for good, and every later message would take another way through it: so here the one that comes second tries again.
+ * Keeps the JDK's striped counters, such as the size of a {@code ConcurrentHashMap}, from splitting into cells. A
+ * single collision between two threads would split one for good, and change the cost of every later message. Here the
+ * losing thread retries instead.
  */
 public final class PostageAdders {
     private static final Unsafe UNSAFE = Unsafe.getUnsafe();
@@ -13,7 +14,7 @@ public final class PostageAdders {
 
     private PostageAdders() {}
 
-    /** Finds what it needs; to be called before counting begins. */
+    /** Looks up a field offset; to be called before counting begins. */
     static void begin() {
         try {
             base = UNSAFE.objectFieldOffset(Class.forName("java.util.concurrent.atomic.Striped64"), "base");
@@ -23,10 +24,10 @@ public final class PostageAdders {
     }
 
     /**
-     * Adds the difference of two values to a field of type {@code long}.
+     * Replaces a compare-and-set of a {@code long} field: adds {@code value - expected}, retrying until that succeeds.
      *
-     * @param unsafe what would have compared and set it
-     * @return true
+     * @param unsafe the receiver of the replaced call
+     * @return always true
      */
     public static boolean add(Unsafe unsafe, Object owner, long field, long expected, long value) {
         long seen = expected;
@@ -37,9 +38,9 @@ public final class PostageAdders {
     }
 
     /**
-     * Adds to the base of a {@code LongAdder}, which the JDK has tried.
+     * Completes an addition to the base of a {@code LongAdder}.
      *
-     * @param done whether it has succeeded
+     * @param done whether the JDK's own attempt succeeded
      */
     public static boolean addToBase(boolean done, Object adder, long added) {
         return done || add(UNSAFE, adder, base, 0, added);

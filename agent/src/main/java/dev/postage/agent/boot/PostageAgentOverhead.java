@@ -1,13 +1,13 @@
 package dev.postage.agent.boot;
 
 /**
- * Keeps what the JDK does only because there is an agent out of all counts, its bytes too. Calls nest, also with other bodies
- * that are not counted.
+ * Excludes JDK code that only runs because an agent is present from all counts, including the JVM's own figure for
+ * allocated bytes. Calls nest, also with other uncounted methods.
  */
 public final class PostageAgentOverhead {
     private PostageAgentOverhead() {}
 
-    /** Such a body begins. */
+    /** Called on entry to such a method. */
     public static void mutes() {
         PostageThreads.silence();
         PostageThread state = PostageThreads.current();
@@ -16,7 +16,7 @@ public final class PostageAgentOverhead {
         }
     }
 
-    /** It ends, by return or by exception. */
+    /** Called when it returns or throws. */
     public static void unmutes() {
         PostageThread state = PostageThreads.current();
         if (outermost(state)) {
@@ -25,7 +25,9 @@ public final class PostageAgentOverhead {
         PostageThreads.endSilence();
     }
 
-    /** Whether this body alone is why the thread counts apart: else its bytes are where those of the one around it are. */
+    /**
+     * Whether this method is the only reason why the thread is muted. Otherwise its bytes belong to the enclosing one.
+     */
     private static boolean outermost(PostageThread state) {
         return state.silenced && state.silences == 1;
     }

@@ -1,21 +1,21 @@
 package dev.postage.agent.boot;
 
 /**
- * Threads without a number: one that comes from native code runs its own constructor, before it has any. Each method wants
- * the lock of the tables held.
+ * Holds the counters of threads that have no ID yet. A thread that attaches from native code runs its own constructor
+ * before it gets one. Callers must hold {@link PostageLock#TABLES}.
  */
 final class PostageAttachingThreads {
     private static PostageThread[] states = new PostageThread[8];
 
     private PostageAttachingThreads() {}
 
-    /** The counters of the thread, or the place for the agent's work on it; null when it is none of them. */
+    /** Returns the thread's active counters, or null if it is not in this table. */
     static PostageThread find(Thread thread) {
         int place = place(thread);
         return place == states.length ? null : states[place];
     }
 
-    /** Keeps the counters, in the place of those of the same thread if there are any. */
+    /** Stores the counters, replacing any others of the same thread. */
     static void put(PostageThread state) {
         int place = place(state.thread);
         if (place == states.length) {
@@ -43,7 +43,7 @@ final class PostageAttachingThreads {
         }
     }
 
-    /** Appends the counters of these threads to the first ones of the array. */
+    /** Copies the counters to the array from index {@code first} on, and returns the next index. */
     static int copy(PostageThread[] into, int first) {
         int number = first;
         for (int i = 0; i < states.length; i++) {
@@ -52,7 +52,7 @@ final class PostageAttachingThreads {
         return number;
     }
 
-    /** Where a thread is, or the first free place for null; the length of the array when there is none. */
+    /** Returns the thread's index, or the first free one for null; the array's length if there is none. */
     private static int place(Thread thread) {
         int place = 0;
         while (place < states.length && (states[place] == null ? null : states[place].thread) != thread) {

@@ -3,34 +3,38 @@ package dev.postage.agent.boot;
 import jdk.internal.misc.Unsafe;
 
 /**
- * Time that follows the work. A thread that handles deliveries sees it go on by a fixed step for each of them, by the waits that
- * {@link PostageWaits} tells of, and hardly at all by what it executes: so it reads the same in every run, however busy the machine
- * is. All such threads have one clock. Every other thread sees real time pass.
+ * The virtual clock. For threads that handle deliveries, it advances by a fixed step per delivery and by the
+ * {@linkplain PostageWaits waits} that they make, but hardly at all with execution time. It therefore reads the same in
+ * every run, however busy the machine is. These threads share one clock; all others see real time. Nothing here is
+ * counted.
  *
- * <p>The clock is never ahead of real time by more than {@link #AHEAD}, because a thread that looks at it then sleeps. It falls behind
- * while deliveries take longer than their step, one after the other, and goes on by whole seconds when it is one behind, so that what is
- * less than a second stays the same; when it is ten behind where no other thread looks at the time. What the first delivery has taken,
- * which loads classes, it gets back at the next pause. Nothing here is counted.
+ * <p>The clock never leads real time by more than {@link #AHEAD}, because a thread that reads it then sleeps. It lags
+ * if deliveries take longer than their step. Once the lag reaches a second (ten if no other thread reads the time), it
+ * catches up by whole seconds, so that fractions of a second stay the same. The lag from the first delivery, which
+ * loads classes, is only made up at the next pause.
  */
 public final class PostageClock {
-    /** Whether time is told by this clock; to be set before classes are woven. */
+    /** Whether the virtual clock is used; to be set before classes are instrumented. */
     public static boolean on;
 
     static final long MILLISECOND = 1_000_000;
     static final long SECOND = 1_000 * MILLISECOND;
 
-    /** Less than looking takes, so that a loop that waits for a time does not run ahead of it. */
+    /** Nanoseconds added per read. A real read takes longer, so a busy-wait loop can't run ahead of real time. */
     private static final long LOOK = 10;
 
-    /** Who looks more often within one delivery is waiting for a time, and sees it come as it really does. */
+    /** A thread that reads the clock more often in one delivery is busy-waiting, and sees real time pass. */
     private static final int LOOKS = 10_000;
 
-    /** Messages that look at the time are so far apart: a text of it that is kept for a millisecond is made once for each. */
+    /**
+     * The step between deliveries that read the clock. A timestamp that is cached per millisecond is formatted once for
+     * each.
+     */
     private static final long DELIVERY = MILLISECOND;
 
     private static final long AHEAD = 10 * MILLISECOND;
 
-    /** How far behind the clock may be where nobody can tell, and within the first delivery. */
+    /** The lag allowed during the first delivery, and while no other thread reads the time. */
     private static final long LONG = 10 * SECOND;
 
     private static final Unsafe UNSAFE = Unsafe.getUnsafe();
@@ -38,10 +42,10 @@ public final class PostageClock {
     private static final PostageClock WORK = new PostageClock();
     private static long origin;
 
-    /** Nanoseconds by which the clock was behind after the first delivery, until a pause. */
+    /** The lag after the first delivery in nanoseconds, which is tolerated until the next pause. */
     private static volatile long excused;
 
-    /** Whether a thread without deliveries has looked at the time since the first one. */
+    /** Whether a thread without deliveries has read the time since the first delivery. */
     private static volatile boolean shared;
 
     /** Nanoseconds since the origin that threads with deliveries read. */
@@ -49,19 +53,19 @@ public final class PostageClock {
 
     private PostageClock() {}
 
-    /** Lets time begin; to be called once, before a thread asks. */
+    /** Starts the clock; to be called once, before any thread reads it. */
     public static void begin() {
         origin = System.nanoTime();
         PostageThreadSeeds.begin();
         PostageAdders.begin();
     }
 
-    /** In the place of {@code System.nanoTime}. */
+    /** Replaces {@code System.nanoTime}. */
     public static long nanoTime() {
         return origin + look();
     }
 
-    /** Before the first delivery of all: its thread goes on from a whole millisecond, at a date that is always the same. */
+    /** Moves the clock to a whole millisecond before the first delivery, whose date is always the same. */
     static void firstDelivery() {
         long start = (real() / MILLISECOND + 1) * MILLISECOND;
         atLeast(start);
@@ -93,7 +97,7 @@ public final class PostageClock {
         catchUp(0);
     }
 
-    /** Nanoseconds since the origin, without a look being taken. */
+    /** Returns the nanoseconds since the origin, without advancing the clock. */
     static long now() {
         return WORK.now;
     }
@@ -103,7 +107,7 @@ public final class PostageClock {
         return System.nanoTime() - origin;
     }
 
-    /** Lets the clock stand at a time at least. */
+    /** Advances the clock to the given time, unless it is already past it. */
     static void atLeast(long time) {
         long seen = WORK.now;
         while (seen < time && !raise(seen, time)) {
@@ -120,7 +124,7 @@ public final class PostageClock {
             state.seen = real();
             return state.seen;
         }
-        // the agent's own looks would hang on what it has to do
+        // the agent's own reads must not advance the clock, since their number varies
         if (counting == state || counting.silenced) {
             look(state);
         }
@@ -133,7 +137,7 @@ public final class PostageClock {
         state.looks++;
         long behind = real() - WORK.now;
         if (behind < state.behind) {
-            // a pause has brought it forward
+            // a pause has reduced the lag
             state.behind = behind;
         }
         if (behind < -AHEAD) {
@@ -147,7 +151,7 @@ public final class PostageClock {
         }
     }
 
-    /** Goes on by as many seconds as the clock is behind more than it may be. */
+    /** Advances the clock by the whole seconds of lag beyond the allowed amount. */
     private static void catchUp(long allowed) {
         long seen = WORK.now;
         long behind = real() - seen - allowed;

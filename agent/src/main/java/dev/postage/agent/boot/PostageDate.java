@@ -4,26 +4,26 @@ import jdk.internal.misc.Unsafe;
 import jdk.internal.misc.VM;
 
 /**
- * The date of a JVM whose time follows the work. Each JVM has one date for all of its classes, either real or fixed. Whichever
- * comes first decides: a contact with the outside world makes it real, reading it makes it fixed.
+ * The date in a JVM with the virtual clock. Each JVM has one date for all its classes, either real or fixed. Whichever
+ * comes first decides: a contact with the outside world makes it real, and reading it makes it fixed.
  *
- * <p>The fixed date is the same in every run, at the start and at the first delivery, so whatever the program derives from it
- * costs the same too. During the start it stands still for each thread, except while that thread waits. From the first delivery
- * on it follows the {@linkplain PostageClock clock}.
+ * <p>The fixed date is the same in every run, both at startup and at the first delivery, so whatever the program
+ * derives from it costs the same too. During startup it stands still for each thread, except while that thread waits.
+ * From the first delivery on, it follows the {@linkplain PostageClock virtual clock}.
  *
- * <p>The real date is the machine's, without lag: other processes compare it with theirs.
+ * <p>The real date is the machine's, without lag, because other processes compare it with theirs.
  */
 public final class PostageDate {
     /**
-     * 2026-10-20T10:10:10Z, in nanoseconds since 1970. Its parts have two digits each, also for a while after it, so that
-     * writing them takes the same.
+     * 2026-10-20T10:10:10Z, in nanoseconds since 1970. Each field keeps two digits for a while, so formatting costs the
+     * same.
      */
     private static final long START = 1_792_491_010L * PostageClock.SECOND;
 
-    /** So much later is the first delivery, unless the program has waited for longer. */
+    /** The time from {@link #START} to the first delivery, unless the program has waited longer. */
     private static final long FIRST_DELIVERY = PostageClock.SECOND;
 
-    /** Who starts for longer than this sees time pass. */
+    /** If startup takes longer than this, the date catches up with real elapsed time. */
     private static final long LONGEST_START = 30 * PostageClock.SECOND;
 
     private static final long LOOK = 10;
@@ -39,7 +39,7 @@ public final class PostageDate {
     /** What the clock's nanoseconds are added to; 0 before the first delivery. */
     private static volatile long base;
 
-    /** The latest that a thread has got to while the program started, in nanoseconds since then. */
+    /** The furthest that any thread's date has advanced during startup, in nanoseconds. */
     private static volatile long latest;
 
     /** The real date that a thread with deliveries read last, in milliseconds since 1970. */
@@ -93,7 +93,7 @@ public final class PostageDate {
         }
     }
 
-    /** Whether nothing has been delivered. */
+    /** Whether the program is still starting up, that is, no delivery has begun. */
     static boolean starts() {
         return base == 0;
     }
@@ -104,7 +104,7 @@ public final class PostageDate {
         base = START + (waited > FIRST_DELIVERY ? waited : FIRST_DELIVERY) - time;
     }
 
-    /** In the place of {@code System.currentTimeMillis}. */
+    /** Replaces {@code System.currentTimeMillis}. */
     public static long currentTimeMillis() {
         PostageContacts.readsDate();
         return isReal() ? realMillis() : fixedDate() / PostageClock.MILLISECOND;
@@ -139,7 +139,7 @@ public final class PostageDate {
         return START + state.started;
     }
 
-    /** The thread has waited while the program starts. */
+    /** Advances a thread's date during startup. */
     static void goOn(PostageThread state, long nanoseconds) {
         state.started += nanoseconds;
         if (state.started > latest) {
@@ -147,7 +147,7 @@ public final class PostageDate {
         }
     }
 
-    /** Sets the date of a thread that starts the program forward to the one that passes, by whole seconds. */
+    /** Advances a thread's date during startup towards real elapsed time, by whole seconds. */
     static void catchUp(PostageThread state) {
         long behind = PostageClock.real() - state.started;
         if (behind >= PostageClock.SECOND) {
@@ -155,15 +155,15 @@ public final class PostageDate {
         }
     }
 
-    /** In the place of {@code currentTimeMillis} in code that serves any thread: real time goes on from the date of the start. */
+    /** Replaces {@code currentTimeMillis} in timers and deadlines: the start date plus real elapsed time. */
     public static long passingMillis() {
         return isReal() ? System.currentTimeMillis() : (START + PostageClock.real()) / PostageClock.MILLISECOND;
     }
 
     /**
-     * In the place of the method of {@code jdk.internal.misc.VM}.
+     * Replaces {@code VM.getNanoTimeAdjustment}.
      *
-     * @return nanoseconds since that many seconds after 1970
+     * @return the nanoseconds since {@code seconds} after 1970
      */
     public static long nanoTimeAdjustment(long seconds) {
         PostageContacts.readsDate();
@@ -179,7 +179,7 @@ public final class PostageDate {
         PostageThreads.current().primary().asksPassing = true;
     }
 
-    /** It has read that date. */
+    /** The current thread has finished reading the date for a timer. */
     public static void asked() {
         PostageThreads.current().primary().asksPassing = false;
     }

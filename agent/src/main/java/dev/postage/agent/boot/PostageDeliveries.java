@@ -1,20 +1,20 @@
 package dev.postage.agent.boot;
 
 /**
- * Counts deliveries, and has an image of all counters taken after some of them. Where the costs of delivery points are told
- * apart, tests are delivery points too, after which no image is taken.
+ * Counts deliveries and triggers a snapshot of all counters after some of them. If tests and listeners are counted
+ * separately, it also reports their entry and exit. Tests trigger no snapshots.
  */
 public final class PostageDeliveries {
-    /** The delivery after which a mark is wanted besides the powers of ten; 0 for none. */
+    /** The next delivery after which to take a snapshot, besides the powers of ten; 0 for none. */
     public static long expected;
 
     /** Deliveries that have ended. */
     public static long deliveries;
 
-    /** Whether the costs of delivery points are told apart; to be set before counting begins. */
+    /** Whether each test and listener is counted separately; to be set before counting begins. */
     public static boolean apart;
 
-    /** Whether images are wanted; to be set before counting begins. */
+    /** Whether snapshots are taken; to be set before counting begins. */
     public static boolean marked = true;
 
     private static final Object LOCK = new Object();
@@ -23,13 +23,13 @@ public final class PostageDeliveries {
 
     private PostageDeliveries() {}
 
-    /** Deliveries count from here on; before, the delivery point may have been passed by the agent's start. */
+    /** Starts counting deliveries. Until now, only the agent's own startup can have passed a delivery point. */
     static void start() {
         started = true;
     }
 
     /**
-     * A delivery point is entered. One in the JDK is passed by the agent's own work too, which is no delivery.
+     * Called on entry to a delivery point. Ignores calls that the agent itself makes to one in the JDK.
      *
      * @param classNumber the number of its class
      * @param method its first slot in the page of the class
@@ -74,9 +74,9 @@ public final class PostageDeliveries {
     }
 
     /**
-     * A test begins, as above.
+     * Called on entry to a test.
      *
-     * @param self its object, whose class may have inherited the method; null for a static one
+     * @param self the test instance, whose class may have inherited the method; null for a static method
      */
     public static void testBegins(Object self, int classNumber, int method) {
         PostageThread state = PostageInside.here();
@@ -95,7 +95,7 @@ public final class PostageDeliveries {
         }
     }
 
-    /** A test ends, as above. */
+    /** Called when a test returns or throws. */
     public static void testEnds(boolean thrown) {
         PostageThread state = PostageInside.here();
         if (state.owner == null) {
@@ -153,7 +153,9 @@ public final class PostageDeliveries {
         }
     }
 
-    /** Its objects and its time begin behind round numbers, however long the start took and whatever it did. */
+    /**
+     * Aligns identity hash codes and the clock to round numbers, so that deliveries don't depend on what startup did.
+     */
     private static void first() {
         PostageThread state = PostageThreads.mute();
         try {

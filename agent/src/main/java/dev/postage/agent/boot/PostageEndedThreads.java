@@ -1,11 +1,12 @@
 package dev.postage.agent.boot;
 
 /**
- * Threads that have ended, in a queue, until their counters are added to the sum of their name. Who ends a thread must not
- * wait: it may be the carrier of a virtual thread, or a thread that holds what the one that adds up is waiting for.
+ * A queue of ended threads whose counters have yet to be added to the totals for their names. It lets a thread end
+ * without waiting, which matters because it may be the carrier of a virtual thread or hold a lock that the adding
+ * thread needs.
  */
 public final class PostageEndedThreads {
-    /** Who has it adds up, and takes marks, so that no thread is in a mark twice. */
+    /** Held while adding up counters or taking a snapshot, so that no thread is included twice. */
     public static final PostageLock SUM = new PostageLock();
 
     private static PostageThread first;
@@ -14,9 +15,9 @@ public final class PostageEndedThreads {
     private PostageEndedThreads() {}
 
     /**
-     * A thread has ended; its counters are final.
+     * Enqueues a thread whose counters are final.
      *
-     * @param bytes what the VM says it has allocated, as a counts file has it
+     * @param bytes the bytes that the JVM says it allocated, in the form that the counts file stores
      */
     public static void add(PostageThread state, long bytes) {
         Thread self = Thread.currentThread();
@@ -37,7 +38,7 @@ public final class PostageEndedThreads {
         }
     }
 
-    /** The one that waits longest, or null. */
+    /** Returns the head of the queue, or null. */
     public static PostageThread first() {
         Thread self = Thread.currentThread();
         try {
@@ -50,14 +51,14 @@ public final class PostageEndedThreads {
         }
     }
 
-    /** Forgets the one that waits longest, which has been added. */
+    /** Removes the head of the queue, once it has been added up. */
     public static void removeFirst() {
         Thread self = Thread.currentThread();
         try {
             PostageLock.TABLES.acquire();
             PostageThread added = first;
             first = added.next;
-            // else an old one keeps the ones behind it from being collected with the young
+            // otherwise an entry in the old generation would keep its successors alive
             added.next = null;
         } finally {
             if (PostageLock.TABLES.holder == self) {
@@ -66,7 +67,7 @@ public final class PostageEndedThreads {
         }
     }
 
-    /** Forgets all that wait. */
+    /** Empties the queue. */
     static void clear() {
         Thread self = Thread.currentThread();
         try {
@@ -79,7 +80,10 @@ public final class PostageEndedThreads {
         }
     }
 
-    /** Appends those that wait to the first ones of the array; with the lock held. */
+    /**
+     * Copies the queue to the array from index {@code before} on, and returns the next index. The caller holds the
+     * lock.
+     */
     static int copy(PostageThread[] into, int before) {
         int number = before;
         for (PostageThread state = first; state != null; state = state.next) {

@@ -1,23 +1,23 @@
 package dev.postage.agent.boot;
 
-/** A delivery point that a thread is inside of. */
+/** A running invocation of a test or listener, with the state that its thread has to restore afterwards. */
 public final class PostageExecution {
-    /** Which one; what stands for it is up to the agent. */
+    /** Identifies the test or listener; opaque to this package. */
     public final Object point;
 
-    /** The one around it, or null. */
+    /** The enclosing invocation, or null. */
     public final PostageExecution around;
 
     /** The thread's counters from before, by class and slot; null where they were not set aside. */
     public long[][] before;
 
-    /** What had been counted before, where that is not told apart by setting counters aside; else null. */
+    /** The thread's totals on entry, when counting by call path; otherwise null. */
     public long[] counted;
 
     /** The call of a suspend function that this is one slice of; null for an ordinary method. */
     public PostageSuspendCall call;
 
-    /** The path that the thread was on, and how many methods beyond paths it was inside of. */
+    /** The thread's position in its call tree on entry. */
     PostageTreeNode path;
 
     int overflowDepth;

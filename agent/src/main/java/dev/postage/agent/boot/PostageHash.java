@@ -3,8 +3,8 @@ package dev.postage.agent.boot;
 import jdk.internal.misc.Unsafe;
 
 /**
- * Hash codes of classes that follow from their names. The VM would give a class the next number when it is first asked,
- * and which number that is hangs on everything that was asked before, in other threads and by the agent as well.
+ * Computes the hash code of a class from its name. The JVM's own would depend on every identity hash code requested
+ * before, including those of other threads and the agent.
  */
 public final class PostageHash {
     private static final int BASIS = 0x811c9dc5;
@@ -15,10 +15,10 @@ public final class PostageHash {
     private PostageHash() {}
 
     /**
-     * The hash code of a class of this name, never 0. Names of hidden classes end in a slash and an address, which depends
-     * on all that was loaded before: it is left out, and hidden classes of one name have one hash code.
+     * Returns the hash code for a class name, never 0. The address at the end of a hidden class's name is ignored,
+     * because it depends on everything loaded before.
      *
-     * <p>No method of {@code String} is called: the measured program would be charged for it.
+     * <p>No method of {@code String} is called, since the measured program would be charged for it.
      */
     public static int of(String name) {
         byte[] value = (byte[]) UNSAFE.getReference(name, VALUE);

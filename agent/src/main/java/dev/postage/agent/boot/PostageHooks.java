@@ -1,19 +1,22 @@
 package dev.postage.agent.boot;
 
-/** What the counters ask of the agent proper; rare events only, each entered with counting {@linkplain PostageThreads#mute muted}. */
+/**
+ * Callbacks from the boot classes to the rest of the agent, which they can't see. They are for rare events, and are
+ * called with counting {@linkplain PostageThreads#mute muted}.
+ */
 public abstract class PostageHooks {
     /**
-     * Weaves a hidden class before the VM defines it.
+     * Instruments a hidden class before the JVM defines it.
      *
-     * @return the woven bytes, or {@code bytes} itself when the class cannot be counted
+     * @return the instrumented bytes, or {@code bytes} itself if the class can't be counted
      */
     protected abstract byte[] instrumentHidden(ClassLoader loader, Class<?> lookupClass, String name, byte[] bytes);
 
-    /** Puts the methods of a class, an array the VM has just made, into an order of their own. */
+    /** Sorts an array of a class's methods that the JVM has just created. */
     protected abstract void sortMethods(Object[] methods);
 
     /**
-     * Reads all threads' counters.
+     * Takes a snapshot of all threads' counters.
      *
      * @param kind 1 before the first delivery, 2 after a delivery
      * @param delivery the delivery, from 1
@@ -21,10 +24,10 @@ public abstract class PostageHooks {
     protected abstract void mark(int kind, long delivery);
 
     /**
-     * The thread with these counters enters a delivery point.
+     * The thread enters a test or listener.
      *
      * @param method its first slot in the page of its class
-     * @param self whose method it is; null where the class that declares it tells
+     * @param self the test instance; null to use the class that declares the method
      * @param call for a suspend function, the call that begins or resumes; otherwise null
      */
     protected abstract void enters(
@@ -34,7 +37,7 @@ public abstract class PostageHooks {
     protected abstract void named(int classNumber, int method, String name);
 
     /**
-     * It leaves the innermost one.
+     * The thread leaves its innermost test or listener.
      *
      * @param thrown whether by an exception
      */
@@ -66,7 +69,7 @@ public abstract class PostageHooks {
     protected abstract long millis(Object duration);
 
     /**
-     * A {@code java.util.Date} as another clock has it.
+     * Converts a {@code java.util.Date} to another clock.
      *
      * @param date may be null
      * @param ahead milliseconds by which that clock is ahead

@@ -1,22 +1,19 @@
 package dev.postage.agent.boot;
 
-/**
- * Counts nothing but what runs below some methods, each on its thread: everywhere else a thread counts apart, as it does inside
- * of bodies that are not counted.
- */
+/** Implements the option {@code inside}: a thread is muted except while it runs one of the named methods. */
 public final class PostageInside {
-    /** Whether that is so; to be set before counting begins. */
+    /** Whether the option is in use; to be set before counting begins. */
     public static boolean on;
 
     private PostageInside() {}
 
-    /** One of the methods begins. Recursion is below the first call. */
+    /** Called on entry to one of the methods. Calls nest. */
     public static void begins() {
         PostageThread state = PostageThreads.current().primary();
         setDepth(state, state.insideDepth + 1);
     }
 
-    /** It ends, by return or by exception. */
+    /** Called when it returns or throws. */
     public static void ends() {
         PostageThread state = PostageThreads.current().primary();
         // 0 for a thread that was inside already when counting began
@@ -38,7 +35,7 @@ public final class PostageInside {
         }
     }
 
-    /** Where a thread counts that is in none of the methods. */
+    /** Returns the counters that a thread uses outside the methods. */
     static PostageThread outside(PostageThread state) {
         if (!on) {
             return state;
@@ -49,7 +46,7 @@ public final class PostageInside {
         return apart;
     }
 
-    /** The current thread's counters, its proper ones also where nothing is counted but the agent is not at work. */
+    /** Returns the current thread's primary counters, unless the agent is at work on it; then its scratch counters. */
     static PostageThread here() {
         PostageThread state = PostageThreads.current();
         return on && state.silenced ? state.owner : state;

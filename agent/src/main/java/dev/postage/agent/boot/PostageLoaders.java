@@ -3,13 +3,14 @@ package dev.postage.agent.boot;
 import jdk.internal.misc.Unsafe;
 
 /**
- * Answers for loaders of classes when the VM asks them for the counters, which woven code names: the program's loader would
- * otherwise run code for a question that is none without the agent, and may count, refuse or miss it.
+ * Answers on behalf of class loaders when the JVM resolves a boot class for instrumented code. Otherwise the program's
+ * loader would run for a lookup that only exists because of the agent. That would be counted, and the loader might
+ * refuse it.
  */
 public final class PostageLoaders {
     private static final Unsafe UNSAFE = Unsafe.getUnsafe();
     private static final long VALUE = UNSAFE.objectFieldOffset(String.class, "value");
-    /** What woven code names. */
+    /** The boot classes that instrumented code outside the bootstrap loader refers to. */
     private static final Class<?>[] COUNTERS = {
         PostageCounters.class,
         PostageAllocations.class,
@@ -47,7 +48,7 @@ public final class PostageLoaders {
     }
 
     /**
-     * The class of this name if it is one of the counters, else null. Calls nothing that is woven.
+     * Returns the boot class with this name, or null. Calls no instrumented code.
      *
      * @param name may be null
      */
@@ -64,7 +65,7 @@ public final class PostageLoaders {
         return null;
     }
 
-    /** The class itself if it is one of the counters, else null. */
+    /** Returns the class if it is one of the boot classes, or else null. */
     public static Class<?> counters(Class<?> asked) {
         for (int i = 0; i < COUNTERS.length; i++) {
             if (COUNTERS[i] == asked) {
@@ -78,7 +79,7 @@ public final class PostageLoaders {
         if (asked.length != known.length) {
             return false;
         }
-        // names of one package and like ends differ in the middle, but most of what is asked for differs at the begin
+        // most names differ in their first characters already
         for (int i = 0; i < known.length; i++) {
             if (asked[i] != known[i]) {
                 return false;

@@ -3,17 +3,14 @@ package dev.postage.agent.boot;
 import jdk.internal.misc.Unsafe;
 
 /**
- * A lock for which one waits by trying again. A monitor will not do where threads are counted: while the VM attaches a
- * thread that comes from native code, the constructor of {@code Thread} runs on that very thread, and for a thread that
- * waits for a monitor the VM writes its state into a field that is not there yet, and crashes. Nor may the carrier of a
- * virtual thread wait for something that a virtual thread holds.
+ * A spin lock; not reentrant. Monitors can't be used in the counters. A thread that attaches from native code runs its
+ * own constructor, and if it blocks on a monitor then, the JVM writes its state to a field that does not exist yet and
+ * crashes. Also, a carrier must never block on something that a virtual thread holds.
  *
- * <p>What is done with the lock held is therefore short, waits for nothing and calls nothing that is woven. Not
- * reentrant.
+ * <p>Code that holds the lock must be short, never wait, and call no instrumented code.
  *
- * <p>An exception may come between any two steps, where another thread stops this one (before JDK 20) or the stack ends. So
- * the lock is taken inside of the {@code try}, and the {@code finally} gives it back if this thread has it. It does so by
- * comparing and writing the field: for a call there may be no room on the stack, and where one returns a thread is stopped.
+ * <p>A stack overflow or, before JDK 20, {@code Thread.stop} can throw at any call. So callers acquire the lock inside
+ * their {@code try}, and release it in {@code finally} by comparing and writing {@link #holder} directly.
  */
 public final class PostageLock {
     /** For the tables of the counters. */
@@ -22,22 +19,22 @@ public final class PostageLock {
     private static final Unsafe UNSAFE = Unsafe.getUnsafe();
     private static final long HOLDER = UNSAFE.objectFieldOffset(PostageLock.class, "holder");
 
-    /** Who has the lock, or null. */
+    /** The thread that holds the lock, or null. */
     volatile Thread holder;
 
-    /** Waits until the lock is there, and takes it. */
+    /** Spins until the lock is acquired. */
     void acquire() {
         // not Thread.onSpinWait, which would count
         while (holder != null || !tryAcquire()) {}
     }
 
-    /** Takes the lock if nobody has it, and says whether. */
+    /** Acquires the lock if it is free, and returns whether it was. */
     public boolean tryAcquire() {
-        // native, and so not woven
+        // native, and so not instrumented
         return UNSAFE.compareAndSetReference(this, HOLDER, null, Thread.currentThread());
     }
 
-    /** Gives the lock back if the current thread has it. */
+    /** Releases the lock if the current thread holds it. */
     public void release() {
         if (holder == Thread.currentThread()) {
             holder = null;

@@ -2,15 +2,18 @@ package dev.postage.agent.boot;
 
 import jdk.internal.vm.annotation.DontInline;
 
-/** How many slots each class has, and room for the counters of all classes in each thread. */
+/**
+ * Allocates the {@linkplain PostageCounters pages} of counters, and keeps each thread's array of pages large enough for
+ * all classes.
+ */
 public final class PostagePages {
-    /** One class at a time gets its room. */
+    /** Guards {@link #reserve}. */
     private static final Object RESERVING = new Object();
 
-    /** Slots of each class, by class number; filled by the weaver before the class can run. */
+    /** The number of slots of each class, by class number; set before the class can run. */
     private static int[] slots = new int[1024];
 
-    /** Pages for what is counted while the agent works, of all threads: nobody reads them. */
+    /** The pages of muted threads. They are shared, because they are never read. */
     private static long[][] scratchCounts = new long[1024][];
 
     private PostagePages() {}
@@ -32,7 +35,10 @@ public final class PostagePages {
         }
     }
 
-    /** Threads that come later begin with the larger room; each that is there gets it by itself, so that none waits long. */
+    /**
+     * Enlarges the threads' arrays one at a time, so that the lock is never held for long. New threads start with the
+     * larger size.
+     */
     private static void widen(int[] larger) {
         scratchCounts = widened(scratchCounts, larger.length);
         slots = larger;
@@ -54,7 +60,7 @@ public final class PostagePages {
         }
     }
 
-    /** Gives a thread room for all classes, with the lock held; says whether it had not. */
+    /** Enlarges a thread's array of pages if necessary, and returns whether it was. The caller holds the lock. */
     static boolean fit(PostageThread state) {
         boolean narrow = state.tree == null && state.counts.length < slots.length;
         if (narrow) {
@@ -66,7 +72,7 @@ public final class PostagePages {
         return narrow;
     }
 
-    /** Gives the thread, the current one, empty counters in the place of those it has, which are returned. */
+    /** Replaces the current thread's counters with empty ones, and returns the old ones. */
     public static long[][] setAside(PostageThread state) {
         long[][] empty = new long[slots.length][];
         Thread self = Thread.currentThread();
@@ -83,7 +89,7 @@ public final class PostagePages {
         }
     }
 
-    /** Gives it those back, and adds what it has counted meanwhile. */
+    /** Restores the counters that were set aside, and adds what the thread has counted since. */
     public static void putBack(PostageThread state, long[][] before) {
         long[][] more = exchange(state, before);
         for (int i = 0; i < more.length; i++) {
@@ -96,7 +102,7 @@ public final class PostagePages {
         }
     }
 
-    /** What is to be added still: pages that were not there before are taken as they are. */
+    /** Swaps the counters back, adopting pages that are new, and returns the pages that still have to be added. */
     private static long[][] exchange(PostageThread state, long[][] before) {
         Thread self = Thread.currentThread();
         try {
@@ -140,7 +146,7 @@ public final class PostagePages {
         return state;
     }
 
-    /** The place for the agent's work on a thread. */
+    /** Creates a thread's scratch counters. */
     static PostageThread scratch(PostageThread state) {
         Thread self = Thread.currentThread();
         try {
@@ -155,7 +161,7 @@ public final class PostagePages {
         }
     }
 
-    /** Opens the page of a class that the thread, the current one, runs for the first time. */
+    /** Allocates the current thread's page for a class that it runs for the first time. */
     @DontInline
     static long[] open(PostageThread state, int classNumber) {
         long[] page = new long[slots[classNumber]];
@@ -163,7 +169,7 @@ public final class PostagePages {
         Thread self = Thread.currentThread();
         try {
             PostageLock.TABLES.acquire();
-            // with the lock, because somebody may be about to copy the pages
+            // under the lock, because another thread may be enlarging the array
             state.counts[classNumber] = page;
         } finally {
             if (PostageLock.TABLES.holder == self) {

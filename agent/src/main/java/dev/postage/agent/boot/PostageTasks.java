@@ -41,7 +41,10 @@ public final class PostageTasks {
         }
     }
 
-    /** The same for a coroutine. Its dispatcher may be this thread's event loop, so only a nested handover shows that it leaves. */
+    /**
+     * Like {@link #hands}, for a coroutine. Its dispatcher may be this thread's event loop, so it only counts as
+     * leaving if a nested handover follows.
+     */
     public static void dispatches(Object coroutine) {
         PostageThread state = inside();
         if (state != null && state.handing++ == 0) {
@@ -96,7 +99,7 @@ public final class PostageTasks {
         }
     }
 
-    /** It ends, by return or by exception. */
+    /** That method returns or throws. */
     public static void ends() {
         if (!follows) {
             return;
@@ -188,7 +191,7 @@ public final class PostageTasks {
         }
     }
 
-    /** Where the task is, or the free place where it would be. */
+    /** Returns the index of the task, or of the free entry where it belongs. */
     private static int find(Object task, int hash) {
         int place = hash & tasks.length - 1;
         while (tasks[place] != null && tasks[place] != task) {
@@ -205,7 +208,7 @@ public final class PostageTasks {
         }
     }
 
-    /** Those behind it up to the next free place may be there only because it was in their way. */
+    /** Reinserts the entries up to the next free one, since they may have been displaced by the removed task. */
     private static void remove(int place) {
         tasks[place] = null;
         number--;

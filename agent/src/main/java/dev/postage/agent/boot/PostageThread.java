@@ -1,20 +1,23 @@
 package dev.postage.agent.boot;
 
 /**
- * The counters of one thread. Only that thread writes them; marks read them from outside without locks, which is exact
- * for threads that are at rest.
+ * The counters and tracking state of one thread. Only that thread writes them. Snapshots read them without locking,
+ * which is exact as long as the thread is idle.
+ *
+ * <p>A thread has up to two instances: its primary counters, and scratch counters that absorb what it executes while it
+ * is muted.
  */
 public final class PostageThread {
     /** The thread that counts here; null only for the sentinel no thread owns. */
     public final Thread thread;
 
-    /** The thread's proper counters, when this is the place for the agent's work; else null. */
+    /** The primary counters if these are scratch counters; otherwise null. */
     public final PostageThread owner;
 
     /** Counters by class number, then by slot within the class; a null page is all zeros. There is room for every class. */
     public long[][] counts;
 
-    /** Counters by call path, where they are kept so; else null, as it is where the agent works. */
+    /** The call tree; null if the agent does not count by path, and in scratch counters. */
     public PostageTree tree;
 
     /** The thread's position in that tree; null if there is no tree. */
@@ -23,67 +26,70 @@ public final class PostageThread {
     /** Bytes that {@code ThreadMXBean} had attributed to the thread before counting began. */
     public long allocatedBefore;
 
-    /** Bytes the agent itself allocated on this thread: pages of counters, weaving, marks. */
+    /** Bytes that the agent itself allocated on this thread, for pages, instrumentation and snapshots. */
     public long agentBytes;
 
-    /** Whether the thread has ended; its counters are final and wait for being added to the sum of its name. */
+    /** Whether the thread has ended. Its counters are then final and wait in {@link PostageEndedThreads}. */
     public boolean ended;
 
-    /** What the VM says an ended thread has allocated, less the agent's own, as a counts file has it. */
+    /** The bytes that the JVM says an ended thread allocated, less the agent's own, as the counts file stores them. */
     public long endedBytes;
 
-    /** The name under which the thread is written, which it keeps when it renames itself; null before the first mark. */
+    /** The thread's name in the counts file, which stays if it renames itself; null before the first snapshot. */
     public String name;
 
     /** Whether the thread has ever entered a delivery point. */
     public boolean delivers;
 
-    /** The innermost delivery point that the thread is inside of, where their costs are told apart; else null. */
+    /** The innermost running test or listener, if they are counted separately; otherwise null. */
     public PostageExecution execution;
 
     /** How many delivery points the thread is inside of. */
     int deliveryDepth;
 
-    /** Nanoseconds of real time at which the thread last looked at the clock before its first delivery. */
+    /**
+     * The last clock value that the thread read before its first delivery, in nanoseconds. Its time never goes back
+     * from there.
+     */
     long seen;
 
-    /** Nanoseconds from the start to its date, where it starts the program and nothing has been delivered. */
+    /** How far the thread's fixed date has advanced during startup, in nanoseconds. */
     long started;
 
     /** Whether it is about to read the date for a timer, which needs time that really passes. */
     boolean asksPassing;
 
-    /** The longest its present wait may take, in nanoseconds; when it began by the clock, and when in real time. */
+    /** The timeout of the current wait, and its start in virtual and in real time; all in nanoseconds. */
     long waitLimit;
 
     long waitFrom;
     long waitSince;
 
-    /** Nanoseconds of waits that the clock has not seen, those of earlier deliveries counting less and less. */
+    /** Nanoseconds of waiting not yet added to the clock. The amount is halved at each delivery. */
     long waited;
 
-    /** Nanoseconds of waits in the present delivery and after it that have reached their limit. */
+    /** Nanoseconds spent in waits that timed out, since the current delivery began. */
     long idled;
 
-    /** How often it has looked at the clock in the present delivery. */
+    /** How often the thread has read the clock in the current delivery. */
     int looks;
 
-    /** Nanoseconds by which the clock was behind real time when that began. */
+    /** The clock's lag behind real time when the current delivery began, in nanoseconds. */
     long behind;
 
-    /** What stands for its name, and for its place among others of that name; 0 when nobody has asked. */
+    /** A number derived from the thread's name and its order among threads of that name; 0 until it is needed. */
     int nameNumber;
 
     /** How many thread-local variables it has made. */
     int locals;
 
-    /** How many of the methods below which alone is counted the thread is inside of. */
+    /** How many methods named by {@code inside} are on the stack. */
     int insideDepth;
 
-    /** How many methods that tasks consist of it is inside of, from the first on that another thread had handed over. */
+    /** How many task bodies are on the stack, counted from the outermost that another thread handed over. */
     int taskDepth;
 
-    /** How many calls it is inside of that hand over a task. */
+    /** How many calls that hand over a task are on the stack. */
     int handing;
 
     /** The task that those calls are passing to another thread, or null. */
@@ -107,26 +113,26 @@ public final class PostageThread {
     /** The state of the {@code calls} metrics, as a linked list; null until one of them needs it. */
     PostageMethodCalls methodCalls;
 
-    /** How many bodies that are not counted the thread is inside of; kept where it counts meanwhile. */
+    /** How many uncounted methods are on the stack; kept in the scratch counters. */
     int silences;
 
-    /** Whether the outermost of them has led here, and not the agent's work. */
+    /** Whether the thread is muted because of such a method, rather than because the agent is at work. */
     boolean silenced;
 
-    /** Where this thread counts while the agent works on it; itself when this is such a place. */
+    /** The thread's scratch counters, or null until they are needed. In scratch counters, this instance itself. */
     PostageThread scratch;
 
-    /** The thread that has ended after this one. */
+    /** The next entry in the queue of ended threads. */
     PostageThread next;
 
-    /** Counters of a thread. */
+    /** Creates primary counters. */
     PostageThread(Thread thread, long[][] counts) {
         this.thread = thread;
         this.owner = null;
         this.counts = counts;
     }
 
-    /** The place for the agent's work on a thread; nobody reads what is counted there. */
+    /** Creates scratch counters, which are never read. */
     PostageThread(PostageThread owner, long[][] counts) {
         this.thread = owner.thread;
         this.owner = owner;
@@ -134,12 +140,12 @@ public final class PostageThread {
         this.scratch = this;
     }
 
-    /** The thread's proper counters, be this the place for the agent's work or not. */
+    /** Returns the thread's primary counters. */
     PostageThread primary() {
         return owner == null ? this : owner;
     }
 
-    /** The thread's number. The VM's would be one of those that the program's objects get, in the order they ask. */
+    /** Uses the thread's ID, because an identity hash code would shift those of the program's objects. */
     @Override
     public int hashCode() {
         return thread == null ? 0 : (int) PostageThreadTable.idOf(thread);

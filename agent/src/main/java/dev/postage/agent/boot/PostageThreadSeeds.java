@@ -3,8 +3,9 @@ package dev.postage.agent.boot;
 import jdk.internal.misc.Unsafe;
 
 /**
- * Numbers that the JDK draws from one sequence for all threads, so that which one a thread gets would hang on which was first. Here
- * each thread has a sequence of its own, by its name; the one that starts the program goes on with the JDK's.
+ * Gives each thread its own sequence of thread-local hash codes and random seeds, derived from its name. The JDK draws
+ * them from one shared sequence, so their values would depend on which thread came first. The main thread continues the
+ * JDK's sequence.
  */
 public final class PostageThreadSeeds {
     /** The JDK's own step, which spreads numbers over tables of any size that is a power of two. */
@@ -17,7 +18,7 @@ public final class PostageThreadSeeds {
     /** Any odd number that fills 64 bits. */
     private static final long SEED = 0xbb67ae8584caa73bL;
 
-    /** More than a thread makes. */
+    /** The length of each thread's range of hash codes; more than it will create thread-locals. */
     private static final int SEQUENCE = 1 << 12;
 
     private static final long HASH = UNSAFE.objectFieldOffset(ThreadLocal.class, "threadLocalHashCode");
@@ -26,7 +27,7 @@ public final class PostageThreadSeeds {
     private static final int PRIME = 1_000_003;
     private static final int ORDERS = 1 << 12;
 
-    /** How many threads have names that lead to a place. */
+    /** How many threads there have been for each hash of a name. */
     private static int[] orders = new int[ORDERS];
 
     /** Whether every JVM draws different random numbers; to be set before the program starts. */
@@ -43,7 +44,7 @@ public final class PostageThreadSeeds {
         main = Thread.currentThread();
     }
 
-    /** The hash code for the thread-local variable that the current thread makes: where it is found, and past how many others. */
+    /** Returns the hash code for a new {@code ThreadLocal}, which decides how many probes a lookup takes. */
     public static int hashCode(int given) {
         PostageThread state = PostageThreads.current().primary();
         if (main == null) {
@@ -53,13 +54,13 @@ public final class PostageThreadSeeds {
         return first + STEP * (sequence + state.locals++);
     }
 
-    /** Where the random numbers of the current thread begin. */
+    /** Returns the current thread's {@code ThreadLocalRandom} seed. */
     public static long seed(long given) {
         PostageThread state = PostageThreads.current().primary();
         return state.thread == main || main == null || freshSeeds ? given : numberOf(state) * SEED;
     }
 
-    /** By which it finds its place among others that do the same; never 0. */
+    /** Returns the current thread's probe, which selects its cell in striped data structures; never 0. */
     public static int probe(int given) {
         PostageThread state = PostageThreads.current().primary();
         return state.thread == main || main == null ? given : numberOf(state) * STEP | 1;
@@ -74,7 +75,7 @@ public final class PostageThreadSeeds {
         return state.nameNumber;
     }
 
-    /** Which thread it is of those that share this place, from 1. */
+    /** Numbers the threads whose names have this hash, from 1. */
     private static int next(int place) {
         Thread self = Thread.currentThread();
         try {
@@ -87,7 +88,7 @@ public final class PostageThreadSeeds {
         }
     }
 
-    /** A number that follows from the thread's name. No method of {@code String} is called: the program would be charged for it. */
+    /** Hashes the thread's name without calling {@code String}, for which the program would be charged. */
     private static int numberOf(Thread thread) {
         Object name = UNSAFE.getReference(thread, NAME);
         int number = 1;

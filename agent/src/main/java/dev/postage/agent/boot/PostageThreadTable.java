@@ -3,8 +3,8 @@ package dev.postage.agent.boot;
 import jdk.internal.misc.Unsafe;
 
 /**
- * The counters of each thread, by the number of the thread, and those of threads that have no number yet. Threads that
- * start one after the other share a chunk, which goes when the last of them has ended.
+ * Maps thread IDs to each thread's active counters, which are its scratch counters while it is muted. Consecutive IDs
+ * share a chunk, which is freed when all its threads have ended.
  */
 final class PostageThreadTable {
     private static final Unsafe UNSAFE = Unsafe.getUnsafe();
@@ -16,21 +16,24 @@ final class PostageThreadTable {
     /** How many threads are in each chunk. */
     private static int[] used = new int[16];
 
-    /** An empty chunk for the next one that is wanted: where each thread ends before the next starts, one is as good as many. */
+    /** A spare chunk, so that a series of short-lived threads does not allocate one each. */
     private static PostageThread[] spare = new PostageThread[CHUNK];
 
     private PostageThreadTable() {}
 
-    /** The counters of a thread, or the place for the agent's work on it; null when there are none, or none by number. */
+    /** Returns a thread's active counters without locking; null if there are none under its ID. */
     static PostageThread find(Thread thread) {
         long id = idOf(thread);
         PostageThread[] chunk = chunk(id);
         PostageThread state = chunk == null ? null : chunk[index(id)];
-        // without the lock the chunk may serve other threads by now
+        // without the lock, the chunk may have been reused for other threads
         return state != null && state.thread == thread ? state : null;
     }
 
-    /** The same, also where the thread had no number before; its counters get to their place then. */
+    /**
+     * Returns the counters that a thread got before it had an ID, or null. Moves them to the table if it has one by
+     * now.
+     */
     static PostageThread findWithoutId(Thread thread) {
         Thread self = Thread.currentThread();
         try {
@@ -47,7 +50,7 @@ final class PostageThreadTable {
         }
     }
 
-    /** Puts the counters to the place of their thread, or the place for the agent's work on it in their stead. */
+    /** Makes these the active counters of their thread. */
     static void place(PostageThread state) {
         long id = idOf(state.thread);
         PostageThread[] chunk = chunk(id);
@@ -146,10 +149,10 @@ final class PostageThreadTable {
     }
 
     /**
-     * Copies the counters of all threads, as many as fit; with the lock held.
+     * Copies the primary counters of all threads, as far as they fit. The caller holds the lock.
      *
-     * @param withEnded whether those are meant too that have ended and are not forgotten yet
-     * @return how many there are
+     * @param withEnded whether to include threads that have ended but are still in the table
+     * @return the number of threads, which may exceed the array's length
      */
     static int copy(PostageThread[] into, boolean withEnded) {
         int number = 0;
@@ -164,7 +167,7 @@ final class PostageThreadTable {
         return PostageAttachingThreads.copy(into, number);
     }
 
-    /** Appends the counters to the first ones of the array. */
+    /** Stores the primary counters at an index if it is within the array, and returns the next index. */
     static int append(PostageThread state, PostageThread[] to, int number) {
         if (number < to.length) {
             to[number] = state.primary();

@@ -2,7 +2,10 @@ package dev.postage.agent.boot;
 
 import jdk.internal.vm.annotation.DontInline;
 
-/** The counters of all threads: the one that counted last at once, the others by a table. */
+/**
+ * Finds the current thread's counters, and mutes or unmutes it. The most recently used counters are cached in a static
+ * field; the others are looked up in {@link PostageThreadTable}.
+ */
 public final class PostageThreads {
     private static final PostageThread NOBODY = new PostageThread((Thread) null, new long[0][]);
 
@@ -16,14 +19,14 @@ public final class PostageThreads {
 
     private PostageThreads() {}
 
-    /** Makes the agent known; it is asked for hidden classes from here on. */
+    /** Installs the callbacks. Hidden classes are instrumented from now on. */
     public static void use(PostageHooks agent) {
         hooks = agent;
     }
 
     /**
-     * Does once what takes the lock of the tables, to be called before counting begins. The VM links an instruction when it is
-     * first run, and may stop a thread there: also where it is about to give the lock back.
+     * Runs the code that holds {@link PostageLock#TABLES} once before counting begins. The JVM links each instruction
+     * when it first runs, and may stop a thread there, even just before it would release the lock.
      */
     public static void warmUp() {
         PostageThread own = current();
@@ -61,9 +64,10 @@ public final class PostageThreads {
     }
 
     /**
-     * Counts what the current thread does from here on apart, until {@link #unmute}: it is the agent's work.
+     * Switches the current thread to its scratch counters until {@link #unmute}. What it allocates meanwhile is
+     * recorded as the agent's overhead.
      *
-     * @return what {@code unmute} wants
+     * @return the value to pass to {@code unmute}
      */
     public static PostageThread mute() {
         PostageThread state = current();
@@ -75,8 +79,8 @@ public final class PostageThreads {
     }
 
     /**
-     * Counts what the current thread does from here on apart, until {@link #endSilence}: it is inside of a body that is not
-     * counted. Calls nest. Lighter than {@link #mute}: what is allocated meanwhile is not told apart.
+     * Switches the current thread to its scratch counters until {@link #endSilence}, for a method that is not counted.
+     * Calls nest. It is cheaper than {@link #mute}, because it does not measure allocations.
      */
     static void silence() {
         PostageThread state = current();
@@ -89,7 +93,7 @@ public final class PostageThreads {
         state.silences++;
     }
 
-    /** Ends what {@link #silence} began; nothing when that was before counting began. */
+    /** Undoes one {@link #silence}. Does nothing if that was called before counting began. */
     static void endSilence() {
         PostageThread state = current();
         if (state.silences > 0 && --state.silences == 0 && state.silenced) {
@@ -98,7 +102,7 @@ public final class PostageThreads {
         }
     }
 
-    /** Ends what {@link #mute} began; calls may nest. */
+    /** Undoes one {@link #mute}. Calls nest. */
     public static void unmute(PostageThread state) {
         if (hooks != null && state.scratch != state) {
             state.agentBytes += hooks.allocated();
@@ -125,12 +129,15 @@ public final class PostageThreads {
         return state == null ? null : state.primary();
     }
 
-    /** Every thread that has counted and is in no sum of ended threads yet, each once; for who has {@link PostageEndedThreads#SUM}. */
+    /**
+     * Returns each thread that has not been added to the totals of ended threads. The caller holds
+     * {@link PostageEndedThreads#SUM}.
+     */
     public static PostageThread[] all() {
         return all(false);
     }
 
-    /** @param table every thread in the table, also those that have ended; else every one that is in no sum yet */
+    /** @param table true for all threads in the table, even ended ones; false for all that are not in the totals yet */
     static PostageThread[] all(boolean table) {
         PostageThread[] found = new PostageThread[64];
         int number = copy(found, table);

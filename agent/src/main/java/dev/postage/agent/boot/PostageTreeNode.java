@@ -1,8 +1,8 @@
 package dev.postage.agent.boot;
 
-/** A call path of one thread: a method, and the path by which it was called. */
+/** A node of a {@link PostageTree}, which stands for a method on one call path. */
 public final class PostageTreeNode {
-    /** The path without its last method; null for the one that every thread begins with. */
+    /** The parent; null for the root. */
     public final PostageTreeNode caller;
 
     /** The number of the last method's class, or {@link PostageTree#LIMIT_REACHED}. */
@@ -11,16 +11,16 @@ public final class PostageTreeNode {
     /** The first slot of the last method in the page of its class. */
     public final int method;
 
-    /** What was counted on this path alone, a long for each slot of the method; before them the number of the path. */
+    /** The node's index in its tree, followed by the method's slots. They don't include callees. */
     public final long[] counts;
 
     /** How many methods the path has. */
     final int depth;
 
-    /** The next path with the same caller; they form a ring. */
+    /** The next sibling. Siblings form a ring. */
     PostageTreeNode next;
 
-    /** The path that went on from this one last. */
+    /** The child that was entered most recently. */
     PostageTreeNode recent;
 
     PostageTreeNode(PostageTreeNode caller, int classNumber, int method, long[] counts) {

@@ -2,18 +2,18 @@ package dev.postage.agent.boot;
 
 import java.lang.ref.WeakReference;
 
-/** A class of which native code has made objects. Immutable. */
+/** A class whose instances native code has allocated, as an entry of {@link PostageTypes}. Immutable. */
 final class PostageType {
     /** The class, for as long as the program keeps it. */
     final WeakReference<Class<?>> type;
 
-    /** By where the VM keeps the class. */
+    /** A hash of the class pointer in its instances' headers. */
     final int hash;
 
     /** The number under which its objects are counted. */
     final int number;
 
-    /** What an instance has; 0 for arrays. */
+    /** The size of an instance in bytes; 0 for arrays. */
     final long bytes;
 
     PostageType(WeakReference<Class<?>> type, int hash, int number, long bytes) {

@@ -4,9 +4,9 @@ import java.lang.ref.WeakReference;
 import jdk.internal.misc.Unsafe;
 
 /**
- * Counts objects whose class only the run knows, by class. Each class has a number as woven classes have, and under it each
- * thread a page of two slots: objects and bytes. Classes are found by where the VM keeps them, which every object says: their
- * identity hash codes would be missing from those that the program's objects get.
+ * Counts objects by type if the type is only known at run time. Each such type gets a class number, and a page with two
+ * slots for objects and bytes. Types are looked up by the class pointer in the object's header, because an identity
+ * hash code would shift those of the program's objects.
  */
 public final class PostageTypes {
     private static final Unsafe UNSAFE = Unsafe.getUnsafe();
@@ -22,7 +22,7 @@ public final class PostageTypes {
 
     private PostageTypes() {}
 
-    /** Counts the object for its class and says how many bytes it has. */
+    /** Counts the object for its type, and returns its size in bytes. */
     static long count(Object made) {
         PostageType type = of(made);
         long bytes = type.bytesOf(made);
@@ -40,7 +40,10 @@ public final class PostageTypes {
         return known == null ? add(type, hash, made) : known;
     }
 
-    /** An array's first element tells how long headers are: the class is behind 8 bytes, or in the upper 22 bits of them. */
+    /**
+     * Hashes the class pointer, which is at offset 8, or in the top 22 bits of a compact header. The array base shows
+     * which.
+     */
     static int hash(Object made) {
         boolean compact = PostageLayout.arrayBase[8] < 16;
         int place = compact ? UNSAFE.getInt(made, 4L) >>> 10 : UNSAFE.getInt(made, 8L);
@@ -51,7 +54,7 @@ public final class PostageTypes {
     private static PostageType find(Class<?> type, int hash) {
         PostageType[] all = table;
         for (int i = hash & all.length - 1; all[i] != null; i = i + 1 & all.length - 1) {
-            // the place of a class that is gone may be another's
+            // the address of an unloaded class may have been reused
             if (all[i].hash == hash && is(all[i], type)) {
                 return all[i];
             }
@@ -105,7 +108,10 @@ public final class PostageTypes {
         }
     }
 
-    /** A larger table without classes that are gone. Made without the lock: reading a reference may run counted code. */
+    /**
+     * Returns a larger table without unloaded classes. Runs without the lock, because {@code Reference.get} may be
+     * instrumented.
+     */
     private static PostageType[] living(PostageType[] all) {
         PostageType[] larger = new PostageType[all.length * 2];
         for (int i = 0; i < all.length; i++) {

@@ -1,10 +1,12 @@
 package dev.postage.agent.boot;
 
 /**
- * Tells the {@linkplain PostageClock clock} how long threads with deliveries wait. A wait that reaches its limit lets the clock
- * go on by just that limit. One that ends before goes by unseen, because its length is chance, unless several together are longer
- * than {@link #SEEN}: then they are added as they were. After a wait of {@link #IDLE}, or of several that reach their limits and are as long together, as a consumer polls
- * that has no message, there is no work that time could follow.
+ * Advances the {@linkplain PostageClock virtual clock} when a thread with deliveries waits. A wait that times out
+ * advances it by exactly the timeout. A wait that ends early has a random length and is ignored, until such waits add
+ * up to {@link #SEEN}; then their real length is added.
+ *
+ * <p>The thread counts as idle after one wait of {@link #IDLE}, or after timeouts that add up to that, as when a
+ * consumer polls an empty queue. The clock then catches up with real time.
  */
 public final class PostageWaits {
     private static final long SEEN = 10 * PostageClock.MILLISECOND;
@@ -13,7 +15,7 @@ public final class PostageWaits {
 
     private PostageWaits() {}
 
-    /** The current thread is about to wait for so many nanoseconds at most; 0 or less where nothing but an event ends it. */
+    /** Called before a wait, with its timeout in nanoseconds; 0 or less if there is none. */
     public static void begins(long nanoseconds) {
         PostageThread state = PostageThreads.current().primary();
         if (state.delivers || PostageDate.starts()) {
@@ -23,12 +25,12 @@ public final class PostageWaits {
         }
     }
 
-    /** The same in milliseconds. */
+    /** Like {@link #begins}, with the timeout in milliseconds. */
     public static void beginsMillis(long milliseconds) {
         begins((milliseconds < LONGEST ? milliseconds : LONGEST) * PostageClock.MILLISECOND);
     }
 
-    /** The same until a time of the machine's clock, in milliseconds. */
+    /** Like {@link #begins}, with a deadline in milliseconds on the machine's clock. */
     public static void beginsUntil(long time) {
         beginsMillis(time - System.currentTimeMillis());
     }
@@ -82,7 +84,7 @@ public final class PostageWaits {
         }
     }
 
-    /** The limit a little longer: the JDK takes off what has passed since it was asked, which is chance. */
+    /** Rounds a timeout up, because the JDK has subtracted the varying time that passed since it was requested. */
     private static long rounded(long limit) {
         long step = PostageClock.MILLISECOND;
         while (limit < 10 * step && step > 1) {
@@ -91,17 +93,17 @@ public final class PostageWaits {
         return (limit + step - 1) / step * step;
     }
 
-    /** The time of the machine's clock, in milliseconds, at which it is this time by the program's. */
+    /** Converts a time in milliseconds from the program's clock to the machine's. */
     public static long realMillis(long time) {
         return PostageDate.isReal() ? time : later(time, System.currentTimeMillis() - PostageDate.currentTimeMillis());
     }
 
-    /** The same {@code java.util.Date} by the machine's clock. */
+    /** Converts a {@code java.util.Date} from the program's clock to the machine's. */
     public static Object realDate(Object date) {
         return PostageDate.isReal() ? date : dateBy(date, System.currentTimeMillis() - PostageDate.currentTimeMillis());
     }
 
-    /** The same {@code java.util.Date} by the clock of timers. */
+    /** Converts a {@code java.util.Date} from the program's clock to that of timers. */
     public static Object passingDate(Object date) {
         return PostageDate.isReal()
                 ? date
@@ -117,7 +119,7 @@ public final class PostageWaits {
         }
     }
 
-    /** The sum, or the last there is: who waits for ever names the end of time. */
+    /** Adds an offset to a time, saturating at {@code Long.MAX_VALUE}, which programs use to wait forever. */
     public static long later(long time, long ahead) {
         return ahead > 0 && time > Long.MAX_VALUE - ahead ? Long.MAX_VALUE : time + ahead;
     }

@@ -1,10 +1,12 @@
 /**
- * What instrumented code calls: per-thread counters and the delivery marks. In the shaded agent these classes live in
- * {@code java.lang}, which every class of every loader and module can reach.
+ * The runtime that instrumented code calls: per-thread counters, delivery tracking and the virtual clock. The build
+ * relocates these classes to {@code java.lang}, where every class loader and module can see them, which is why all
+ * their names start with {@code Postage}.
  *
- * <p>Everything here runs between two instructions of the measured program, so it is poor on purpose: static methods and
- * arrays, no lambda, no string concatenation, no collection, no logging, no call into instrumented code.
+ * <p>This code runs between the instructions of the measured program, so it is deliberately primitive: static methods
+ * and arrays, without lambdas, string concatenation, collections or logging. It calls instrumented code only while
+ * counting is {@linkplain dev.postage.agent.boot.PostageThreads#mute muted}.
  *
- * <p>May import: {@code java.lang}, weak references, the JDK's {@code Unsafe} and its inlining annotations.
+ * <p>May import: {@code java.lang}, weak references, and the JDK's {@code Unsafe} and inlining annotations.
  */
 package dev.postage.agent.boot;

@@ -1,14 +1,14 @@
 package dev.postage.agent.cache;
 
 /**
- * What writer and reader of the file agree on. It lives as long as one measurement and is read by the agent that wrote
- * it, so that there is one version and no other reader.
+ * The layout of a cache file. Only the build of the agent that wrote a file reads it, so the format has no version.
  *
- * <p>{@code long} magic and the owner's text; the classes one after the other: length and bytes of the woven class,
- * offset of its number, slots, counted methods, the methods left for their size, what it counts; then the index, a
- * {@code long} key and an {@code int} offset each; the number of classes as {@code int}; last the CRC-32 of all before
- * it, because a class that lost a bit would still be defined, or count for another. A text is an {@code int}
- * length, the bytes it has in memory, and a byte that tells whether a character is one of them or two.
+ * <p>The file starts with a {@code long} magic number and the cache key as a string. Each class follows with its length
+ * and bytes, the offset of its class number, its numbers of slots and counted methods, its oversized methods, and its
+ * sites. Then comes the index, with a {@code long} key and an {@code int} offset per class, and the number of classes.
+ * A CRC-32 ends the file, because a class with a flipped bit might still load and count wrongly.
+ *
+ * <p>A string is an {@code int} length, the bytes as they are in memory, and the string's coder byte.
  */
 final class CacheFormat {
     static final long MAGIC = 0x504f535441474558L;

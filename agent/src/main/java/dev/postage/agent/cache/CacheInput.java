@@ -4,8 +4,8 @@ import java.io.IOException;
 import java.util.Arrays;
 
 /**
- * Reads from one place of the file on. Each reader has its own, so that several threads can read. From an array: a buffer of
- * the JDK is woven, and counts while it is read from.
+ * Reads values from a cache file that is in memory. Each lookup has its own instance, so threads share no position.
+ * {@code ByteBuffer} is avoided because it is instrumented, and so slow.
  */
 final class CacheInput {
     private final byte[] file;
@@ -42,7 +42,7 @@ final class CacheInput {
         return StringBytes.text(bytes, file[position++]);
     }
 
-    /** Bytes behind their length. */
+    /** Reads a length and that many bytes. */
     byte[] bytes() throws IOException {
         int length = number();
         require(length);

@@ -3,8 +3,8 @@ package dev.postage.agent.cache;
 import dev.postage.agent.instrument.InstrumentedClass;
 import java.util.Optional;
 
-/** Woven classes for who has the key already, which takes a pass over the whole class file. */
+/** A cache that can be searched by a precomputed {@link ClassKey}, which saves hashing the class file twice. */
 interface CacheLookup {
-    /** The woven form of the class with this {@link ClassKey}, which the caller owns. */
+    /** Returns the instrumented class with this key. The caller may modify its bytes. */
     Optional<InstrumentedClass> find(long key);
 }

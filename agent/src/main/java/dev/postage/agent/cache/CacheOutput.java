@@ -11,7 +11,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.zip.CRC32;
 
-/** Writes classes one after the other, through a buffer of its own: streams of the JDK are woven at this time. */
+/** Writes a cache file. It does its own buffering, because the JDK's streams are instrumented, and so slow. */
 final class CacheOutput {
     private static final int BUFFER = 1 << 16;
 
@@ -61,7 +61,7 @@ final class CacheOutput {
         }
     }
 
-    /** Writes the checksum of everything so far, and all of it out. */
+    /** Appends the checksum of everything written so far, and flushes. */
     void checksum() throws IOException {
         flush();
         number((int) checksum.getValue());
@@ -75,7 +75,7 @@ final class CacheOutput {
         filled = 0;
     }
 
-    /** Writes a class; what is in the buffer goes out when there is much of it. */
+    /** Writes a class, and flushes if the buffer is full. */
     void instrumentedClass(InstrumentedClass instrumented) throws IOException {
         bytes(instrumented.classFile());
         number(instrumented.numberOffset());

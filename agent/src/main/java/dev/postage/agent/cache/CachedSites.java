@@ -10,7 +10,10 @@ import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What a kept class counts, read when the names are needed: at the end. */
+/**
+ * The counting sites of a cached class. They are decoded on demand, since their names are usually not needed until
+ * exit.
+ */
 final class CachedSites implements SiteSource {
     private final byte[] file;
     private final int offset;
@@ -31,7 +34,7 @@ final class CachedSites implements SiteSource {
             String className = in.text();
             return new ClassSites(className, slots, methodSites(in), allocationSites(in), metricSites(in));
         } catch (IOException e) {
-            throw new UncheckedIOException("kept sites at byte " + offset, e);
+            throw new UncheckedIOException("the class cache is damaged at byte " + offset, e);
         }
     }
 

@@ -1,10 +1,11 @@
 package dev.postage.agent.cache;
 
 /**
- * Tells class files apart by a 64-bit FNV-1a hash, in which the order of the methods does not count: the VM hands out
- * the methods of a class that was there before the agent in the order of addresses, which is another one in each JVM.
+ * Computes the cache key of a class file: a 64-bit FNV-1a hash that ignores the order of methods. When the JVM
+ * retransforms a class, it lists the methods in address order, which differs between runs.
  *
- * <p>Plain arithmetic: what premain makes the JDK initialise, the measured program no longer pays for.
+ * <p>{@code MessageDigest} is avoided, because the measured program would not pay for JDK classes that the agent has
+ * initialized.
  */
 final class ClassKey {
     private static final long BASIS = 0xcbf29ce484222325L;
@@ -66,7 +67,7 @@ final class ClassKey {
         }
     }
 
-    /** What is no class file ends here: all the rest is hashed in one piece then. */
+    /** Stops at the end of a malformed file. */
     private void skip(int bytes) {
         position = bytes < 0 || bytes > file.length - position ? file.length : position + bytes;
     }

@@ -10,13 +10,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.zip.CRC32;
 
-/** The classes of a file, each read when it is asked for. Immutable. */
+/** A read-only cache, loaded from a file. Each class is decoded when it is looked up. Immutable. */
 final class FileClassCache implements InstrumentedClassCache, CacheLookup {
     private static final int PIECE = 1 << 13;
     private static final long LARGEST = 1L << 30;
 
     private final byte[] file;
-    /** An open hash table at most half full; offset 0 marks a free place. */
+    /** A hash table with linear probing, at most half full. Offset 0 marks a free entry. */
     private final long[] keys;
 
     private final int[] offsets;
@@ -35,7 +35,7 @@ final class FileClassCache implements InstrumentedClassCache, CacheLookup {
         }
     }
 
-    /** In small pieces, for which the JDK needs no second buffer of the whole size. */
+    /** Reads in small pieces, so that the JDK does not allocate a second buffer of the file's size. */
     private static int readInPieces(FileInputStream in, byte[] file) throws IOException {
         int length = 0;
         while (length < file.length) {
@@ -51,12 +51,12 @@ final class FileClassCache implements InstrumentedClassCache, CacheLookup {
     private static FileClassCache read(byte[] file, String cacheKey) throws IOException {
         CacheInput head = new CacheInput(file, 0);
         if (head.key() != CacheFormat.MAGIC) {
-            throw new IOException("it holds no woven classes");
+            throw new IOException("it is not a class cache");
         }
         int last = checked(file) - Integer.BYTES;
         String found = head.text();
         if (!found.equals(cacheKey)) {
-            throw new IOException("its classes were woven for '" + found + "', expected '" + cacheKey + "'");
+            throw new IOException("it was created for '" + found + "', not for '" + cacheKey + "'");
         }
         int number = new CacheInput(file, Math.max(0, last)).number();
         long index = last - (long) number * CacheFormat.INDEX_ENTRY;
@@ -66,7 +66,9 @@ final class FileClassCache implements InstrumentedClassCache, CacheLookup {
         return indexed(file, number, (int) index);
     }
 
-    /** Where the checksum begins, which is right. The VM has used CRC-32 by now: it has opened the agent's jar. */
+    /**
+     * Verifies the checksum and returns its offset. CRC-32 is safe to use: the JVM needed it to open the agent's jar.
+     */
     private static int checked(byte[] file) throws IOException {
         int end = Math.max(0, file.length - CacheFormat.CHECKSUM);
         CRC32 checksum = new CRC32();
@@ -74,8 +76,8 @@ final class FileClassCache implements InstrumentedClassCache, CacheLookup {
         int expected = (int) checksum.getValue();
         int found = new CacheInput(file, end).number();
         if (found != expected) {
-            throw new IOException("it is damaged: checksum " + Integer.toHexString(found) + " found, "
-                    + Integer.toHexString(expected) + " expected");
+            throw new IOException("it is damaged: its checksum is " + Integer.toHexString(found) + " instead of "
+                    + Integer.toHexString(expected));
         }
         return end;
     }
@@ -87,7 +89,8 @@ final class FileClassCache implements InstrumentedClassCache, CacheLookup {
             long key = in.key();
             int offset = in.number();
             if (offset <= 0 || offset >= index) {
-                throw new IOException("it is damaged: a class is said to begin at " + offset + " of " + index);
+                throw new IOException("it is damaged: a class starts at offset " + offset + ", outside the first "
+                        + index + " bytes");
             }
             int place = cache.place(key);
             cache.keys[place] = key;
@@ -96,7 +99,7 @@ final class FileClassCache implements InstrumentedClassCache, CacheLookup {
         return cache;
     }
 
-    /** Where the key is, or the free place where it belongs. */
+    /** Returns the index of the key, or of the free entry where it belongs. */
     private int place(long key) {
         int mask = keys.length - 1;
         int place = (int) (key ^ (key >>> 32)) & mask;

@@ -6,12 +6,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/** Where woven classes come from besides the weaver. Safe for use by several threads. */
+/** A cache of instrumented classes, keyed by their original class files. Thread-safe. */
 public interface InstrumentedClassCache {
-    /** Follows the name of a file that is still to be written; in the one of that name is what earlier JVMs have woven. */
+    /**
+     * A file with this suffix, next to a cache that does not exist yet, holds classes from earlier JVMs to start from.
+     */
     String EARLIER = ".earlier";
 
-    /** Keeps nothing and has nothing. */
+    /** A cache that is always empty. */
     InstrumentedClassCache NONE = new InstrumentedClassCache() {
         @Override
         public Optional<InstrumentedClass> find(byte[] classFile) {
@@ -20,46 +22,47 @@ public interface InstrumentedClassCache {
 
         @Override
         public void put(byte[] classFile, InstrumentedClass instrumented) {
-            // nothing is kept
+            // nothing is stored
         }
 
         @Override
         public void save() {
-            // nothing is kept
+            // nothing to save
         }
     };
 
     /**
-     * What the file holds; or, when there is no such file, a record of everything that is woven from now on, to be
-     * saved there. Such a record takes what it can from the {@linkplain #EARLIER earlier} file, if that can be used.
+     * Opens the file read-only if it exists. Otherwise returns a cache that records classes and {@linkplain #save
+     * saves} them to that file, reusing those in the {@linkplain #EARLIER earlier} file if possible.
      *
-     * @param cacheKey what besides a class file decides how it is woven; must be what the file was saved with
-     * @throws IOException when the file cannot be read, or is another owner's or no complete one
+     * @param cacheKey describes the options that affect instrumentation; must equal the key that the file was saved
+     *     with
+     * @throws IOException if the file is unreadable, damaged or has another key
      */
     static InstrumentedClassCache at(Path file, String cacheKey) throws IOException {
         return Files.exists(file) ? FileClassCache.read(file, cacheKey) : new RecordingClassCache(file, cacheKey);
     }
 
     /**
-     * These, and behind them the classes of the JDK that a file holds, which stays as it is.
+     * Returns a cache that looks in a read-only file of JDK classes first, and then in this one.
      *
-     * @param cacheKey as above
-     * @throws IOException when there is no such file, or it cannot be used
+     * @param cacheKey must equal the key that the file was saved with
+     * @throws IOException if the file is missing, unreadable, damaged or has another key
      */
     default InstrumentedClassCache withJdkCache(Path jdk, String cacheKey) throws IOException {
         return new LayeredClassCache(this, FileClassCache.read(jdk, cacheKey));
     }
 
-    /** The woven form of the class, which the caller owns. */
+    /** Returns the instrumented version of a class file. The caller may modify its bytes. */
     Optional<InstrumentedClass> find(byte[] classFile);
 
-    /** The class has been woven. */
+    /** Offers a newly instrumented class to the cache. */
     void put(byte[] classFile, InstrumentedClass instrumented);
 
     /**
-     * Saves what has been recorded: the file is then complete, or not there.
+     * Saves the recorded classes atomically.
      *
-     * @throws IOException when it cannot be written
+     * @throws IOException if the file can't be written
      */
     void save() throws IOException;
 }

@@ -4,7 +4,7 @@ import dev.postage.agent.instrument.InstrumentedClass;
 import java.io.IOException;
 import java.util.Optional;
 
-/** The classes of one program, and behind them those of the JDK, which were woven beforehand and are the same for all. */
+/** Combines a program's own cache with the read-only cache of JDK classes that all programs share. */
 final class LayeredClassCache implements InstrumentedClassCache {
     private final InstrumentedClassCache program;
     private final FileClassCache jdk;

@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Remembers what was woven and writes it down at the end. What an earlier JVM has woven is taken from there and written down
- * again, so that the file holds what this program has loaded and nothing else.
+ * Collects instrumented classes and writes them to a file at exit. Classes that it takes from an earlier cache are
+ * written again, so the new file holds exactly what this program loaded.
  */
 final class RecordingClassCache implements InstrumentedClassCache, CacheLookup {
     private final Path file;
@@ -26,7 +26,7 @@ final class RecordingClassCache implements InstrumentedClassCache, CacheLookup {
         this.earlier = earlier(file.resolveSibling(file.getFileName() + InstrumentedClassCache.EARLIER), cacheKey);
     }
 
-    /** None costs time only: whoever puts the file there has seen that it is whole. */
+    /** An unusable file is ignored silently: that only costs time, and whoever put it there has already checked it. */
     private static Optional<FileClassCache> earlier(Path file, String cacheKey) {
         if (!Files.exists(file)) {
             return Optional.empty();
@@ -73,7 +73,7 @@ final class RecordingClassCache implements InstrumentedClassCache, CacheLookup {
         Path part = file.resolveSibling(file.getFileName() + ".part");
         try {
             try (FileOutputStream out = new FileOutputStream(part.toFile())) {
-                // a copy: writing loads classes, which are woven
+                // a copy, because writing loads classes and so adds to the list
                 write(recorded(), new CacheOutput(out));
             }
             Files.move(part, file, StandardCopyOption.ATOMIC_MOVE);

@@ -4,9 +4,13 @@ import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import jdk.internal.misc.Unsafe;
 
-/** The bytes of texts as they are in memory: to encode a text takes many instructions of woven classes. */
+/**
+ * Converts between strings and their internal bytes, which is much faster than running an instrumented charset encoder.
+ */
 final class StringBytes {
-    /** What {@code String.coder} is for one byte a character; 1 is for two, in the order of this machine. */
+    /**
+     * The value of {@code String.coder} for one byte per character. The other value means UTF-16 in native byte order.
+     */
     private static final byte LATIN1 = 0;
 
     private static final Unsafe UNSAFE = Unsafe.getUnsafe();
@@ -15,7 +19,7 @@ final class StringBytes {
 
     private StringBytes() {}
 
-    /** Not to be changed. */
+    /** Returns the string's own array, which must not be modified. */
     static byte[] bytes(String text) {
         return (byte[]) UNSAFE.getReference(text, VALUE);
     }

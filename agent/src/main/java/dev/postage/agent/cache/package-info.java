@@ -1,6 +1,6 @@
 /**
- * Woven classes kept in a file, so that later JVMs of the same measurement need not weave them again.
+ * A file cache of instrumented classes, which saves later JVMs from instrumenting them again.
  *
- * <p>May import: {@code sites}, {@code weave}, the JDK, and its internal {@code Unsafe}.
+ * <p>May import: {@code instrument}, {@code sites}, and the JDK with its internal {@code Unsafe}.
  */
 package dev.postage.agent.cache;

@@ -23,7 +23,7 @@ public final class CoverageLog {
         for (String method : tooLarge) {
             failed.put(
                     name + "#" + method,
-                    "woven it would exceed the 65535 bytes, locals or stack slots a method may have");
+                    "instrumenting it would exceed the limit of 65535 bytes, locals or stack slots per method");
         }
     }
 

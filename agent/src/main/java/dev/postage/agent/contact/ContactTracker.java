@@ -6,7 +6,7 @@ import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
 
-/** Decides which {@linkplain int events} are contacts with the outside world, and logs them. Thread-safe. */
+/** Decides which {@linkplain ContactEvent events} are contacts with the outside world, and logs them. Thread-safe. */
 public final class ContactTracker {
     /** The date of a JVM, as far as contacts affect it. */
     public interface Calendar {

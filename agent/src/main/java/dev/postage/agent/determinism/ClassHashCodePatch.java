@@ -6,15 +6,15 @@ import net.bytebuddy.jar.asm.MethodVisitor;
 import net.bytebuddy.jar.asm.Opcodes;
 
 /**
- * Gives {@code java.lang.Class} a {@code hashCode} that follows from the name. Maps with classes for keys, such as those
- * of method types, then look the same in every JVM, whatever else has asked for identity hash codes before. The method
- * is not woven: like the native one in its place it takes no instruction.
+ * Adds a {@code hashCode} to {@code java.lang.Class} that is derived from the class's name. Maps keyed by class then
+ * have the same layout in every JVM, however many identity hash codes were used before. Like the native method that it
+ * overrides, it is not counted.
  */
 final class ClassHashCodePatch extends ClassVisitor {
     static final String FINGERPRINT_NAME = "class-hash";
     static final String CLASS = "java/lang/Class";
 
-    /** Computes it; put beside the class. */
+    /** The class that computes the hash code, which is added to the patch too. */
     static final String HELPER = "java/lang/PostageHash";
 
     private static final String FIELD = "postageHash";
@@ -24,7 +24,7 @@ final class ClassHashCodePatch extends ClassVisitor {
         super(Opcodes.ASM9, next);
     }
 
-    /** Whether this JVM has started with it. */
+    /** Whether this JVM was started with the patch. */
     static boolean present() {
         try {
             Class.forName(HELPER.replace('/', '.'), false, null);

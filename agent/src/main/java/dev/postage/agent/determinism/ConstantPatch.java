@@ -3,12 +3,12 @@ package dev.postage.agent.determinism;
 import java.util.List;
 
 /**
- * A place where chance enters, and what stands in for it.
+ * Replaces nondeterministic values with constants in the methods of one class.
  *
- * @param name what is fixed there, as the fingerprint tells it
- * @param className internal name of the class, or its end when it starts with {@code *}; nested classes are included
+ * @param name the entry in the fingerprint's {@code pinned} list
+ * @param className the class's internal name, or {@code *} followed by the end of it; nested classes are included
  * @param method name of the method; {@link #ANY} for all
- * @param sources the instructions that bring chance in
+ * @param sources the instructions to replace
  */
 record ConstantPatch(String name, String className, String method, List<Source> sources) {
     static final String ANY = "*";
@@ -17,7 +17,6 @@ record ConstantPatch(String name, String className, String method, List<Source> 
         sources = List.copyOf(sources);
     }
 
-    /** Whether it concerns this class. */
     boolean appliesTo(String internalName) {
         int dollar = internalName.indexOf('$');
         String outermost = dollar < 0 ? internalName : internalName.substring(0, dollar);
@@ -26,18 +25,17 @@ record ConstantPatch(String name, String className, String method, List<Source> 
                 : outermost.equals(className) || internalName.equals(className);
     }
 
-    /** Whether it concerns this method of a class it concerns. */
     boolean appliesToMethod(String methodName) {
         return method.equals(ANY) || method.equals(methodName);
     }
 
     /**
-     * One instruction without operands on the stack: a read of a static field, or a call of a static native method.
+     * An instruction without operands: a read of a static field, or a call of a static native method.
      *
      * @param owner internal name of the class that has the member
      * @param member field or method
      * @param descriptor of the member
-     * @param constant what is pushed in its place: a {@code Long} or an {@code Integer}, as the descriptor says
+     * @param constant the value to push instead: a {@code Long} or an {@code Integer}, matching the descriptor
      */
     record Source(String owner, String member, String descriptor, Object constant) {
         boolean is(String otherOwner, String otherMember, String otherDescriptor) {

@@ -6,7 +6,7 @@ import java.util.TreeSet;
 import net.bytebuddy.jar.asm.ClassReader;
 import net.bytebuddy.jar.asm.ClassWriter;
 
-/** Puts the constants into classes, before they are woven. Stateless; safe for use by several threads. */
+/** Applies the {@link ConstantPatches} to a class before it is instrumented. Immutable. */
 public final class ConstantPatcher {
     private final List<ConstantPatch> patches;
 
@@ -14,17 +14,17 @@ public final class ConstantPatcher {
         this.patches = List.copyOf(patches);
     }
 
-    /** Fixes everything that is known. */
+    /** Returns a patcher that applies all patches. */
     public static ConstantPatcher on() {
         return new ConstantPatcher(ConstantPatches.ALL);
     }
 
-    /** Fixes nothing. */
+    /** Returns a patcher that changes nothing. */
     public static ConstantPatcher off() {
         return new ConstantPatcher(List.of());
     }
 
-    /** What is fixed, as words separated by commas; {@code nothing} when it is off. */
+    /** Lists what is fixed for the fingerprint, separated by commas; {@code nothing} if the patcher is off. */
     public String names() {
         TreeSet<String> names = new TreeSet<>();
         if (!patches.isEmpty()) {
@@ -41,11 +41,11 @@ public final class ConstantPatcher {
     }
 
     /**
-     * The class with its constants.
+     * Returns the patched class.
      *
      * @param className internal name
-     * @return the same array when nothing in the class is to be fixed
-     * @throws IllegalArgumentException when the class file cannot be read, such as a version newer than the reader knows
+     * @return the same array if no patch applies
+     * @throws IllegalArgumentException if ASM can't read the class file, for example because its version is too new
      */
     public byte[] patch(String className, byte[] classFile) {
         List<ConstantPatch> applicable = new ArrayList<>();

@@ -6,9 +6,9 @@ import dev.postage.agent.library.Libraries;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Every place that is fixed. */
+/** The seeds and salts that are replaced with constants: those of the JDK, and those that {@link Libraries} lists. */
 final class ConstantPatches {
-    /** Where a fixed clock stands: some time in 2001, in milliseconds. */
+    /** What a patched clock read returns; as milliseconds, a time in 2001. */
     private static final long TIME = 1_000_000_000_000L;
 
     private static final Source MILLISECONDS = new Source("java/lang/System", "currentTimeMillis", "()J", TIME);
@@ -18,7 +18,9 @@ final class ConstantPatches {
 
     private static final String IMMUTABLE = "java/util/ImmutableCollections";
 
-    /** Since JDK 17 the salt decides where an iteration starts and never where an element is stored: it may change late. */
+    /**
+     * Since JDK 17 the salt only affects iteration order, not where elements are stored, so existing sets stay valid.
+     */
     private static final List<Source> SALTS =
             List.of(new Source(IMMUTABLE, "SALT32L", "J", 0L), new Source(IMMUTABLE, "REVERSE", "Z", 0));
 

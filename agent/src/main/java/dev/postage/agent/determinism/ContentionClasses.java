@@ -3,16 +3,15 @@ package dev.postage.agent.determinism;
 import java.util.List;
 
 /**
- * Initialises the classes of the JDK a thread needs only when it has to wait for another one. Which thread that is, and
- * whether there is one, is a matter of time; what their initialisation takes, and the identity hash codes it draws, would
- * be as well.
+ * Initializes the JDK classes that a thread only needs when it has to wait for another. Otherwise timing would decide
+ * which thread, if any, pays for their initialization and uses up identity hash codes.
  */
 public final class ContentionClasses {
     static final String FINGERPRINT_NAME = "waiting";
 
     private static final String PACKAGE = "java.util.concurrent.";
 
-    /** None of these makes an object that has a number, such as a thread-local variable, or a method handle. */
+    /** None of these creates a method handle or a numbered object, such as a {@code ThreadLocal}. */
     private static final List<String> NAMES = List.of(
             PACKAGE + "locks.LockSupport",
             PACKAGE + "locks.AbstractQueuedSynchronizer",
@@ -27,10 +26,10 @@ public final class ContentionClasses {
     private ContentionClasses() {}
 
     /**
-     * Initialises them on the calling thread; to be called while nothing is counted. Nothing is done where hash codes of
-     * classes are drawn one after the other: there it would move those of all classes asked for later.
+     * Initializes the classes; to be called before counting begins. Does nothing without the
+     * {@link ClassHashCodePatch}, because it would then shift the hash codes of all later classes.
      *
-     * @throws ClassNotFoundException when this JDK has not got one of them
+     * @throws ClassNotFoundException if this JDK lacks one of the classes
      */
     public static void initialise() throws ClassNotFoundException {
         if (!ClassHashCodePatch.present()) {

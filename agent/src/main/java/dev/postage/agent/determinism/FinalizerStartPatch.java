@@ -5,8 +5,8 @@ import net.bytebuddy.jar.asm.MethodVisitor;
 import net.bytebuddy.jar.asm.Opcodes;
 
 /**
- * Lets the main thread initialise a class before it starts the finalizer's thread, which needs the same class: identity
- * hash codes are drawn by whichever of the two comes first. This happens before anything is counted.
+ * Makes the main thread initialize {@code jdk.internal.misc.VM} before it starts the finalizer thread. Both need that
+ * class, and the race between them would change the order of identity hash codes. This happens before counting begins.
  */
 final class FinalizerStartPatch extends ClassVisitor {
     /** Its initialisation starts the finalizer's thread. */

@@ -14,10 +14,10 @@ import net.bytebuddy.jar.asm.ClassVisitor;
 import net.bytebuddy.jar.asm.ClassWriter;
 
 /**
- * Writes the fixed classes of {@code java.base} into a folder, for {@code --patch-module java.base=FOLDER}.
+ * Writes patched classes of {@code java.base} to a directory, for {@code --patch-module java.base=DIRECTORY}.
  *
- * <p>An agent comes too late for what the JVM does before it: the module graph is built in the order of salted sets, and
- * the identity hash codes of modules are given out in that order.
+ * <p>An agent starts too late to fix these: by then the JVM has built the module graph in the order of salted sets, and
+ * has given out identity hash codes in that order.
  */
 public final class JavaBasePatch {
     private static final String SUFFIX = ".class";
@@ -26,15 +26,15 @@ public final class JavaBasePatch {
     private final ConstantPatcher patcher = ConstantPatcher.on();
     private final Path folder;
 
-    /** @param folder exists; of this name, and so is its path, each run that is to be compared */
+    /** @param folder an existing directory; runs that are to be compared must use the same path */
     public JavaBasePatch(Path folder) {
         this.folder = folder;
     }
 
     /**
-     * Writes the classes of the JVM this runs in.
+     * Patches the classes of the running JDK.
      *
-     * @throws IOException when a class cannot be read or written
+     * @throws IOException if a class can't be read or written
      */
     public void write() throws IOException {
         for (ConstantPatch patch : ConstantPatches.ALL) {

@@ -6,8 +6,8 @@ import java.util.Comparator;
 import jdk.internal.misc.Unsafe;
 
 /**
- * The order in which reflection shows the methods of a class. The VM gives them sorted by the addresses at which it keeps
- * their names, and those depend on what its compiler threads have allocated meanwhile.
+ * Gives reflected methods a fixed order. The JVM sorts them by the addresses of their names, which depend on what its
+ * compiler threads have allocated.
  */
 public final class MethodOrder implements Comparator<Object> {
     static final String FINGERPRINT_NAME = "method-order";
@@ -48,7 +48,10 @@ public final class MethodOrder implements Comparator<Object> {
         return names;
     }
 
-    /** A class keeps its name once it was asked for it; the program is to be the first that asks. */
+    /**
+     * Returns the name without leaving it cached in the class, so that the program still pays for its first
+     * {@code getName}.
+     */
     private static String name(Class<?> type) {
         boolean asked = UNSAFE.getReference(type, NAME) != null;
         String name = type.getName();

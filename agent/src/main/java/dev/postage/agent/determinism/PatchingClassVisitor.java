@@ -6,7 +6,7 @@ import net.bytebuddy.jar.asm.ClassVisitor;
 import net.bytebuddy.jar.asm.MethodVisitor;
 import net.bytebuddy.jar.asm.Opcodes;
 
-/** Puts the constants into the methods of one class. */
+/** Applies {@link ConstantPatch}es to the methods of one class, and counts the replacements. */
 final class PatchingClassVisitor extends ClassVisitor {
     private final List<ConstantPatch> patches;
     private int replacements;
@@ -29,12 +29,11 @@ final class PatchingClassVisitor extends ClassVisitor {
         return sources.isEmpty() ? next : new PatchingMethodVisitor(next, sources, this);
     }
 
-    /** One instruction has become a constant. */
     void replaced() {
         replacements++;
     }
 
-    /** Instructions that have become constants. */
+    /** Returns how many instructions were replaced. */
     int replacements() {
         return replacements;
     }

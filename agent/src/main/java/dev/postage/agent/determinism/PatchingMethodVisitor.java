@@ -5,7 +5,7 @@ import java.util.Optional;
 import net.bytebuddy.jar.asm.MethodVisitor;
 import net.bytebuddy.jar.asm.Opcodes;
 
-/** Writes a constant where one of the sources stood: one instruction for one. */
+/** Replaces each matching instruction with one that pushes a constant, so that the instruction count stays the same. */
 final class PatchingMethodVisitor extends MethodVisitor {
     private final List<ConstantPatch.Source> sources;
     private final PatchingClassVisitor patched;

@@ -3,10 +3,10 @@ package dev.postage.agent.flags;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
-/** Finds a text among octets, most of which it never looks at (Horspool's way). */
+/** Finds an ASCII string in a byte array with the Boyer-Moore-Horspool algorithm. */
 final class ByteSearch {
     private final byte[] text;
-    /** How far the text may move when this octet stands below its last one. */
+    /** The shift for each value of the byte that is aligned with the string's last character. */
     private final int[] steps = new int[1 << Byte.SIZE];
 
     ByteSearch(String text) {
@@ -19,9 +19,9 @@ final class ByteSearch {
     }
 
     /**
-     * Where the text begins next; -1 when nowhere.
+     * Returns the index of the next match, or -1.
      *
-     * @param end behind the last octet that counts
+     * @param end the end of the range to search, exclusive
      */
     int next(byte[] octets, int from, int end) {
         int last = text.length - 1;

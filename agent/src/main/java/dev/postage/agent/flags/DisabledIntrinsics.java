@@ -7,15 +7,15 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Which intrinsics have to be off so that compiled code runs the bytecode that the interpreter runs: all but those in whose
- * place the interpreter runs code of its own as well, and but native methods that programs call often.
+ * Decides which intrinsics to disable so that compiled code runs the same bytecode as the interpreter. That is all of
+ * them, except those that the interpreter has too and a few frequently called native methods.
  */
 final class DisabledIntrinsics {
-    /** Without bytecode, or with a single {@code return} that is counted where it is called. The VM needs some of them. */
+    /** These have no bytecode, or a single {@code return} that the caller counts. The JVM needs some of them. */
     private static final Pattern NOT_COUNTED =
             Pattern.compile("_arraycopy|_currentThread|_Object_init|_Continuation_.*|_(Phantom)?Reference_.*");
 
-    /** Ways of the interpreter to run methods of a shape, whose bytecode is counted or which have none. */
+    /** The interpreter's generic method entries, which either run the method's bytecode or have none to run. */
     private static final Set<String> SHAPES = Set.of(
             "zerolocals",
             "zerolocals_synchronized",
@@ -30,16 +30,16 @@ final class DisabledIntrinsics {
     private static final Pattern NATIVE =
             Pattern.compile("java_(util_zip_CRC32|lang_Thread|lang_ref)_.*|java_lang_(Float|Double)_.*Bits.*");
 
-    /** The class and the method of another kind, such as {@code java_lang_math_sin}. */
+    /** Matches the class and method in a specific entry, such as {@code java_lang_math_sin}. */
     private static final Pattern METHOD = Pattern.compile("java_(?:lang|util_zip)_([A-Za-z0-9]+)_(\\w+)");
 
     private DisabledIntrinsics() {}
 
     /**
-     * The names in the order of the alphabet.
+     * Returns the names in alphabetical order.
      *
-     * @throws InterpreterOnlyException when the interpreter replaces a method for which no intrinsic is found: a new
-     *     release needs a look, and an addition here
+     * @throws InterpreterOnlyException if the interpreter replaces a method that has no known intrinsic; this class
+     *     then needs an update for the new release
      */
     static List<String> of(LibJvm vm) throws InterpreterOnlyException {
         if (vm.entries().isEmpty()) {
@@ -56,7 +56,10 @@ final class DisabledIntrinsics {
         return List.copyOf(off);
     }
 
-    /** What the intrinsic may be called: {@code _dsin}, {@code _fmaD} or {@code _updateBytesCRC32C}. */
+    /**
+     * Returns the possible names of the entry's intrinsic, such as {@code _dsin}, {@code _fmaD} or
+     * {@code _updateBytesCRC32C}.
+     */
     private static Set<String> replaced(String entry) {
         Matcher method = METHOD.matcher(entry);
         if (!method.matches()) {

@@ -8,15 +8,14 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * Flags under which the first compiler counts what the interpreter counts.
+ * The flags under which C1-compiled code has the same counts as the interpreter.
  *
- * <p>An intrinsic replaces a counted body by machine code, so the count would depend on when the method was compiled.
- * Which intrinsics there are differs with each release, and the JVM refuses to start with a name it does not know: the
- * names are read from the JVM's own library. Those of two releases stand in a file beside this class, one a line, and hold
- * for every update that accepts them: flags are part of the baselines that were recorded with them, and what updates add is
- * for the second compiler.
+ * <p>An intrinsic replaces a counted method with machine code, so counts would depend on when the method was compiled.
+ * All such intrinsics are therefore disabled by name. The names differ between releases and the JVM refuses unknown
+ * ones, so they are read from its native library. For two releases they are listed in resource files instead, and used
+ * for every update that accepts them: flags are recorded in baselines, and updates only add intrinsics for C2.
  *
- * @param intrinsics the names of those that are off, in the order of the flag
+ * @param intrinsics the names of the disabled intrinsics, in the order of the flag
  */
 public record FastMode(List<String> intrinsics) {
     public FastMode {
@@ -24,11 +23,11 @@ public record FastMode(List<String> intrinsics) {
     }
 
     /**
-     * The mode for an installation, the library of which is read: this takes some 40 ms.
+     * Returns the mode for a Java installation. Reading its native library takes about 40 ms.
      *
-     * @param home its folder
+     * @param home the installation's directory
      * @param feature its feature version
-     * @throws InterpreterOnlyException when the mode is not known to be exact there
+     * @throws InterpreterOnlyException if the mode is not known to be exact on this JVM
      */
     public static FastMode of(Path home, int feature) throws InterpreterOnlyException {
         if (!knows(feature)) {
@@ -43,24 +42,24 @@ public record FastMode(List<String> intrinsics) {
         }
     }
 
-    /** Whether the names for this feature version stand in a file. */
+    /** Whether there is a resource file with the intrinsics of this feature version. */
     public static boolean knows(int feature) {
         return FastMode.class.getResource(file(feature)) != null;
     }
 
     /**
-     * The flags for a feature version whose names stand in a file.
+     * Returns the flags for a feature version that has a resource file.
      *
-     * @throws IllegalArgumentException when they do not
+     * @throws IllegalArgumentException if it has none
      */
     public static List<Flag> flags(int feature) {
         return new FastMode(intrinsics(feature)).flags();
     }
 
     /**
-     * The names for a feature version that stand in a file.
+     * Returns the intrinsics in the resource file of a feature version.
      *
-     * @throws IllegalArgumentException when they do not
+     * @throws IllegalArgumentException if it has none
      */
     public static List<String> intrinsics(int feature) {
         try (InputStream names = FastMode.class.getResourceAsStream(file(feature))) {
@@ -79,23 +78,23 @@ public record FastMode(List<String> intrinsics) {
         return "intrinsics-" + feature + ".txt";
     }
 
-    /** The flags for its JVM. */
+    /** Returns the flags that select this mode. */
     public List<Flag> flags() {
         return List.of(
-                new Flag(
-                        "-XX:TieredStopAtLevel=1",
-                        "the second compiler removes allocations and merges work, the first does not"),
+                new Flag("-XX:TieredStopAtLevel=1", "C2 removes allocations and merges work; C1 does not"),
                 new Flag(
                         "-XX:CICompilerCount=1",
-                        "of several compiler threads any may be the one, and each leaves other gaps in memory behind"),
+                        "with several compiler threads, the layout of native memory depends on which one compiles a method"),
                 new Flag(
                         "-XX:ReservedCodeCacheSize=240m",
-                        "the first compiler alone gets 48 MB, which woven code may fill: then compiling ends for good"),
+                        "C1 alone gets 48 MB, which instrumented code can fill, and then it stops compiling"),
                 new Flag(
                         "-XX:C1MaxInlineSize=77",
-                        "counting makes a method longer: those of 35 bytes, the default, are still inlined"),
-                new Flag("-XX:C1InlineStackLimit=16", "and some 8 stack slots, where the default allows 5"),
-                new Flag("-XX:C1MaxInlineLevel=2", "deeper, the compiler takes longer than what runs gains by it"),
+                        "counting makes methods longer; those that had up to 35 bytes, the default limit, are still inlined"),
+                new Flag(
+                        "-XX:C1InlineStackLimit=16",
+                        "counting also needs about 8 more stack slots, and the default limit is 5"),
+                new Flag("-XX:C1MaxInlineLevel=2", "deeper inlining costs more compile time than it saves"),
                 new Flag("-XX:+UnlockDiagnosticVMOptions", "the next flag is a diagnostic one"),
                 new Flag(
                         "-XX:DisableIntrinsic=" + String.join(",", intrinsics),

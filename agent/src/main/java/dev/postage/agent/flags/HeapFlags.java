@@ -8,11 +8,11 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The heap of a measured JVM: one that does not grow, large enough that no collection happens in an ordinary run, beside
- * bounds that the program sets itself. The JVM refuses a first size above the greatest one, and prefers any size to a share
- * of the machine's memory.
+ * Sizes the heap of a measured JVM so that it never grows and an ordinary run needs no collection, while respecting the
+ * program's own heap options. The JVM refuses an initial size above the maximum, and prefers an absolute size to a
+ * percentage of RAM.
  *
- * @param flags sizes, as far as the program leaves them open
+ * @param flags the sizes that the program's options leave open
  */
 record HeapFlags(List<Flag> flags) {
     private static final long GIGABYTE = 1L << 30;
@@ -27,13 +27,13 @@ record HeapFlags(List<Flag> flags) {
         flags = List.copyOf(flags);
     }
 
-    /** @param options the program's own, which follow these flags and win */
+    /** @param options the program's own JVM options, which take precedence */
     static HeapFlags beside(List<String> options) {
         OptionalLong first = last(FIRST, options);
         OptionalLong greatest = last(GREATEST, options);
         boolean begun = first.isPresent() || isAny(FIRST_SHARE, options);
         if (greatest.isEmpty() && isAny(SHARE, options)) {
-            // the JVM cuts the first size down to the greatest one that follows from the program's share
+            // the JVM caps the initial size at the maximum that results from the program's percentage
             Flag all = new Flag("-XX:InitialRAMPercentage=100", NEVER_GROWS);
             return new HeapFlags(begun ? List.of() : List.of(all));
         }
@@ -67,7 +67,7 @@ record HeapFlags(List<Flag> flags) {
         return Pattern.compile("(?:" + names + ")([0-9]{1,15})([kKmMgGtT]?)");
     }
 
-    /** The size that the last of such options gives; what is none is for the JVM to refuse. */
+    /** Returns the size given by the last matching option. Malformed ones are left for the JVM to refuse. */
     private static OptionalLong last(Pattern option, List<String> options) {
         OptionalLong last = OptionalLong.empty();
         for (String word : options) {

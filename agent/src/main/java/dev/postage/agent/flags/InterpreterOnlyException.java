@@ -2,7 +2,7 @@ package dev.postage.agent.flags;
 
 import java.io.Serial;
 
-/** Only the interpreter is known to count exactly on a JVM; the message is a clause that says why. */
+/** Thrown if only the interpreter is known to count exactly on a JVM. The message is a clause that gives the reason. */
 public final class InterpreterOnlyException extends Exception {
     @Serial
     private static final long serialVersionUID = 1L;

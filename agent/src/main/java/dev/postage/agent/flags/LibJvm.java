@@ -10,23 +10,23 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What the library of a HotSpot VM says of the methods that this VM has code of its own for. Both lists are texts that
- * the VM itself works with, so that they are right for each build of each release.
+ * The lists of specially treated methods in HotSpot's native library. They are strings that the JVM itself uses, so
+ * they are right for every build.
  *
  * @param intrinsics the names that {@code -XX:DisableIntrinsic=} accepts, in the VM's order
- * @param entries kinds of methods the interpreter runs in ways of their own, such as {@code java_lang_math_sin}
+ * @param entries the interpreter's kinds of method entries, such as {@code java_lang_math_sin}
  */
 record LibJvm(List<String> intrinsics, List<String> entries) {
     private static final List<String> PLACES =
             List.of("lib/server/libjvm.so", "lib/server/libjvm.dylib", "bin/server/jvm.dll");
 
-    /** Two names of the table of intrinsics, which ends with an empty one; each name ends with a zero octet. */
+    /** Two adjacent names in the table of intrinsics. Names are zero-terminated, and an empty one ends the table. */
     private static final ByteSearch TABLE = new ByteSearch("_hashCode\0_getClass\0");
 
     private static final String ENTRY = "method entry point (kind = ";
     private static final ByteSearch ENTRIES = new ByteSearch(ENTRY);
 
-    /** It is read in pieces of so many octets, each with more behind it than table or entry have. */
+    /** The file is read in steps of this many bytes, with an overlap that is longer than the table or any entry. */
     private static final int STEP = 1 << 18;
 
     private static final int MORE = 1 << 15;
@@ -37,10 +37,10 @@ record LibJvm(List<String> intrinsics, List<String> entries) {
     }
 
     /**
-     * Reads the library of an installation, 20 to 30 MB of which most is not looked at.
+     * Searches the native library of a Java installation, a file of 20 to 30 MB.
      *
-     * @param home of the Java installation
-     * @throws InterpreterOnlyException when there is none, or none that lists intrinsics as HotSpot does
+     * @param home the installation's directory
+     * @throws InterpreterOnlyException if the library is missing or does not list intrinsics as HotSpot does
      */
     static LibJvm in(Path home) throws InterpreterOnlyException {
         Path library = PLACES.stream()
@@ -58,7 +58,7 @@ record LibJvm(List<String> intrinsics, List<String> entries) {
     private static LibJvm read(FileChannel library) throws IOException, InterpreterOnlyException {
         List<String> intrinsics = new ArrayList<>();
         List<String> entries = new ArrayList<>();
-        // two zeros end what has no end
+        // the two extra zeros terminate a name and a table that are cut off
         byte[] piece = new byte[STEP + MORE + 2];
         for (long from = 0; from < library.size(); from += STEP) {
             int end = fill(ByteBuffer.wrap(piece, 0, STEP + MORE), library, from);

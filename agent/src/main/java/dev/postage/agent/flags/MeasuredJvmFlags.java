@@ -6,11 +6,11 @@ import java.util.Map;
 import java.util.regex.Pattern;
 
 /**
- * The flags every measured JVM gets, whatever the program; a program's own flags follow them and win. What the independent
- * count runs with are the same.
+ * The flags that every measured JVM gets. A program's own flags come after them and take precedence. The independent
+ * count that tests compare the agent with uses the same flags.
  */
 public final class MeasuredJvmFlags {
-    /** A flag of ours, and the program's own flags beside which the JVM would refuse it. */
+    /** Maps a flag of ours to the program's flags that the JVM would refuse to combine it with. */
     private static final Map<String, Pattern> REFUSED = Map.of(
             "-XX:+UseSerialGC",
             Pattern.compile("-XX:\\+Use\\w+GC"),
@@ -21,13 +21,13 @@ public final class MeasuredJvmFlags {
 
     private MeasuredJvmFlags() {}
 
-    /** The flag under which the interpreter alone counts: the reference. */
+    /** Returns the flag for interpreter-only mode, which is the reference for all counts. */
     public static List<Flag> interpreted() {
         return List.of(new Flag("-Xint", "the interpreter runs each bytecode of each method as it stands"));
     }
 
     /**
-     * The flags for one program: without those that would contradict its own.
+     * Returns the flags for a program, without those that conflict with its own.
      *
      * @param mode how bytecode is run: {@link #interpreted}, or {@link FastMode#flags}
      * @param options the program's own options
@@ -53,7 +53,7 @@ public final class MeasuredJvmFlags {
         return List.copyOf(flags);
     }
 
-    /** What would otherwise follow from the machine or from chance. */
+    /** Settings that would otherwise depend on the machine or on timing. */
     private static final List<Flag> MACHINE = List.of(
             new Flag(
                     "-Xshare:off",
@@ -66,12 +66,11 @@ public final class MeasuredJvmFlags {
                     "identity hash codes are 1, 2, 3 and so on: hash tables of objects look the same"),
             new Flag(
                     "-Xbatch",
-                    "a compiler beside the program moves the addresses of names, and classes are loaded in their"
-                            + " order"),
+                    "background compilation changes the addresses of symbols, and with them the order of class loading"),
             new Flag("-XX:-UseDynamicNumberOfCompilerThreads", "compiler threads come and go as the machine allows"),
             new Flag(
                     "-XX:SymbolTableSize=1048576",
-                    "a table of names that never grows: a thread beside the program would make it larger"),
+                    "a symbol table that never has to be resized by a background thread"),
             new Flag("-XX:StringTableSize=1048576", "the same for the table of strings"),
             new Flag("-XX:-MethodFlushing", "what is thrown out of the code cache depends on time"),
             new Flag(
@@ -81,15 +80,15 @@ public final class MeasuredJvmFlags {
             new Flag("-da", "assertions count as work; JDK ones are off with the next flag"),
             new Flag("-dsa", "the JDK's own assertions count as work"));
 
-    /** One collector thread, and nothing to do for it: soft references are cleared by collections. */
+    /** Avoids garbage collections, because they clear soft and weak references. */
     private static final List<Flag> COLLECTION = List.of(
             new Flag("-XX:+UseSerialGC", "the VM picks a collector by the machine's size"),
             new Flag(
                     "-XX:MetaspaceSize=512m",
                     "no collection for the sake of class metadata either: it clears what refers weakly to classes"),
-            new Flag("-Xss4m", "woven methods take up to four times the stack: what recurses does so here as well"));
+            new Flag("-Xss4m", "instrumented methods need up to four times the stack"));
 
-    /** Formatting, comparing and encoding run other code in other languages. */
+    /** Formatting, collation and encoding run different code in different locales. */
     private static final List<Flag> LANGUAGE = List.of(
             new Flag("-Duser.language=en", "the default locale"),
             new Flag("-Duser.country=US", "the default locale"),

@@ -4,14 +4,14 @@ import dev.postage.agent.library.Libraries;
 import java.util.List;
 
 /**
- * What keeps threads from racing with {@code main} while a program starts. None changes what becomes of a message. These flags go
- * with a clock that follows the work: numbers recorded without it have the races in them.
+ * Flags that keep libraries' background threads from racing with {@code main} during startup. None affects how a
+ * message is handled. They are only used with the virtual clock, since numbers recorded without it include those races.
  */
 public final class StartFlags {
 
     private StartFlags() {}
 
-    /** All of them; a program's own follow them and win. */
+    /** Returns the flags. A program's own flags come after them and take precedence. */
     public static List<Flag> all() {
         return Libraries.startProperties().stream()
                 .map(property -> new Flag("-D" + property.name() + "=" + property.value(), property.reason()))

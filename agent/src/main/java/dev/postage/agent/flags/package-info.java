@@ -1,7 +1,7 @@
 /**
- * The flags of a JVM in which counts are the same each time, each with its reason. For who starts one; the agent itself
- * uses none of this.
+ * The JVM flags that make counts repeatable, each with its reason. They are for the code that launches measured JVMs;
+ * the agent itself does not use them.
  *
- * <p>May import: nothing outside {@code java.base}.
+ * <p>May import: {@code library} and the JDK.
  */
 package dev.postage.agent.flags;

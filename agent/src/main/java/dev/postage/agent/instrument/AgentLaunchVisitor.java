@@ -7,8 +7,8 @@ import net.bytebuddy.jar.asm.MethodVisitor;
 import net.bytebuddy.jar.asm.Opcodes;
 
 /**
- * Lets the class of the JDK that starts agents tell of each: one that joins later stands on no command line. What it asks for to
- * show a loaded class to agents is not counted; what agents then do is theirs.
+ * Patches the JDK's {@code InstrumentationImpl} to report each agent that it starts, since one that attaches later is
+ * not on the command line. Also mutes the module lookups that it does before calling transformers.
  */
 public final class AgentLaunchVisitor extends ClassVisitor {
     private static final String STARTER = "sun/instrument/InstrumentationImpl";
@@ -23,12 +23,12 @@ public final class AgentLaunchVisitor extends ClassVisitor {
         super(Opcodes.ASM9, next);
     }
 
-    /** Whether it is that class. */
+    /** Whether the class is {@code InstrumentationImpl}. */
     public static boolean concerns(String internalName) {
         return internalName.equals(STARTER);
     }
 
-    /** The class, telling of the agents it starts. */
+    /** Returns the patched class. */
     public static byte[] reported(byte[] classFile) {
         ClassReader reader = new ClassReader(classFile);
         ClassWriter writer = new ClassWriter(reader, 0);
@@ -46,7 +46,9 @@ public final class AgentLaunchVisitor extends ClassVisitor {
         return name.equals(START) && descriptor.equals(DESCRIPTOR) ? new Start(next) : next;
     }
 
-    /** Asks for the module of the class where the VM does not say it, as for the first of each package. */
+    /**
+     * Mutes the lookup of a class's module, which the JDK does if the JVM passes none, as for a package's first class.
+     */
     private static final class Show extends MethodVisitor {
         private Show(MethodVisitor next) {
             super(Opcodes.ASM9, next);

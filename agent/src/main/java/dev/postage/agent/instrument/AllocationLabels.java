@@ -4,11 +4,14 @@ import java.util.HashMap;
 import java.util.Map;
 import net.bytebuddy.jar.asm.Label;
 
-/** The labels right before each {@code new} of a woven method; frames name uninitialised values by them. */
+/**
+ * Labels for the {@code new} instructions of an instrumented method. Stack map frames identify an uninitialized object
+ * by the label of its {@code new}, and counting code may now separate that instruction from its original label.
+ */
 final class AllocationLabels {
     private Map<Integer, Label> labels = Map.of();
 
-    /** The label of the {@code new} that stood at the offset. */
+    /** Returns the label for the {@code new} at this offset of the original code. */
     Label at(int offset) {
         Label label = labels.get(offset);
         if (label == null) {
@@ -19,7 +22,7 @@ final class AllocationLabels {
         return label;
     }
 
-    /** The label that now stands where the given one stood. */
+    /** Returns the replacement for a label of the original code. */
     Label exchange(Label original) {
         return at(OffsetReader.offsetOf(original));
     }

@@ -5,10 +5,11 @@ import net.bytebuddy.jar.asm.MethodVisitor;
 import net.bytebuddy.jar.asm.Opcodes;
 
 /**
- * The calls of a method whose counters are kept by call path. The counters know the way of their thread, but not when a
- * method has caught an exception: methods that it had called may have ended without telling. It tells so before it next calls
- * something or its own paths part. Not at once: compilers let handlers cover their first instructions, and HotSpot's first
- * compiler refuses a method in which such an instruction can throw.
+ * Emits the calls that keep the thread's call path up to date: on entry, on exit, and after catching an exception,
+ * since callees may have been unwound without reporting it.
+ *
+ * <p>A catch is reported before the next call or branch rather than at once. Compilers let some handlers cover their
+ * own first instructions, and C1 refuses a method in which such an instruction can throw.
  */
 final class CallPathEmitter {
     private final MethodVisitor mv;
@@ -23,7 +24,7 @@ final class CallPathEmitter {
         this.slots = plan.facts().slots + metricSlots;
     }
 
-    /** Stack: unchanged; the counters of the method on the way it was called are in the local afterwards. */
+    /** Stack: unchanged. Stores the counters of the method's call path in a local variable. */
     void enter() {
         mv.visitLdcInsn(CounterCalls.CLASS_NUMBER); // class
         CounterCalls.push(mv, plan.sites().methodStart()); // class, method
@@ -40,17 +41,17 @@ final class CallPathEmitter {
         }
     }
 
-    /** The label has been written; an exception may have led there. */
+    /** Notes a label, which may be the start of an exception handler. */
     void at(int offset) {
         caught |= plan.byPath() && plan.facts().catches.contains(offset);
     }
 
-    /** An exception is thrown, which tells by itself where it arrives. */
+    /** Notes a throw. A pending catch need not be reported, because the next handler will report its own. */
     void thrown() {
         caught = false;
     }
 
-    /** Stack: unchanged; something may be called, or paths part or meet. */
+    /** Stack: unchanged. Reports a pending catch before a call, branch or jump target. */
     void settle() {
         if (caught) {
             tell("caught");
@@ -58,7 +59,7 @@ final class CallPathEmitter {
         }
     }
 
-    /** The method is complete. */
+    /** Checks that the method stayed within the slots that the first pass reserved. */
     void end() {
         if (plan.byPath() && plan.sites().methodSlots() > slots) {
             throw new IllegalStateException(

@@ -3,7 +3,10 @@ package dev.postage.agent.instrument;
 import net.bytebuddy.jar.asm.MethodVisitor;
 import net.bytebuddy.jar.asm.Opcodes;
 
-/** A call with what is written around it: objects that native code makes, intrinsics, and the handler of exceptions. */
+/**
+ * Emits a method call with the code that belongs around it: for native allocations, intrinsics, task handovers and the
+ * clock.
+ */
 final class CallSiteEmitter {
     private final MethodVisitor mv;
     private final MethodPlan plan;

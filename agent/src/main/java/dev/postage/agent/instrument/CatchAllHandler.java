@@ -5,10 +5,10 @@ import net.bytebuddy.jar.asm.MethodVisitor;
 import net.bytebuddy.jar.asm.Opcodes;
 
 /**
- * The handler of everything by which an exception leaves a woven method counted.
+ * Adds a handler for all exceptions at the end of the exception table. It updates the counters and rethrows.
  *
- * <p>No handler may cover the call that initialises {@code this} (HotSpot's verifier sees {@code this} initialised there
- * and its flag not), so a constructor has two stretches, before and after that call.
+ * <p>HotSpot's verifier does not allow a handler to cover the call that initializes {@code this}, so a constructor gets
+ * two ranges, one before that call and one after it.
  */
 final class CatchAllHandler {
     /** How many entries of the exception table are added at most. */
@@ -46,17 +46,17 @@ final class CatchAllHandler {
         this.uninitialisedThis = plan.constructor();
     }
 
-    /** The method's own code begins. */
+    /** Marks the start of the method's own code. */
     void begin() {
         mv.visitLabel(start);
     }
 
-    /** Something that may throw follows. */
+    /** Notes that the next instruction may throw. */
     void mayThrow() {
         throwingBefore |= uninitialisedThis;
     }
 
-    /** The call that initialises {@code this} follows; what was executed before it is counted now, unless it cannot throw. */
+    /** Ends the first range. Flushes the count if the call can throw, because no handler will cover it. */
     void beforeInitialising(boolean cannotThrow) {
         uninitialisedEnd = new Label();
         mv.visitLabel(uninitialisedEnd);
@@ -65,13 +65,13 @@ final class CatchAllHandler {
         }
     }
 
-    /** The call that initialises {@code this} has gone by. */
+    /** Starts the second range. */
     void afterInitialising() {
         uninitialisedThis = false;
         mv.visitLabel(initialisedStart);
     }
 
-    /** The method's own code has ended; later calls do nothing. */
+    /** Emits the handlers after the method's own code. Further calls do nothing. */
     void end() {
         if (done || !plan.guarded()) {
             return;

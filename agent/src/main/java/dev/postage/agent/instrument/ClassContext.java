@@ -8,7 +8,7 @@ import java.util.Set;
 import net.bytebuddy.jar.asm.ClassReader;
 import net.bytebuddy.jar.asm.Opcodes;
 
-/** What the methods of one class have in common while they are woven. */
+/** The settings and state that the methods of a class share while it is being instrumented. */
 final class ClassContext {
     private final String className;
     private final String superName;
@@ -65,12 +65,12 @@ final class ClassContext {
         return version > Opcodes.V1_6 || (version == Opcodes.V1_6 && !framesLacking);
     }
 
-    /** A method has jumps and no frames. */
+    /** Notes that a method has jumps but no stack map frames. */
     void framesLacking() {
         framesLacking = true;
     }
 
-    /** Whether bodies that a compiler may replace are not counted. */
+    /** Whether methods that the JIT compiler may replace are left uncounted. */
     boolean outsideIntrinsics() {
         return unit == CountingUnit.OUTSIDE_INTRINSICS;
     }
@@ -80,17 +80,17 @@ final class ClassContext {
         return byPath;
     }
 
-    /** How its calls learn the time. */
+    /** Returns the emitter for the class's clock reads and waits. */
     ClockCalls clock() {
         return clock;
     }
 
-    /** What becomes of a method's body. */
+    /** Decides how much of a method is counted. */
     Intrinsics.Body body(String method, MethodFacts facts) {
         return outsideIntrinsics() ? Intrinsics.body(className, method, facts, candidates) : Intrinsics.Body.COUNTED;
     }
 
-    /** The class has an annotation. */
+    /** Records an annotation of the class. */
     void annotate(String descriptor) {
         Set<String> more = new HashSet<>(annotations);
         more.add(descriptor);
@@ -102,7 +102,7 @@ final class ClassContext {
         return annotations;
     }
 
-    /** Some method is one that a compiler may replace. */
+    /** Notes that the class has an intrinsic candidate. */
     void hasCandidates() {
         candidates = true;
     }
@@ -123,7 +123,7 @@ final class ClassContext {
         return deliveries.match(this, access, name, descriptor, facts);
     }
 
-    /** Whether a test framework runs the method as a test, and that is a delivery. */
+    /** Whether the method is a test and tests are counted separately. */
     boolean tests(int access, String name, String descriptor, MethodFacts facts) {
         return deliveries.matchTest(this, access, name, descriptor, facts);
     }
@@ -140,7 +140,7 @@ final class ClassContext {
         return sourceNames.getOrDefault(method, method);
     }
 
-    /** Whether what runs below a method is counted, and nothing else. */
+    /** Whether the option {@code inside} names the method. */
     boolean countsInside(int access, String name, String descriptor, MethodFacts facts) {
         return deliveries.matchInside(this, access, name, descriptor, facts);
     }

@@ -3,12 +3,12 @@ package dev.postage.agent.instrument;
 import net.bytebuddy.jar.asm.ClassReader;
 import net.bytebuddy.jar.asm.Opcodes;
 
-/** What a class file says before its code. */
+/** Reads and checks the name and version of a class file. */
 public final class ClassFileHeader {
     /** The newest version ASM reads; to be raised together with ByteBuddy. */
     static final int NEWEST = Opcodes.V28;
 
-    /** Class file versions are those of Java releases moved by so many. */
+    /** A class file's major version minus this is the Java release. */
     private static final int BEFORE_JAVA_1 = 44;
 
     private static final int VERSION = 6;
@@ -17,9 +17,9 @@ public final class ClassFileHeader {
     private ClassFileHeader() {}
 
     /**
-     * Internal name of the class, for one that is defined without saying it.
+     * Returns the internal name of a class that was defined without one.
      *
-     * @throws InstrumentationException when the file does not tell
+     * @throws InstrumentationException if the file is unreadable
      */
     public static String name(byte[] classFile) {
         require(classFile);
@@ -31,25 +31,24 @@ public final class ClassFileHeader {
     }
 
     /**
-     * Refuses what ASM would refuse less clearly.
+     * Checks the version, to give a clearer error than ASM would.
      *
-     * @throws InstrumentationException on a version newer than is known, and when there is no version
+     * @throws InstrumentationException if the version is too new or the file is too short to have one
      */
     static void require(byte[] classFile) {
         if (classFile.length < LENGTH) {
-            throw new InstrumentationException(
-                    "class file of " + classFile.length + " bytes found, " + LENGTH + " expected at least");
+            throw new InstrumentationException("its class file is truncated after " + classFile.length + " bytes");
         }
         int version = ((classFile[VERSION] & 0xFF) << 8) + (classFile[VERSION + 1] & 0xFF);
         if (version > NEWEST) {
             throw new InstrumentationException("class file version " + version + " (Java " + (version - BEFORE_JAVA_1)
-                    + ") found, versions up to " + NEWEST + " (Java " + (NEWEST - BEFORE_JAVA_1)
-                    + ") can be woven: use a newer Postage or compile the class for an older Java");
+                    + ") is too new; the agent supports up to " + NEWEST + " (Java " + (NEWEST - BEFORE_JAVA_1)
+                    + "). Upgrade Postage or compile the class for an older Java");
         }
     }
 
     static InstrumentationException unreadable(RuntimeException e) {
         return new InstrumentationException(
-                "its class file could not be read, which is damaged or new to ASM: " + e, e);
+                "its class file is damaged or uses a feature that ASM does not know:  " + e, e);
     }
 }

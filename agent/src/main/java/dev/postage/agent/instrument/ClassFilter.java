@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** Which classes and methods are left as they are, and why. */
+/** Decides which classes and methods are not instrumented, and gives the reason. */
 public final class ClassFilter {
     private static final String COUNTERS = "java/lang/Postage";
 
@@ -13,7 +13,10 @@ public final class ClassFilter {
         {"sun/instrument/", "runs only because an agent is there"},
     };
 
-    /** With those nested in them. Classes of like names, as of carriers' local variables or builders of threads, run on one thread. */
+    /**
+     * These classes and their nested ones switch the current thread. Others with similar names don't, so no prefix is
+     * used.
+     */
     private static final List<String> SWITCHING = List.of(
             "java/lang/VirtualThread",
             "java/lang/BaseVirtualThread",
@@ -64,13 +67,13 @@ public final class ClassFilter {
         return Optional.empty();
     }
 
-    /** Whether the class would be counted but for what the user named. */
+    /** Whether the class is excluded only because the user asked for it. */
     public boolean excludedByUser(String internalName) {
         return excluded(internalName).isPresent()
                 && new ClassFilter(List.of()).excluded(internalName).isEmpty();
     }
 
-    /** Whether the class came with the agent, so that nothing at all is changed in it. */
+    /** Whether the class belongs to the agent, and so is never changed. */
     public static boolean isOwn(String internalName) {
         return internalName.startsWith(COUNTERS) || ofAgent(internalName);
     }
@@ -89,8 +92,8 @@ public final class ClassFilter {
     }
 
     /**
-     * Whether the method keeps its body: the interpreter runs it by a routine of its own, so that no bytecode of it is
-     * executed in any mode (HotSpot's {@code AbstractInterpreter::MethodKind}), or its callers are charged.
+     * Whether a method stays uninstrumented: either the interpreter has a native entry for it, so that its bytecode
+     * never runs (HotSpot's {@code AbstractInterpreter::MethodKind}), or its callers count it.
      */
     static boolean skipsBody(String className, String name, String descriptor, MethodFacts facts) {
         return switch (className) {
@@ -98,7 +101,7 @@ public final class ClassFilter {
             case "java/lang/Object" -> name.equals("<init>");
             // a class of events has these, or inherits the same from here
             case "jdk/internal/event/Event" -> UninstrumentedCallee.ofEvent(name, descriptor) > 0;
-            // where there is one it stands in for a native method
+            // only the patched java.base has it, in place of a native method
             case "java/lang/Class" -> name.equals("hashCode");
             case "java/lang/Math" ->
                 switch (name) {
@@ -108,7 +111,7 @@ public final class ClassFilter {
                     default -> false;
                 };
             case "java/lang/StrictMath" -> name.equals("sqrt");
-            // later updates of each release call a native method there, and have no routine for the caller
+            // in later JDK updates it calls a native method and has no interpreter entry of its own
             case "java/lang/ref/Reference" -> name.equals("get") && !facts.calling;
             case "java/util/zip/CRC32C" -> name.equals("updateBytes") || name.equals("updateDirectByteBuffer");
             case "java/lang/Float" -> name.equals("float16ToFloat") || name.equals("floatToFloat16");

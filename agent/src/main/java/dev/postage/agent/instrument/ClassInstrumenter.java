@@ -13,7 +13,7 @@ import net.bytebuddy.jar.asm.MethodTooLargeException;
 import net.bytebuddy.jar.asm.MethodVisitor;
 import net.bytebuddy.jar.asm.Opcodes;
 
-/** Weaves one class. Stateless but for its settings; safe for use by several threads. */
+/** Adds counting code to a class file. Immutable. */
 public final class ClassInstrumenter {
     private static final int VERSION = 6;
 
@@ -24,8 +24,8 @@ public final class ClassInstrumenter {
     private final boolean tracksContacts;
 
     /**
-     * @param byPath whether counters are kept by call path
-     * @param timed whether time follows the work
+     * @param byPath whether to count by call path
+     * @param timed whether clock reads go to the virtual clock
      * @param tracksContacts whether contacts with the outside world are reported
      */
     public ClassInstrumenter(
@@ -38,9 +38,9 @@ public final class ClassInstrumenter {
     }
 
     /**
-     * Weaves the class.
+     * Instruments a class.
      *
-     * @throws InstrumentationException when the class file cannot be read or the class has no room
+     * @throws InstrumentationException if the class file is unreadable or would exceed a limit of the JVM
      */
     public InstrumentedClass instrument(byte[] classFile) {
         return instrument(classFile, ClassMetrics.NONE);
@@ -53,7 +53,8 @@ public final class ClassInstrumenter {
             OffsetReader reader = new OffsetReader(classFile);
             return instrument(reader, timed ? ClockCalls.of(reader.getClassName()) : ClockCalls.REAL, metrics);
         } catch (ClassTooLargeException e) {
-            throw new InstrumentationException("woven it would exceed the 65535 constants a class may have", e);
+            throw new InstrumentationException(
+                    "instrumenting it would exceed the limit of 65535 constants per class", e);
         } catch (InstrumentationException e) {
             throw e;
         } catch (RuntimeException e) {
@@ -79,7 +80,7 @@ public final class ClassInstrumenter {
     private InstrumentedClass instrument(
             OffsetReader reader, ClockCalls clock, ClassMetrics metrics, Set<String> left, List<String> tooLarge) {
         ClassScanner scan = new ClassScanner(deliveries, unit, byPath, clock, reader);
-        // frames cost time, and whether there are any is known but for one version
+        // reading frames is slow, and only version 50 leaves it open whether there are any
         boolean look = reader.readUnsignedShort(VERSION) == Opcodes.V1_6;
         reader.accept(scan, ClassReader.SKIP_DEBUG | (look ? 0 : ClassReader.SKIP_FRAMES));
         ClassWriter writer = new ClassWriter(reader, 0);
@@ -93,10 +94,10 @@ public final class ClassInstrumenter {
     }
 
     /**
-     * The class with no more changed in it than how it learns the time and reports contacts, for one that is not counted.
+     * Redirects the clock reads of an excluded class and makes it report contacts, without counting anything.
      *
      * @return the same array if there is nothing to change
-     * @throws IllegalArgumentException when the class file cannot be read, such as a version newer than the reader knows
+     * @throws IllegalArgumentException if ASM can't read the class file, for example because its version is too new
      */
     public byte[] withoutCounting(byte[] classFile) {
         if (!tracksContacts) {
@@ -122,11 +123,11 @@ public final class ClassInstrumenter {
         return tracksContacts ? ContactCalls.in(writer) : writer;
     }
 
-    /** Makes room for the number of the class: the first constant behind those it has, which stay as they are. */
+    /** Appends the placeholder for the class number to the constant pool, and returns the offset of its value. */
     private static int numberOffset(ClassReader reader, ClassWriter writer) {
         if (writer.newConst(CounterCalls.CLASS_NUMBER) < reader.getItemCount()) {
-            throw new InstrumentationException("the constant " + CounterCalls.CLASS_NUMBER
-                    + " found in it, which stands for the numbers of classes in woven code");
+            throw new InstrumentationException("it contains the constant " + CounterCalls.CLASS_NUMBER
+                    + ", which the agent reserves as a placeholder");
         }
         return reader.header + 1;
     }

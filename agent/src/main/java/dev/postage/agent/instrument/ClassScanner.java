@@ -8,7 +8,7 @@ import net.bytebuddy.jar.asm.ClassVisitor;
 import net.bytebuddy.jar.asm.MethodVisitor;
 import net.bytebuddy.jar.asm.Opcodes;
 
-/** The first pass over a class. */
+/** The first pass over a class, which collects the {@link MethodFacts} that the second pass needs. */
 final class ClassScanner extends ClassVisitor {
     private final List<MethodFacts> facts = new ArrayList<>();
     private final DeliveryPoints deliveries;

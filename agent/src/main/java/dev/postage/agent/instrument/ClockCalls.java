@@ -5,14 +5,14 @@ import net.bytebuddy.jar.asm.MethodVisitor;
 import net.bytebuddy.jar.asm.Opcodes;
 
 /**
- * The calls by which a class learns the time, or waits, where time follows the work: one that asks becomes one that asks the
- * agent's clock, and around one that waits the clock is told. Neither counts anything. For one class, and one thread.
+ * Connects the calls of one class to the virtual clock: clock reads are redirected to it, and waits are reported to it.
+ * The added code is not counted. Not thread-safe.
  */
 abstract class ClockCalls {
-    /** How many slots what is written around a call needs beyond the call. */
+    /** The operand stack slots that the added code needs. */
     static final int STACK = 3;
 
-    /** Those of a class in which nothing is changed. */
+    /** Leaves all calls unchanged. */
     static final ClockCalls REAL = new ClockCalls() {
         @Override
         void emit(MethodVisitor mv, int opcode, String owner, String name, String descriptor, boolean ofInterface) {
@@ -27,12 +27,12 @@ abstract class ClockCalls {
 
     private ClockCalls() {}
 
-    /** Those of a class, where time follows the work. */
+    /** Returns an emitter that uses the virtual clock. */
     static ClockCalls of(String className) {
         return new Followed(className);
     }
 
-    /** Writes the call with what belongs around it. */
+    /** Emits the call, redirected or wrapped if necessary. */
     abstract void emit(MethodVisitor mv, int opcode, String owner, String name, String descriptor, boolean ofInterface);
 
     private static final class Followed extends ClockCalls {
@@ -43,7 +43,7 @@ abstract class ClockCalls {
             this.className = className;
         }
 
-        /** Found out for the few classes that ask. */
+        /** Computed lazily, because few classes read the clock. */
         private ClockUse use() {
             if (known == null) {
                 known = ClockUse.of(className);
@@ -109,7 +109,7 @@ abstract class ClockCalls {
             }
         }
 
-        /** The JDK's timers go by the time that passes: a date of the program becomes the one of theirs. */
+        /** {@code Timer} runs on real elapsed time, so a date from the program is converted to that clock. */
         private void scheduled(MethodVisitor mv, String kind) {
             if (use().ofJdk()) {
                 return;
@@ -136,7 +136,10 @@ abstract class ClockCalls {
             mv.visitTypeInsn(Opcodes.CHECKCAST, "java/util/Date"); // date
         }
 
-        /** Tells of the wait, the limit of which is the call's last argument or the last but one. */
+        /**
+         * Reports the start of a wait with its timeout, which is among the last two arguments. Returns false if it is
+         * no wait.
+         */
         private static boolean waits(MethodVisitor mv, String kind) {
             switch (kind) {
                 case "sleep(J)V", "wait(J)V", "poll(Ljava/io/FileDescriptor;IJ)I" ->

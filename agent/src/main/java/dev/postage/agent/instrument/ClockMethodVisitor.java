@@ -3,7 +3,9 @@ package dev.postage.agent.instrument;
 import net.bytebuddy.jar.asm.MethodVisitor;
 import net.bytebuddy.jar.asm.Opcodes;
 
-/** A method that is not counted, and learns the time as those that are. */
+/**
+ * Connects a method that is not counted to the virtual clock, so that it sees the same time as the rest of the program.
+ */
 final class ClockMethodVisitor extends MethodVisitor {
     private final ClockCalls clock;
 

@@ -2,15 +2,15 @@ package dev.postage.agent.instrument;
 
 import dev.postage.agent.library.Libraries;
 
-/** What a class wants to know the time for, and so which time it is told where time follows the work. */
+/** What a class uses the time for. This decides which time it gets when the virtual clock is on. */
 enum ClockUse {
-    /** The program, for whatever it does. */
+    /** The program's own code, which gets virtual time. */
     WORK("nanoTime", "currentTimeMillis"),
-    /** Timers of the program, which serve all threads: time that really passes. */
+    /** A library's timers, which serve all threads and need real elapsed time. */
     TIMER("", "passingMillis"),
-    /** The JDK, to hand a date on to the program. */
+    /** JDK code that passes a date on to the program. */
     DATE("", "currentTimeMillis"),
-    /** The JDK, to see whether something is due: time that really passes. */
+    /** JDK code that checks deadlines, and needs real elapsed time. */
     PASSING("", "passingMillis"),
     /** Real dates that the program never sees: seeds, TLS sessions, the deadlines of the VM itself, test summaries. */
     INTERNAL("", "");
@@ -52,12 +52,12 @@ enum ClockUse {
         this.millis = millis;
     }
 
-    /** The method of the agent's clock in the place of {@code System.nanoTime}; empty where that stays. */
+    /** The method of {@code PostageClock} that replaces {@code System.nanoTime}; empty if the call stays. */
     String nanoseconds() {
         return nanoseconds;
     }
 
-    /** The method of the agent's clock in the place of {@code System.currentTimeMillis}; empty where that stays. */
+    /** The method of {@code PostageDate} that replaces {@code System.currentTimeMillis}; empty if the call stays. */
     String millis() {
         return millis;
     }

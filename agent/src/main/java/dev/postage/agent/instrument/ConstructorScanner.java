@@ -4,9 +4,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Tells whether the order of a constructor's code is the order in which {@code this} becomes initialised: one call does
- * it, what stands before it runs before, what stands behind it runs after. Compilers of Java write nothing else; of
- * other code it cannot be told without following each path.
+ * Checks that a constructor initializes {@code this} with exactly one call, and that all code before that call in the
+ * file also runs before it. Java compilers emit nothing else. Other code would need a data flow analysis, and is
+ * counted without an exception handler instead.
  */
 final class ConstructorScanner {
     private final String thisName;
@@ -48,7 +48,7 @@ final class ConstructorScanner {
         created++;
     }
 
-    /** A constructor is called; before {@code this} is initialised, one that might be on either of two objects is unclear. */
+    /** Notes a constructor call. It is ambiguous if it could initialize either {@code this} or a new object. */
     void called(String owner) {
         if (owner.equals(thisName) || owner.equals(superName)) {
             unclear |= calls == 0 && created > 0;
@@ -57,7 +57,7 @@ final class ConstructorScanner {
         created -= created > 0 ? 1 : 0;
     }
 
-    /** Whether it can be told; to be asked when all has been visited. */
+    /** Whether the constructor has the simple form; valid once all its code has been visited. */
     boolean clear(boolean thisOverwritten) {
         for (int[] handler : handlers) {
             boolean covers = !labelsAfter.contains(handler[0]);

@@ -23,7 +23,7 @@ final class CoroutineCalls {
         callWithResult(mv, "resumes");
     }
 
-    /** Stack: unchanged; it ends. */
+    /** Stack: unchanged; the body of {@code this} suspends, returns or throws. */
     static void pauses(MethodVisitor mv) {
         call(mv, "pauses", "()V");
     }
@@ -50,7 +50,7 @@ final class CoroutineCalls {
         call(mv, "callBegins", "(Ljava/lang/Object;Ljava/lang/Object;IIZ)V"); // (empty)
     }
 
-    /** Stack: ..., result or exception -> the same; it ends. */
+    /** Stack: unchanged, with the result or exception on top; the suspend function ends. */
     static void callEnds(MethodVisitor mv, boolean thrown) {
         if (thrown) {
             call(mv, "callThrows", "()V"); // exception

@@ -4,13 +4,13 @@ import net.bytebuddy.jar.asm.MethodVisitor;
 import net.bytebuddy.jar.asm.Opcodes;
 
 /**
- * The calls that woven code makes, one method each, with the operand stack written after every emitted instruction. The
- * names are those of {@code boot}; the build moves them together with the classes.
+ * Emits the counter updates and the calls to {@code boot} that instrumented code makes. Comments show the operand stack
+ * after each instruction. The build relocates the class names here together with the classes.
  */
 final class CounterCalls {
     static final String COUNTERS = "dev/postage/agent/boot/PostageCounters";
 
-    /** Keeps out what runs because there is an agent. */
+    /** Mutes JDK code that only runs because an agent is present. */
     static final String FOR_AGENT = "dev/postage/agent/boot/PostageAgentOverhead";
 
     static final String ALLOCATIONS = "dev/postage/agent/boot/PostageAllocations";
@@ -18,20 +18,26 @@ final class CounterCalls {
     private static final String DELIVERIES = "dev/postage/agent/boot/PostageDeliveries";
     private static final String INSIDE = "dev/postage/agent/boot/PostageInside";
 
-    /** Stands in woven code for the number of its class, which is put in its place when the class is registered. */
+    /**
+     * A placeholder for the class number, replaced when the class is registered. This makes instrumented classes
+     * cacheable.
+     */
     static final Integer CLASS_NUMBER = 0x50A7A6E5;
 
     private static final long UNSIGNED = 0xFFFFFFFFL;
 
-    /** What is added needs at most so many slots on the operand stack beyond what the method itself uses. */
+    /** The most operand stack slots that the added code needs beyond the method's own. */
     static final int STACK = 8;
 
-    /** The same where no number has to be made unsigned. HotSpot's first compiler gives each frame room for all of them. */
+    /**
+     * Like {@link #STACK} if no count has to be made unsigned. It is worth saving, because C1 reserves every slot in
+     * each frame.
+     */
     static final int SIGNED_STACK = 6;
 
     private CounterCalls() {}
 
-    /** Writes the frame a method begins with, one value on the stack. */
+    /** Emits a stack map frame with the method's initial locals and one value on the stack. */
     interface EntryFrame {
         void emit(MethodVisitor mv, String onStack);
     }
@@ -49,9 +55,9 @@ final class CounterCalls {
     }
 
     /**
-     * Stack: unchanged; the thread's page of the class is in the local afterwards.
+     * Stack: unchanged. Stores the thread's page for this class in a local variable.
      *
-     * @param inlined whether compilers are to put the look-up into the method
+     * @param inlined whether the JIT compiler should inline the lookup
      */
     static void openPage(MethodVisitor mv, int pageLocal, boolean inlined) {
         mv.visitLdcInsn(CLASS_NUMBER); // class
@@ -59,7 +65,7 @@ final class CounterCalls {
         mv.visitVarInsn(Opcodes.ASTORE, pageLocal); // (empty)
     }
 
-    /** Stack: unchanged; adds the local to the slot, as an unsigned number where it may have run over. */
+    /** Stack: unchanged. Adds a local variable to the slot, as an unsigned number if it may have overflowed. */
     static void add(MethodVisitor mv, int pageLocal, int slot, int local, boolean unsigned) {
         mv.visitVarInsn(Opcodes.ALOAD, pageLocal); // page
         push(mv, slot); // page, slot
@@ -75,7 +81,7 @@ final class CounterCalls {
         mv.visitInsn(Opcodes.LASTORE); // (empty)
     }
 
-    /** Stack: unchanged; adds a number known beforehand to the slot. */
+    /** Stack: unchanged. Adds a constant to the slot. */
     static void add(MethodVisitor mv, int pageLocal, int slot, int number) {
         mv.visitVarInsn(Opcodes.ALOAD, pageLocal); // page
         push(mv, slot); // page, slot
@@ -169,22 +175,22 @@ final class CounterCalls {
         mv.visitMethodInsn(Opcodes.INVOKESTATIC, DELIVERIES, "testEnds", "(Z)V", false); // (empty)
     }
 
-    /** Stack: unchanged; a method begins below which alone is counted. */
+    /** Stack: unchanged; a method named by the option {@code inside} is entered. */
     static void insideBegins(MethodVisitor mv) {
         mv.visitMethodInsn(Opcodes.INVOKESTATIC, INSIDE, "begins", "()V", false);
     }
 
-    /** Stack: unchanged; it ends. */
+    /** Stack: unchanged; a method named by the option {@code inside} is left. */
     static void insideEnds(MethodVisitor mv) {
         mv.visitMethodInsn(Opcodes.INVOKESTATIC, INSIDE, "ends", "()V", false);
     }
 
-    /** Stack: unchanged; a body begins that is not counted. {@code muting} is {@link #COUNTERS} or {@link #FOR_AGENT}. */
+    /** Stack: unchanged. Stops counting; {@code muting} is {@link #COUNTERS} or {@link #FOR_AGENT}. */
     static void mutes(MethodVisitor mv, String muting) {
         mv.visitMethodInsn(Opcodes.INVOKESTATIC, muting, "mutes", "()V", false);
     }
 
-    /** Stack: unchanged; it ends. */
+    /** Stack: unchanged. Resumes counting. */
     static void unmutes(MethodVisitor mv, String muting) {
         mv.visitMethodInsn(Opcodes.INVOKESTATIC, muting, "unmutes", "()V", false);
     }

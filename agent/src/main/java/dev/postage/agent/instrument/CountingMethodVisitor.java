@@ -8,13 +8,12 @@ import net.bytebuddy.jar.asm.Opcodes;
 import net.bytebuddy.jar.asm.TypePath;
 
 /**
- * The second pass over a method: passes every instruction on and adds the counting.
+ * The second pass over a method, which copies each instruction and adds the counting code.
  *
- * <p>Instructions are counted in a new local variable, one {@code iinc} before each instruction that can throw and
- * before each place where paths part or meet. The variable reaches the thread's counters when the method returns, when
- * it is left by an exception (a handler of everything, last in the table, that throws on) and at the head of each loop
- * that calls something, so that a mark taken inside a long-running loop finds it counted. A loop that calls nothing only
- * watches for overflow.
+ * <p>Instructions are counted in a new local variable, with one {@code iinc} before each instruction that can throw and
+ * before each branch or jump target. The variable is added to the thread's counters when the method returns or throws
+ * (see {@link CatchAllHandler}). It is also added at the head of each loop that makes a call, so that a snapshot taken
+ * during a long loop is up to date. A loop without calls only checks for overflow.
  */
 final class CountingMethodVisitor extends MethodVisitor {
     private final MethodPlan plan;
@@ -88,7 +87,7 @@ final class CountingMethodVisitor extends MethodVisitor {
         plan.ends(mv, false);
     }
 
-    // ---- places
+    // ---- labels and frames
 
     @Override
     public void visitLabel(Label label) {
@@ -248,7 +247,7 @@ final class CountingMethodVisitor extends MethodVisitor {
         mv.visitLookupSwitchInsn(dflt, keys, labels);
     }
 
-    // ---- the way out
+    // ---- end of the method
 
     @Override
     public void visitLocalVariable(String name, String type, String signature, Label from, Label to, int index) {

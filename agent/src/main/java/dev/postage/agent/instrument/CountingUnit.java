@@ -1,10 +1,10 @@
 package dev.postage.agent.instrument;
 
-/** What an instruction count counts. */
+/** Which bytecode instructions are counted. */
 public enum CountingUnit {
-    /** Every bytecode instruction: no body is replaced while the program runs. */
+    /** All of them. Requires a JVM that replaces no method with an intrinsic. */
     INSTRUCTIONS("instructions"),
-    /** Bytecode instructions but those of bodies that a compiler may replace by machine code, and of all they call. */
+    /** All except those of methods that the JIT compiler may replace with intrinsics, and of their callees. */
     OUTSIDE_INTRINSICS("outside-intrinsics");
 
     private final String word;

@@ -1,13 +1,13 @@
 package dev.postage.agent.instrument;
 
 /**
- * One delivery point as named by the user.
+ * A method or annotation that the user has named in an option.
  *
  * @param internalName class or annotation, with slashes
- * @param method name of a method, for one of its overloads with its descriptor behind it; empty for an annotation
+ * @param method the method's name, optionally followed by a descriptor to select one overload; empty for an annotation
  */
 public record DeliveryPoint(String internalName, String method) {
-    /** How the names of its classes begin; more begin like this, which costs time only. */
+    /** Prefixes of the JDK's packages. They match some other classes too, which only costs time. */
     private static final String[] JDK = {"java/", "javax/", "jdk/", "sun/", "com/sun/", "org/w3c/", "org/xml/"};
 
     /**
@@ -22,18 +22,17 @@ public record DeliveryPoint(String internalName, String method) {
         int hash = text.indexOf('#');
         if (hash < 1 || hash == text.length() - 1) {
             throw new IllegalArgumentException(
-                    "delivery point '" + text
-                            + "' found, expected pkg.Class#method or @pkg.Annotation: name the method that handles one message");
+                    "'" + text + "' is not a valid delivery point. Write pkg.Class#method or @pkg.Annotation.");
         }
         return new DeliveryPoint(text.substring(0, hash).replace('.', '/'), text.substring(hash + 1));
     }
 
-    /** The point as it was named, in one form for each. */
+    /** Returns the canonical form, for cache keys. */
     public String text() {
         return isAnnotation() ? "@" + internalName : internalName + "#" + method;
     }
 
-    /** Whether a class of the JDK may hold it: one of that name, or one with an annotation of that name. */
+    /** Whether the class or annotation may belong to the JDK. */
     public boolean mayBeInJdk() {
         for (String name : JDK) {
             if (internalName.startsWith(name)) {
@@ -47,7 +46,7 @@ public record DeliveryPoint(String internalName, String method) {
         return method.isEmpty();
     }
 
-    /** Names may hold parentheses, so that only a method itself tells where its descriptor begins. */
+    /** Whether this names the method. A name may contain parentheses, so {@link #method} can't be split in advance. */
     boolean names(String name, String descriptor) {
         return method.startsWith(name)
                 && (method.length() == name.length()

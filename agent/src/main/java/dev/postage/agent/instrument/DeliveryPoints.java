@@ -4,7 +4,10 @@ import dev.postage.agent.library.Libraries;
 import java.util.List;
 import net.bytebuddy.jar.asm.Opcodes;
 
-/** The methods whose execution is one delivery. */
+/**
+ * Decides which methods are delivery points (each call handles one message), tests, or named by the option
+ * {@code inside}.
+ */
 public final class DeliveryPoints {
 
     private final List<DeliveryPoint> points;
@@ -12,9 +15,10 @@ public final class DeliveryPoints {
     private final TestMethods tests;
 
     /**
-     * @param points what the user named; when empty, methods with a known listener annotation are delivery points
-     * @param inside methods below which alone is counted; empty where everything is
-     * @param tests what is a delivery point besides
+     * @param points the delivery points that the user named; if empty, methods with a known listener annotation are
+     *     used
+     * @param inside count only these methods and what they call; empty to count everything
+     * @param tests recognises tests
      */
     public DeliveryPoints(List<DeliveryPoint> points, List<DeliveryPoint> inside, TestMethods tests) {
         this.points = List.copyOf(points);

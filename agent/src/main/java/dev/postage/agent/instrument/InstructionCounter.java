@@ -4,7 +4,7 @@ import net.bytebuddy.jar.asm.Label;
 import net.bytebuddy.jar.asm.MethodVisitor;
 import net.bytebuddy.jar.asm.Opcodes;
 
-/** The instructions of one method that are passed on, and the code that adds them up in a local variable. */
+/** Counts the instructions of one method as they are copied, and emits the code that adds them up at run time. */
 final class InstructionCounter {
     private final MethodVisitor mv;
     private final MethodPlan plan;
@@ -17,7 +17,7 @@ final class InstructionCounter {
         this.plan = plan;
     }
 
-    /** Counts instructions that are about to be passed on; no code yet. */
+    /** Notes instructions that are about to be copied, without emitting code. */
     void add(int instructions) {
         if (plan.objectsOnly()) {
             return;
@@ -26,7 +26,10 @@ final class InstructionCounter {
         total += instructions;
     }
 
-    /** Brings the local variable up to date, or the thread's counters where there is none. */
+    /**
+     * Emits code that adds the pending instructions to the local variable, or to the thread's counters if there is
+     * none.
+     */
     void settle() {
         if (plan.direct() && pending > 0) {
             CounterCalls.add(mv, plan.pageLocal(), plan.slot(), pending);
@@ -38,7 +41,7 @@ final class InstructionCounter {
         pending = 0;
     }
 
-    /** Begins again from zero. */
+    /** Resets the local variable. */
     void zero() {
         mv.visitInsn(Opcodes.ICONST_0);
         mv.visitVarInsn(Opcodes.ISTORE, plan.countLocal());
@@ -56,7 +59,7 @@ final class InstructionCounter {
         zero();
     }
 
-    /** Adds to the thread's counters what a return leaves; a method with one path through it knows it beforehand. */
+    /** Updates the thread's counters before a return. A method without branches adds a constant. */
     void flushAtReturn() {
         if (plan.direct() || plan.objectsOnly()) {
             settle();
@@ -69,7 +72,7 @@ final class InstructionCounter {
         }
     }
 
-    /** Where a loop begins: its counts so far become visible to marks, or are watched for overflow. */
+    /** At the head of a loop, makes the count so far visible to snapshots, or checks it for overflow. */
     void loopHead(int offset, StackMapFrames frames) {
         if (plan.direct() || plan.objectsOnly()) {
             return;

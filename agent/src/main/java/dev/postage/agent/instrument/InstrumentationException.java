@@ -2,7 +2,7 @@ package dev.postage.agent.instrument;
 
 import java.io.Serial;
 
-/** A class that cannot be woven; the message says in a sentence what was found and what to do. */
+/** Thrown if a class can't be instrumented. The message is shown to users as the reason why it was not counted. */
 public final class InstrumentationException extends IllegalArgumentException {
     @Serial
     private static final long serialVersionUID = 1L;

@@ -3,7 +3,7 @@ package dev.postage.agent.instrument;
 import dev.postage.agent.sites.SiteSource;
 import java.util.List;
 
-/** A woven class that has no number yet. */
+/** An instrumented class file that still has a placeholder for its class number, with a description of its counters. */
 public final class InstrumentedClass {
     private final byte[] classFile;
     private final int numberOffset;
@@ -13,9 +13,9 @@ public final class InstrumentedClass {
 
     /**
      * @param classFile its bytes, not copied
-     * @param numberOffset where in the bytes its number belongs, four bytes; negative when it has no code
-     * @param extent how much it counts
-     * @param sites what it counts
+     * @param numberOffset the offset of the four-byte placeholder; negative if the class has no code
+     * @param extent the size of its counters
+     * @param sites what each slot counts
      * @param tooLarge methods that would have exceeded 65,535 bytes and were left as they are
      */
     public InstrumentedClass(
@@ -32,27 +32,27 @@ public final class InstrumentedClass {
         return classFile;
     }
 
-    /** Where in the bytes its number belongs; negative when it has no code. */
+    /** Returns the offset of the placeholder; negative if the class has no code. */
     public int numberOffset() {
         return numberOffset;
     }
 
-    /** How much the class counts. */
+    /** Returns the size of the class's counters. */
     public Extent extent() {
         return extent;
     }
 
-    /** What the class counts. */
+    /** Returns what each slot counts. */
     public SiteSource sites() {
         return sites;
     }
 
-    /** Methods that were left as they are for their size, by name and descriptor. */
+    /** Returns the name and descriptor of each method that was too large to instrument. */
     public List<String> tooLarge() {
         return tooLarge;
     }
 
-    /** Puts the number in its place and gives the bytes away. */
+    /** Writes the class number into the bytes and returns them, without copying. */
     public byte[] withClassNumber(int number) {
         if (numberOffset >= 0) {
             classFile[numberOffset] = (byte) (number >>> 24);
@@ -64,7 +64,7 @@ public final class InstrumentedClass {
     }
 
     /**
-     * How much a class counts.
+     * The size of a class's counters.
      *
      * @param slots length of its page of counters
      * @param methods how many of its methods are counted

@@ -4,7 +4,7 @@ import java.util.Set;
 import net.bytebuddy.jar.asm.MethodVisitor;
 import net.bytebuddy.jar.asm.Opcodes;
 
-/** Calls of methods that a compiler may replace, in the unit {@link CountingUnit#OUTSIDE_INTRINSICS}. */
+/** Emits the code around calls of {@link Intrinsics} that keeps allocation counts independent of the JIT compiler. */
 final class IntrinsicCall {
     private static final Set<String> BOXES = Set.of(
             "java/lang/Boolean",
@@ -23,7 +23,7 @@ final class IntrinsicCall {
 
     private IntrinsicCall() {}
 
-    /** Whether the call hands out a new object or array that its uncounted body makes. */
+    /** Whether the callee is not counted and returns a new object or array. */
     private static boolean allocates(String owner, String name, String descriptor) {
         return switch (owner) {
             case "java/util/Arrays" ->
@@ -36,10 +36,7 @@ final class IntrinsicCall {
         };
     }
 
-    /**
-     * Whether the call is the one of {@code BigInteger} that hands out either a new array or the one it was given, which is
-     * the last parameter of the method that calls.
-     */
+    /** Whether the call is {@code BigInteger}'s, which returns either a new array or the caller's last parameter. */
     private static boolean mayAllocate(String owner, String name) {
         return owner.equals("java/math/BigInteger") && name.equals("implMultiplyToLen");
     }
@@ -49,7 +46,10 @@ final class IntrinsicCall {
         return allocates(owner, name, descriptor) || mayAllocate(owner, name);
     }
 
-    /** Stack: ..., builder -> ..., builder; a compiler that cannot tell who else knows the builder keeps all its calls. */
+    /**
+     * Stack: unchanged. Makes a string builder escape before {@code toString}, so that the JIT compiler can't fuse its
+     * calls.
+     */
     static void before(MethodVisitor mv, int opcode, String owner, String name) {
         if (opcode == Opcodes.INVOKEVIRTUAL && name.equals("toString") && isBuilder(owner)) {
             escape(mv);
@@ -61,8 +61,8 @@ final class IntrinsicCall {
     }
 
     /**
-     * Stack: ..., result -> ..., result; counts what was allocated, treats a box as the builder above, and gives the answer
-     * of the interpreter where compilers have another.
+     * Stack: unchanged. Counts the callee's allocation, makes a boxed value escape, or replaces a result that differs
+     * in compiled code with the interpreter's.
      */
     static void after(MethodVisitor mv, MethodPlan plan, int opcode, String owner, String name, String descriptor) {
         if (allocates(owner, name, descriptor)) {

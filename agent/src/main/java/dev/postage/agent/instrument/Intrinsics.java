@@ -3,18 +3,22 @@ package dev.postage.agent.instrument;
 import java.util.Set;
 
 /**
- * Which methods a compiler of this VM may replace by machine code of its own, and what becomes of their bodies in the unit
- * {@link CountingUnit#OUTSIDE_INTRINSICS}. A body that is replaced is not run any more, so it must not be counted before either, nor
- * what it calls; what it hands out is counted where it is called ({@link IntrinsicCall}).
+ * Decides how to treat the methods that the JIT compiler may replace with intrinsics, in the unit
+ * {@link CountingUnit#OUTSIDE_INTRINSICS}. A replaced method no longer runs its bytecode, so neither it nor its callees
+ * may be counted while it is still interpreted. The objects that it returns are counted at the call site, by
+ * {@link IntrinsicCall}.
  */
 final class Intrinsics {
     private static final String CANDIDATE = "Ljdk/internal/vm/annotation/IntrinsicCandidate;";
 
-    /** Known to the VM for something else than a replacement: for what they call, or for who asks who called. */
+    /**
+     * Intrinsic candidates that are counted normally. The JVM marks them for other purposes, or the agent prevents
+     * replacement.
+     */
     private static final Set<String> NEVER_REPLACED = Set.of(
             "java/lang/reflect/Method#invoke",
             "java/util/stream/Streams$RangeIntSpliterator#forEachRemaining",
-            // replaced together, as one, by a compiler that sees the whole chain: the call of toString prevents that
+            // only replaced as a whole chain, which IntrinsicCall prevents by making the builder escape
             "java/lang/StringBuilder#<init>",
             "java/lang/StringBuilder#append",
             "java/lang/StringBuilder#toString",
@@ -23,7 +27,7 @@ final class Intrinsics {
             "java/lang/StringBuffer#toString",
             "java/lang/String#<init>",
             "java/lang/Integer#toString",
-            // left out by a compiler that sees the box used for its value alone: the call prevents that
+            // only eliminated if the box does not escape, which IntrinsicCall prevents
             "java/lang/Boolean#valueOf",
             "java/lang/Byte#valueOf",
             "java/lang/Character#valueOf",
@@ -33,7 +37,7 @@ final class Intrinsics {
             "java/lang/Float#valueOf",
             "java/lang/Double#valueOf");
 
-    /** Call something counted only to throw, which no machine code does: the exception is made by bytecode every time. */
+    /** These make calls only in order to throw, and exceptions are always created by bytecode. */
     private static final Set<String> CALL_TO_THROW = Set.of(
             "java/lang/Class#cast",
             "java/nio/Buffer#checkIndex",
@@ -42,7 +46,7 @@ final class Intrinsics {
             "jdk/internal/util/Preconditions#checkFromToIndex",
             "jdk/internal/util/Preconditions#checkFromIndexSize");
 
-    /** Take another way when machine code has handed them more, less or longer things than the body would. */
+    /** These branch on the result of an intrinsic, which may differ from that of its bytecode. */
     private static final Set<String> LED_BY_ANSWER = Set.of(
             "jdk/internal/util/ArraysSupport#mismatch",
             "java/math/BigInteger#oddModPow",
@@ -51,13 +55,13 @@ final class Intrinsics {
 
     private Intrinsics() {}
 
-    /** What becomes of a body. */
+    /** How much of a method is counted. */
     enum Body {
-        /** It is counted like any other. */
+        /** Everything. */
         COUNTED,
-        /** Its instructions are not, and it calls nothing that is, unless it throws; objects it makes then are. */
+        /** Only the objects that it creates. It calls counted code only in order to throw. */
         LEFT,
-        /** Neither it nor anything it calls is. */
+        /** Nothing, including its callees. */
         MUTED
     }
 

@@ -5,7 +5,10 @@ import net.bytebuddy.jar.asm.MethodVisitor;
 import net.bytebuddy.jar.asm.Opcodes;
 import net.bytebuddy.jar.asm.Type;
 
-/** The few methods in which the agent does more than count, nearly all of the JDK. */
+/**
+ * Recognises the few methods, nearly all in the JDK, in which the agent does more than count, and emits their
+ * callbacks.
+ */
 final class JdkHooks {
     private static final String HOOKS = "dev/postage/agent/boot/PostageJdkHooks";
     private static final String LOADERS = "dev/postage/agent/boot/PostageLoaders";
@@ -45,7 +48,7 @@ final class JdkHooks {
         mv.visitVarInsn(Opcodes.ASTORE, 4); // (empty)
     }
 
-    /** Whether the method is the one every array of a class's methods passes on its way from the VM into reflection. */
+    /** Whether the method is the one through which all of a class's methods pass from the JVM to reflection. */
     static boolean filtersMethods(String className, String name, String descriptor) {
         return className.equals("jdk/internal/reflect/Reflection")
                 && name.equals("filterMethods")
@@ -58,21 +61,21 @@ final class JdkHooks {
         CounterCalls.call(mv, HOOKS, "sortMethods", "([Ljava/lang/Object;)V"); // (empty)
     }
 
-    /** Whether the method is the one by which the VM asks a loader for a class, if its class is one of loaders. */
+    /** Whether the method may be {@code ClassLoader.loadClass(String)}, which the JVM calls to resolve a class. */
     static boolean loadsClass(int access, String name, String descriptor) {
         return name.equals("loadClass")
                 && descriptor.equals("(Ljava/lang/String;)Ljava/lang/Class;")
                 && (access & Opcodes.ACC_STATIC) == 0;
     }
 
-    /** Stack: unchanged; asked for the counters, the method has returned them. */
+    /** Stack: unchanged. Returns early with the boot class, if one was asked for. */
     static void answerForLoader(MethodVisitor mv, CounterCalls.EntryFrame frames) {
         returnCounters(mv, frames, "Ljava/lang/String;", Opcodes.ARETURN);
     }
 
     /**
-     * Whether the method is the one by which the VM asks, for each class that code names, whether a security manager lets that
-     * code use its package. From JDK 24 on there is none.
+     * Whether the method is the security manager's check of package access, which the JVM calls for each resolved
+     * class. It is gone since JDK 24.
      */
     static boolean checksPackage(String className, String name, String descriptor) {
         return className.equals("java/lang/ClassLoader")
@@ -80,12 +83,12 @@ final class JdkHooks {
                 && descriptor.equals(CHECK_PACKAGE);
     }
 
-    /** Stack: unchanged; asked about the counters, the method has returned, and no manager has heard of them. */
+    /** Stack: unchanged. Returns early for a boot class, so that the security manager never sees it. */
     static void allowCounters(MethodVisitor mv, CounterCalls.EntryFrame frames) {
         returnCounters(mv, frames, "Ljava/lang/Class;", Opcodes.RETURN);
     }
 
-    /** Stack: unchanged; the method has returned if its first parameter stands for one of the counters. */
+    /** Stack: unchanged. Returns early if the first parameter is a boot class or the name of one. */
     private static void returnCounters(MethodVisitor mv, CounterCalls.EntryFrame frames, String asked, int returning) {
         Label other = new Label();
         mv.visitVarInsn(Opcodes.ALOAD, 1); // asked
@@ -100,8 +103,8 @@ final class JdkHooks {
     }
 
     /**
-     * Whether the method is the one by which the VM lets the module of a woven class read those in which agents may have their
-     * classes. It runs once for each module, and without an agent never.
+     * Whether the method makes a transformed module read the agents' modules. It runs once per module, and only with an
+     * agent.
      */
     static boolean followsAgent(String className, String name, String descriptor) {
         return className.equals("jdk/internal/module/Modules")
@@ -109,7 +112,7 @@ final class JdkHooks {
                 && descriptor.equals("(Ljava/lang/Module;)V");
     }
 
-    /** Whether the method is the constructor of threads that all others call, with the size of the stack that was asked for. */
+    /** Whether the method is the {@code Thread} constructor that all others call with the requested stack size. */
     static boolean makesThread(String className, int access, String name, String descriptor) {
         return className.equals("java/lang/Thread")
                 && name.equals("<init>")
@@ -117,7 +120,7 @@ final class JdkHooks {
                 && descriptor.contains("J");
     }
 
-    /** Stack: unchanged; the constructor's parameter of type {@code long} has become what woven code needs. */
+    /** Stack: unchanged. Scales the stack size, the constructor's {@code long} parameter, for instrumented code. */
     static void enlargeStack(MethodVisitor mv, String descriptor) {
         int size = 1;
         for (Type parameter : Type.getArgumentTypes(descriptor)) {
@@ -131,7 +134,7 @@ final class JdkHooks {
         mv.visitVarInsn(Opcodes.LSTORE, size); // (empty)
     }
 
-    /** Whether the method is the one the VM calls as a thread's last. */
+    /** Whether the method is the last one that the JVM calls on a thread. */
     static boolean endsThread(String className, String name, String descriptor) {
         return className.equals("java/lang/Thread") && name.equals("exit") && descriptor.equals("()V");
     }
@@ -146,7 +149,7 @@ final class JdkHooks {
         return className.equals("java/lang/Thread") && name.equals("clearReferences") && descriptor.equals("()V");
     }
 
-    /** Stack: unchanged; the counters of the thread, which is {@code this}, are taken over. */
+    /** Stack: unchanged; collects the counters of the virtual thread {@code this}. */
     static void takeOverCounters(MethodVisitor mv) {
         mv.visitVarInsn(Opcodes.ALOAD, 0); // thread
         CounterCalls.call(mv, HOOKS, "referencesCleared", "(Ljava/lang/Thread;)V"); // (empty)

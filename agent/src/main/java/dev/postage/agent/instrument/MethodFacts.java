@@ -3,7 +3,7 @@ package dev.postage.agent.instrument;
 import java.util.HashSet;
 import java.util.Set;
 
-/** What the first pass learnt about one method. Places are bytecode offsets. */
+/** What the first pass found out about one method. Positions in the code are bytecode offsets. */
 final class MethodFacts {
     private static final int LIMIT = 65_535;
 
@@ -16,10 +16,10 @@ final class MethodFacts {
     /** Targets of backward jumps whose loop may call something. */
     final OffsetSet callingLoops = new OffsetSet();
 
-    /** Where exceptions are caught; found out for counters by call path only, as is the next. */
+    /** The starts of exception handlers; only collected when counting by call path. */
     final OffsetSet catches = new OffsetSet();
 
-    /** How many slots its counters need at most. */
+    /** An upper bound on the method's counter slots; only computed when counting by call path. */
     int slots = 1;
 
     /** Whether some instruction can throw. */
@@ -43,10 +43,10 @@ final class MethodFacts {
     /** Entries of its exception table. */
     int handlers;
 
-    /** Whether in a constructor the order of the code does not tell where {@code this} is initialised. */
+    /** Whether this is a constructor that {@link ConstructorScanner} can't analyse. */
     boolean thisUnclear;
 
-    /** Whether it has stack map frames; found out for version 50 only, which may go without. */
+    /** Whether it has stack map frames; only checked for version 50, where they are optional. */
     boolean framed;
 
     /** Descriptors of the annotations of the method. */
@@ -58,7 +58,9 @@ final class MethodFacts {
         annotations = more;
     }
 
-    /** Whether with what is added it would exceed a limit other than its length, which is known once it is written. */
+    /**
+     * Whether instrumenting would exceed the limit on locals, stack or handlers. Code size is only known afterwards.
+     */
     boolean full() {
         return maxLocals + MethodPlan.MOST_INSERTED > LIMIT
                 || maxStack + CounterCalls.STACK + 1 > LIMIT

@@ -7,7 +7,7 @@ import net.bytebuddy.jar.asm.MethodVisitor;
 import net.bytebuddy.jar.asm.Opcodes;
 import net.bytebuddy.jar.asm.Type;
 
-/** How one method is going to be woven: which locals are added, and what happens at its ends. */
+/** Decides how one method is instrumented: which locals are added, and which callbacks run on entry and exit. */
 final class MethodPlan {
     /** How many locals are added at most. */
     static final int MOST_INSERTED = 2;
@@ -26,7 +26,7 @@ final class MethodPlan {
     private final boolean coroutine;
     private final int slot;
 
-    /** @param objectsOnly whether neither its instructions nor arrays it makes are counted */
+    /** @param objectsOnly whether to count only its {@code new} instructions, because the method is an intrinsic */
     MethodPlan(
             ClassContext context, MethodFacts facts, int access, String name, String descriptor, boolean objectsOnly) {
         this.context = context;
@@ -43,13 +43,14 @@ final class MethodPlan {
                 && TaskHandover.of(context.className(), name, descriptor) != TaskHandover.NONE;
         this.coroutine = context.isContinuation() && Libraries.COROUTINES.isBody(name, descriptor);
         if (inside && direct()) {
-            throw new InstrumentationException("the constructor " + name + descriptor
-                    + " has an order of code that does not tell where it ends: count inside of what calls it");
+            throw new InstrumentationException(
+                    "the constructor " + name + descriptor
+                            + " has unusual bytecode in which the agent cannot detect its end; name a method that calls it instead");
         }
         this.slot = context.sites().method(name, descriptor);
     }
 
-    /** What the locals hold when the method begins, as a frame writes it. */
+    /** Returns the types of the locals on entry, in the form that stack map frames use. */
     Object[] parameters() {
         List<Object> found = new ArrayList<>();
         if (constructor()) {
@@ -103,7 +104,7 @@ final class MethodPlan {
         return objectsOnly;
     }
 
-    /** Whether bodies that a compiler may replace are not counted. */
+    /** Whether methods that the JIT compiler may replace are left uncounted. */
     boolean outsideIntrinsics() {
         return context.outsideIntrinsics();
     }
@@ -113,7 +114,7 @@ final class MethodPlan {
         return context.byPath();
     }
 
-    /** How the calls of the class learn the time. */
+    /** Returns the emitter for clock reads and waits. */
     ClockCalls clock() {
         return context.clock();
     }
@@ -132,7 +133,7 @@ final class MethodPlan {
         return name.equals("<init>");
     }
 
-    /** Emits the calls that decide where the method is counted; the page of its class is not open yet. */
+    /** Emits the entry callbacks. They may switch the thread's counters, so they run before the page is fetched. */
     void begins(MethodVisitor mv) {
         if (coroutine) {
             CoroutineCalls.resumes(mv);
@@ -148,7 +149,7 @@ final class MethodPlan {
         deliveryBegins(mv);
     }
 
-    /** Emits the counterparts of those calls; everything that the method counted has reached the page. */
+    /** Emits the exit callbacks. They run after the method's count has been added to the page. */
     void ends(MethodVisitor mv, boolean thrown) {
         if (thrown && acceptsTasks) {
             TaskCalls.rejected(mv);
@@ -202,7 +203,7 @@ final class MethodPlan {
         }
     }
 
-    /** Whether a handler of everything is added. */
+    /** Whether the method gets a {@link CatchAllHandler}. */
     boolean guarded() {
         return (facts.throwing || delivery || test || inside || task || acceptsTasks || coroutine)
                 && !direct()
@@ -210,8 +211,8 @@ final class MethodPlan {
     }
 
     /**
-     * Whether instructions go to the thread's counters at once: no handler can be added, because its frame has to say
-     * whether {@code this} is initialised.
+     * Whether instructions are added directly to the thread's counters. That is needed if no handler can be added,
+     * because its frame would have to say whether {@code this} is initialized.
      */
     boolean direct() {
         return facts.thisUnclear;
@@ -222,12 +223,12 @@ final class MethodPlan {
         return !direct() && !objectsOnly && (!facts.singlePath() || guarded());
     }
 
-    /** Whether the local may count over into the sign before it is read: a loop without calls watches only for that. */
+    /** Whether the count may overflow into the sign bit, which is all that a loop without calls checks for. */
     boolean mayOverflow() {
         return !facts.plainLoops.isEmpty();
     }
 
-    /** Operand stack slots of the woven method, whose handler begins with one of them taken. */
+    /** Returns the instrumented method's maximum stack size. The handler needs at least one slot for the exception. */
     int stack(int original) {
         return Math.max(original, 1) + (mayOverflow() ? CounterCalls.STACK : CounterCalls.SIGNED_STACK);
     }
@@ -237,8 +238,8 @@ final class MethodPlan {
     }
 
     /**
-     * Keeps the page of counters of the class. The added locals are behind the program's: the VM names a local by its number
-     * when it says what was null.
+     * The local that holds the page of counters. Added locals come after the method's own, because the messages of
+     * {@code NullPointerException} refer to locals by index.
      */
     int pageLocal() {
         return facts.maxLocals;
@@ -256,7 +257,7 @@ final class MethodPlan {
         return context.superCall(name);
     }
 
-    /** Emits what the agent itself wants at the begin of a few methods. */
+    /** Emits the {@link JdkHooks} that run on entry. */
     void prologue(MethodVisitor mv, CounterCalls.EntryFrame frames) {
         if (JdkHooks.loadsClass(access, name, descriptor)) {
             JdkHooks.answerForLoader(mv, frames);
@@ -275,7 +276,7 @@ final class MethodPlan {
         }
     }
 
-    /** Emits what the agent itself wants at the end of a few methods of the JDK. */
+    /** Emits the {@link JdkHooks} that run on return. */
     void epilogue(MethodVisitor mv) {
         threadEnds(mv);
         if (JdkHooks.clearsReferences(context.className(), name, descriptor)) {
@@ -283,7 +284,10 @@ final class MethodPlan {
         }
     }
 
-    /** Emits the end of a thread, also where an exception leaves its last method, as when the heap is full. */
+    /**
+     * Emits the hook for the end of a thread. It also runs if {@code Thread.exit} throws, as it may when the heap is
+     * full.
+     */
     void threadEnds(MethodVisitor mv) {
         if (JdkHooks.endsThread(context.className(), name, descriptor)) {
             JdkHooks.threadEnds(mv);

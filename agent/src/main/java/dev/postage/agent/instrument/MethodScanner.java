@@ -79,9 +79,9 @@ final class MethodScanner extends MethodVisitor {
     }
 
     /**
-     * A handler that covers itself is a loop when it can throw there. Compilers let each handler of {@code synchronized}
-     * and {@code finally} cover its begin, which cannot; added code that can, such as that of a loop, would keep HotSpot's
-     * first compiler from compiling the method.
+     * Notes a handler that covers itself. It only forms a loop if the covered code can throw. That of
+     * {@code synchronized} and {@code finally} can't, and adding a loop head there would keep C1 from compiling the
+     * method.
      */
     private void cover(int handler, int end) {
         if (selfCovering.isEmpty()) {

@@ -6,7 +6,9 @@ import net.bytebuddy.jar.asm.MethodVisitor;
 import net.bytebuddy.jar.asm.Opcodes;
 import net.bytebuddy.jar.asm.TypePath;
 
-/** A method that is not counted and has nothing counted of what it calls, whether it returns or throws. No constructor. */
+/**
+ * Turns counting off for the duration of a method and its callees, whether it returns or throws. Not for constructors.
+ */
 final class MutingMethodVisitor extends MethodVisitor {
     private static final Object[] NOTHING = {};
     private static final Object[] THROWABLE = {"java/lang/Throwable"};

@@ -5,7 +5,7 @@ import net.bytebuddy.jar.asm.MethodVisitor;
 import net.bytebuddy.jar.asm.Opcodes;
 import net.bytebuddy.jar.asm.Type;
 
-/** Calls whose native target allocates what the caller gets: they are counted where they are called. */
+/** The kinds of native methods that return a new object. These allocations are counted at the call site. */
 enum NativeAllocation {
     NONE,
     /** {@code clone} of an array, {@code Object.clone} itself, an instance made by Unsafe. */

@@ -2,7 +2,9 @@ package dev.postage.agent.instrument;
 
 import java.util.Arrays;
 
-/** A number, 0 or more, for each of some bytecode offsets. */
+/**
+ * A map from bytecode offsets to non-negative integers, backed by an array for the same reason as {@link OffsetSet}.
+ */
 final class OffsetIntMap {
     private static final int FEW = 64;
 
@@ -20,7 +22,7 @@ final class OffsetIntMap {
         return offset < numbers.length && numbers[offset] != 0;
     }
 
-    /** @param offset one that {@link #has} a number */
+    /** @param offset must be in the map */
     int get(int offset) {
         return numbers[offset] - 1;
     }

@@ -3,7 +3,10 @@ package dev.postage.agent.instrument;
 import net.bytebuddy.jar.asm.ClassReader;
 import net.bytebuddy.jar.asm.Label;
 
-/** A class reader whose labels know their bytecode offset, so that two passes over a method can talk about the same place. */
+/**
+ * A class reader whose labels know their bytecode offset, so that two passes over a method can refer to the same
+ * position.
+ */
 final class OffsetReader extends ClassReader {
 
     OffsetReader(byte[] classFile) {

@@ -3,8 +3,8 @@ package dev.postage.agent.instrument;
 import java.util.Arrays;
 
 /**
- * A set of bytecode offsets, a bit for each. Collections of the JDK would do, but they are woven too, and most of the
- * start of a counted program is weaving.
+ * A bit set of bytecode offsets. The JDK's collections are instrumented, and so slow, and instrumenting takes most of a
+ * measured program's startup time.
  */
 final class OffsetSet {
     private static final long[] NONE = {};
@@ -24,7 +24,7 @@ final class OffsetSet {
         return word < bits.length && (bits[word] & 1L << offset) != 0;
     }
 
-    /** Nothing is ever taken out, so bits exist only once there is one. */
+    /** Offsets are never removed, so the array is empty exactly if the set is. */
     boolean isEmpty() {
         return bits.length == 0;
     }

@@ -7,7 +7,7 @@ import dev.postage.agent.sites.MetricSite;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Hands out the slots of a class while it is woven. */
+/** Assigns counter slots to the methods and allocation sites of a class while it is being instrumented. */
 final class SlotAllocator {
     private final List<MethodSite> methods = new ArrayList<>();
     private final List<AllocationSite> allocations = new ArrayList<>();
@@ -21,7 +21,7 @@ final class SlotAllocator {
         this.byPath = byPath;
     }
 
-    /** Gives the method its slot; sites asked for next belong to it. */
+    /** Assigns a method its slot. Sites that are added next belong to that method. */
     int method(String name, String descriptor) {
         methods.add(new MethodSite(name, descriptor, slots));
         methodStart = slots++;
@@ -38,17 +38,17 @@ final class SlotAllocator {
         return slots - methodStart;
     }
 
-    /** As woven code names the slot. */
+    /** Converts a slot of the page to the index that instrumented code uses. */
     private int emitted(int slot) {
         return byPath ? slot - methodStart + 1 : slot;
     }
 
-    /** A site whose blocks all have the size of the type. */
+    /** Adds a site whose objects all have the size of their type. */
     int fixed(String type) {
         return site(type, false);
     }
 
-    /** A site that adds up bytes in the slot after its own. */
+    /** Adds a site whose objects vary in size. It takes a second slot for the bytes. */
     int measured(String type) {
         return site(type, true);
     }

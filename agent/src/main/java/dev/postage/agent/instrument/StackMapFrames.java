@@ -6,11 +6,11 @@ import net.bytebuddy.jar.asm.MethodVisitor;
 import net.bytebuddy.jar.asm.Opcodes;
 
 /**
- * Stack map frames with the added locals in them. Each is written as what it changes in the one before (JVMS 4.7.4): ASM
- * would find that out too, by way of the descriptors of all types, which took a quarter of the weaving.
+ * Rewrites stack map frames to include the added local variables. It emits them in compressed form (JVMS 4.7.4). ASM
+ * could compress them, but it goes through type descriptors, which would take a quarter of the instrumentation time.
  */
 final class StackMapFrames implements CounterCalls.EntryFrame {
-    /** By so many locals a frame may differ from the one before and need not name them all. */
+    /** The most locals that an append or chop frame can add or remove. */
     private static final int FEW = 3;
 
     private static final Object[] NONE = {};
@@ -26,7 +26,7 @@ final class StackMapFrames implements CounterCalls.EntryFrame {
         this.plan = plan;
     }
 
-    /** Takes the frame of the original method; labels of uninitialised values are exchanged by {@code creations}. */
+    /** Takes a frame of the original method and adds the new locals to it. */
     void shift(int numLocal, Object[] local, int numStack, Object[] onStack, AllocationLabels creations) {
         int padding = plan.pageLocal() - slots(numLocal, local);
         locals = new Object[numLocal + padding + plan.inserted()];
@@ -64,7 +64,7 @@ final class StackMapFrames implements CounterCalls.EntryFrame {
         return Opcodes.LONG.equals(type) || Opcodes.DOUBLE.equals(type) ? 2 : 1;
     }
 
-    /** Writes the frame last taken. */
+    /** Emits the frame that was last passed to {@link #shift}. */
     void emit(MethodVisitor mv) {
         Object[] before = atStart ? plan.parameters() : written;
         int same = same(before);
@@ -81,7 +81,7 @@ final class StackMapFrames implements CounterCalls.EntryFrame {
         written(locals);
     }
 
-    /** How many locals at the begin are as they were. */
+    /** Returns how many leading locals are unchanged. */
     private int same(Object[] before) {
         int same = 0;
         while (same < before.length && same < locals.length && before[same].equals(locals[same])) {
@@ -95,7 +95,9 @@ final class StackMapFrames implements CounterCalls.EntryFrame {
         atStart = false;
     }
 
-    /** Writes the frame that the method begins with, before there are added locals and other frames. */
+    /**
+     * Emits a frame with the method's initial locals. Valid only before locals are added or other frames are emitted.
+     */
     @Override
     public void emit(MethodVisitor mv, String onStack) {
         if (plan.framed()) {
@@ -103,7 +105,7 @@ final class StackMapFrames implements CounterCalls.EntryFrame {
         }
     }
 
-    /** Writes the frame of a handler that knows the added locals and nothing else. */
+    /** Emits the frame of a handler that uses only the added locals. */
     void emitHandler(MethodVisitor mv, boolean thisUninitialised) {
         Object[] known = new Object[plan.pageLocal() + plan.inserted()];
         Arrays.fill(known, 0, plan.pageLocal(), Opcodes.TOP);

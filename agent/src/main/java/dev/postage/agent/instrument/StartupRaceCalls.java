@@ -3,7 +3,10 @@ package dev.postage.agent.instrument;
 import net.bytebuddy.jar.asm.MethodVisitor;
 import net.bytebuddy.jar.asm.Opcodes;
 
-/** The few calls within the JDK by which threads that start a program leave behind which of them was first. */
+/**
+ * Rewrites the few calls in the JDK whose lasting effect depends on which thread wins a race: thread-local hash codes,
+ * per-thread random seeds, and contended counters.
+ */
 final class StartupRaceCalls {
     private static final String LOCALS = "dev/postage/agent/boot/PostageThreadSeeds";
     private static final String ADDERS = "dev/postage/agent/boot/PostageAdders";
@@ -11,10 +14,10 @@ final class StartupRaceCalls {
     private StartupRaceCalls() {}
 
     /**
-     * Writes the call if it is one of them, with its result in the place of the one that would tell.
+     * Emits a deterministic version of the call, if it is one of these.
      *
      * @param className of the calling class
-     * @return whether it is
+     * @return whether anything was emitted
      */
     static boolean emit(MethodVisitor mv, String className, String owner, String name, String descriptor) {
         switch (className) {
@@ -41,7 +44,7 @@ final class StartupRaceCalls {
                     return false;
                 }
                 mv.visitMethodInsn(Opcodes.INVOKEVIRTUAL, owner, name, descriptor, false); // done
-                // those of the method add
+                // the receiver and the argument of LongAdder.add
                 mv.visitVarInsn(Opcodes.ALOAD, 0); // done, this
                 mv.visitVarInsn(Opcodes.LLOAD, 1); // done, this, added
                 mv.visitMethodInsn(Opcodes.INVOKESTATIC, ADDERS, "addToBase", "(ZLjava/lang/Object;J)Z", false); // done

@@ -2,7 +2,7 @@ package dev.postage.agent.instrument;
 
 import net.bytebuddy.jar.asm.Opcodes;
 
-/** Recognises, in the order of the code, the call that initialises {@code this} in a constructor. */
+/** Finds the {@code super(...)} or {@code this(...)} call while a constructor's instructions are visited in order. */
 final class SuperCallDetector {
     private final boolean constructor;
     private final String thisName;

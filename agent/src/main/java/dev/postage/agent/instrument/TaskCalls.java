@@ -3,14 +3,17 @@ package dev.postage.agent.instrument;
 import net.bytebuddy.jar.asm.MethodVisitor;
 import net.bytebuddy.jar.asm.Opcodes;
 
-/** Tasks that one thread hands to another: which methods are their bodies. {@link TaskHandover} has the calls that hand them over. */
+/**
+ * Recognises methods that may be the body of a task, and emits their callbacks. {@link TaskHandover} covers the calls
+ * that submit tasks.
+ */
 final class TaskCalls {
     private static final String TASKS = "dev/postage/agent/boot/PostageTasks";
     static final String OBJECT = "(Ljava/lang/Object;)V";
 
     private TaskCalls() {}
 
-    /** Whether the method may be what a task does. */
+    /** Whether the method may be the body of a task. */
     static boolean isTask(int access, String name, String descriptor) {
         return (access & Opcodes.ACC_STATIC) == 0
                 && switch (name) {
@@ -27,13 +30,13 @@ final class TaskCalls {
         call(mv, "rejected", "()V");
     }
 
-    /** Stack: unchanged; a method of {@code this} begins. */
+    /** Stack: unchanged; the task {@code this} starts to run. */
     static void begins(MethodVisitor mv) {
         mv.visitVarInsn(Opcodes.ALOAD, 0); // this
         call(mv, "begins", OBJECT); // (empty)
     }
 
-    /** Stack: unchanged; it ends. */
+    /** Stack: unchanged; the task returns or throws. */
     static void ends(MethodVisitor mv) {
         call(mv, "ends", "()V");
     }

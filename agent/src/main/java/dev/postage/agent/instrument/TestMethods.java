@@ -3,17 +3,17 @@ package dev.postage.agent.instrument;
 import dev.postage.agent.library.Libraries;
 import java.util.List;
 
-/** The methods that test frameworks run as tests. */
+/** Recognises test methods: those that {@link Libraries} knows, and those that the user has named. */
 public final class TestMethods {
-    /** For a JVM whose tests are no delivery points. */
+    /** For a JVM in which tests are not counted separately. */
     public static final TestMethods NONE = new TestMethods(false, List.of());
 
     private final boolean wanted;
     private final List<DeliveryPoint> named;
 
     /**
-     * @param wanted whether tests are delivery points
-     * @param named what the user named besides the known annotations
+     * @param wanted whether tests are counted separately
+     * @param named further test methods or annotations
      */
     public TestMethods(boolean wanted, List<DeliveryPoint> named) {
         this.wanted = wanted;

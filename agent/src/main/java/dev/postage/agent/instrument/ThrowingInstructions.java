@@ -3,8 +3,8 @@ package dev.postage.agent.instrument;
 import net.bytebuddy.jar.asm.Opcodes;
 
 /**
- * Which instructions can end a block in its middle by throwing (JVMS 6.5). What was executed has to be counted before
- * each of them, itself included, or a block left by an exception would be charged too much or too little.
+ * Knows which instructions can throw (JVMS 6.5). The count must be up to date before each of them, including that
+ * instruction, or it would be wrong when an exception leaves the basic block.
  */
 final class ThrowingInstructions {
 

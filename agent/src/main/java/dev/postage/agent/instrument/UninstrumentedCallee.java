@@ -2,22 +2,26 @@ package dev.postage.agent.instrument;
 
 import net.bytebuddy.jar.asm.Opcodes;
 
-/** Calls whose target has bytecode that is never woven: what it executes is counted where it is called. */
+/**
+ * The methods that have bytecode but can't be instrumented. Their instructions are counted at the call site instead.
+ */
 final class UninstrumentedCallee {
     private static final String EVENTS = "jdk/internal/event/";
 
     private UninstrumentedCallee() {}
 
-    /** The instructions of the target, 0 when they are counted there. */
+    /** Returns how many instructions to add for the callee; 0 if it counts its own. */
     static int instructions(int opcode, String owner, String name, String descriptor) {
         if (opcode == Opcodes.INVOKESPECIAL && owner.equals("java/lang/Object") && name.equals("<init>")) {
-            // it runs on uninitialised objects
+            // a single return, which runs on an uninitialized object
             return 1;
         }
         return opcode == Opcodes.INVOKEVIRTUAL && owner.startsWith(EVENTS) ? ofEvent(name, descriptor) : 0;
     }
 
-    /** Whether the call is one by which a method handle may run {@code Object.<init>}; the last argument tells. */
+    /**
+     * Whether a method handle may reach {@code Object.<init>} through this call. Its last argument decides at run time.
+     */
     static boolean mayLinkObjectInit(int opcode, String owner, String name, String descriptor) {
         return opcode == Opcodes.INVOKESTATIC
                 && owner.equals("java/lang/invoke/MethodHandle")
@@ -26,8 +30,8 @@ final class UninstrumentedCallee {
     }
 
     /**
-     * What a method of the JDK's own events executes while nobody records them. HotSpot gives each class of events these
-     * methods when it loads the class, behind every agent's back.
+     * Returns the instructions that a method of a JFR event executes while no recording runs. HotSpot adds these
+     * methods to each event class after all agents have seen it.
      */
     static int ofEvent(String name, String descriptor) {
         return switch (name + descriptor) {

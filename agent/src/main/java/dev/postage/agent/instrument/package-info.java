@@ -1,6 +1,9 @@
 /**
- * Rewrites classes so that they count: what may be woven, the two passes over a class, one emitter per counted thing.
+ * Rewrites classes so that they count. A first pass scans each method, and a second adds the counting code, with one
+ * small emitter for each thing that is counted or tracked. {@link dev.postage.agent.instrument.ClassInstrumenter} is
+ * the entry point.
  *
- * <p>May import: {@code sites}, the events of {@code contact}, {@code boot} (by name only), and ByteBuddy's ASM.
+ * <p>May import: {@code sites}, {@code contact}, {@code library}, the JDK and ASM. It refers to {@code boot} only by
+ * name, in the calls that it emits.
  */
 package dev.postage.agent.instrument;

@@ -104,7 +104,7 @@ class InstrumentedClassCacheTest {
     void isRefusedToAnotherOwner() {
         assertThatThrownBy(() -> InstrumentedClassCache.at(file, "pinned"))
                 .isInstanceOf(IOException.class)
-                .hasMessage("its classes were woven for 'pinned, a/B#c', expected 'pinned'");
+                .hasMessage("it was created for 'pinned, a/B#c', not for 'pinned'");
     }
 
     @Test
@@ -142,7 +142,7 @@ class InstrumentedClassCacheTest {
         assertThatThrownBy(() -> InstrumentedClassCache.at(file, OWNER))
                 .as(how)
                 .isInstanceOf(IOException.class)
-                .hasMessageMatching("it is damaged: .+|it holds no woven classes");
+                .hasMessageMatching("it is damaged: .+|it is not a class cache");
     }
 
     @Test
@@ -168,7 +168,7 @@ class InstrumentedClassCacheTest {
         damaged[damaged.length / 2] ^= 4;
         Files.write(file, damaged);
         assertThatThrownBy(() -> InstrumentedClassCache.at(file, OWNER))
-                .hasMessageMatching("it is damaged: checksum [0-9a-f]+ found, [0-9a-f]+ expected");
+                .hasMessageMatching("it is damaged: its checksum is [0-9a-f]+ instead of [0-9a-f]+");
     }
 
     @Test

@@ -36,9 +36,8 @@ class ClassCacheIT {
         ChildJvm.Ended ended = ChildJvm.run(run.jdk(), run.command(out), folder);
         assertThat(ended.exitCode()).isZero();
         assertThat(ended.err())
-                .matches(
-                        "postage agent, note: the woven classes in " + woven + " are not used and all are woven again: "
-                                + "it is damaged: checksum [0-9a-f]+ found, [0-9a-f]+ expected; delete the file\n");
+                .matches("postage agent, note: ignoring the class cache " + woven + " because "
+                        + "it is damaged: its checksum is [0-9a-f]+ instead of [0-9a-f]+; delete the file\n");
         assertThat(units(CountsReader.read(out))).isEqualTo(first);
         assertThat(woven).hasBinaryContent(damaged);
     }

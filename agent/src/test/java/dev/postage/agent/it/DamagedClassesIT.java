@@ -42,8 +42,8 @@ class DamagedClassesIT {
         assertThat(run.counts().coverage().failed())
                 .containsExactly(new Coverage.Uncounted(
                         NEWER,
-                        "class file version 73 (Java 29) found, versions up to 72 (Java 28) can be woven:"
-                                + " use a newer Postage or compile the class for an older Java"));
+                        "class file version 73 (Java 29) is too new; the agent supports up to 72 (Java 28)."
+                                + " Upgrade Postage or compile the class for an older Java"));
     }
 
     /** A jar whose manifest names the agent; its class is on the class path. */

@@ -30,7 +30,7 @@ class LinkAllClassesIT {
     void everyClassOfTheLibraries() throws IOException {
         LinkedClasses.Outcome outcome = link(LinkedClasses.libraries());
         assertThat(outcome.linked()).isGreaterThan(25_000);
-        String tooLarge = "woven it would exceed the 65535 bytes, locals or stack slots a method may have";
+        String tooLarge = "instrumenting it would exceed the limit of 65535 bytes, locals or stack slots per method";
         assertThat(outcome.failed())
                 .containsExactlyInAnyOrder(
                         new Coverage.Uncounted(

@@ -59,8 +59,7 @@ class OutsideIntrinsicsIT {
         assertThat(ended.exitCode()).as(ended.err()).isZero();
         assertThat(ended.err())
                 .contains(
-                        "are not used and all are woven again: its classes were woven for 'pinned, instructions', expected"
-                                + " 'pinned, outside-intrinsics'");
+                        "because it was created for 'pinned, instructions', not for" + " 'pinned, outside-intrinsics'");
     }
 
     /** So many turns after the first hundred. */

@@ -21,12 +21,11 @@ final class Contents implements Opcodes {
                 new OddClass(computedConstant(version), 5, 2),
                 new OddClass(annotated(version), 5, 2),
                 new OddClass(fullOfConstants(version), 5, 2)
-                        .leaving(CLASS_ITSELF, "woven it would exceed the 65535 constants a class may have"),
+                        .leaving(CLASS_ITSELF, "instrumenting it would exceed the limit of 65535 constants per class"),
                 new OddClass(withTheNumber(version), CLASS_NUMBER, 2)
                         .leaving(
                                 CLASS_ITSELF,
-                                "the constant 1353164517 found in it, which stands for the numbers of classes in woven"
-                                        + " code"));
+                                "it contains the constant 1353164517, which the agent reserves as a placeholder"));
     }
 
     private static OddWriter computedConstant(int version) {

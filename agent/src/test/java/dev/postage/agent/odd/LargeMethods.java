@@ -34,7 +34,9 @@ final class LargeMethods implements Opcodes {
             mv.visitInsn(IRETURN);
         });
         return new OddClass(writer, 5, 4)
-                .leaving(LARGE, "woven it would exceed the 65535 bytes, locals or stack slots a method may have");
+                .leaving(
+                        LARGE,
+                        "instrumenting it would exceed the limit of 65535 bytes, locals or stack slots per method");
     }
 
     /** A loop twice round, its jumps within reach as long as nothing is added. */
