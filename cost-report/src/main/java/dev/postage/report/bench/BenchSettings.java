@@ -12,18 +12,18 @@ import java.util.Optional;
  * @param prefetch how many unacknowledged messages the consumer may have, 1 to 65,535
  */
 public record BenchSettings(Optional<Integer> rounds, int runSeconds, int prefetch) {
-    /** What a person waits for; six minutes with the start of a broker and all else. */
+    /** The time budget, which makes six minutes together with starting the broker. */
     static final Duration TIME = Duration.ofSeconds(320);
 
-    /** With fewer no interval is of use. */
+    /** Fewer rounds give no useful confidence interval. */
     static final int FEWEST = 3;
 
-    /** More make the interval little smaller. */
+    /** More rounds hardly narrow the interval. */
     static final int MOST = 10;
 
     private static final int USUAL_SECONDS = 5;
     private static final long FEWEST_MESSAGES = 50_000;
-    private static final long MOST_MESSAGES = 5_000_000;
+    private static final long MAX_MESSAGES = 5_000_000;
     private static final long FEWEST_IN_SHORT_RUNS = 1_000;
 
     /** A loop may be that much faster than in its probe. */
@@ -35,14 +35,14 @@ public record BenchSettings(Optional<Integer> rounds, int runSeconds, int prefet
     }
 
     /**
-     * Messages of a run: as many as the fastest loop needs the time for, within 50,000 and 5,000,000; with runs shorter than
-     * usual 1,000 are enough.
+     * The number of messages that keeps the fastest loop busy for a run, between 50,000 and 5,000,000. For runs that
+     * are shorter than usual, the minimum is 1,000.
      *
      * @param perSecond of the fastest loop
      */
     long messages(double perSecond) {
         long fewest = runSeconds < USUAL_SECONDS ? FEWEST_IN_SHORT_RUNS : FEWEST_MESSAGES;
-        return Math.max(fewest, Math.min(MOST_MESSAGES, Math.round(perSecond * runSeconds * MARGIN)));
+        return Math.max(fewest, Math.min(MAX_MESSAGES, Math.round(perSecond * runSeconds * MARGIN)));
     }
 
     /**

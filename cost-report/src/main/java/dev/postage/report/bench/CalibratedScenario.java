@@ -13,35 +13,38 @@ import java.util.List;
  * @param runSeconds how long a run takes, including filling the queue
  */
 record CalibratedScenario(Capabilities.Scenario scenario, long messages, long head, double runSeconds) {
-    /** Of connecting, declaring, and beginning. */
+    /** For connecting, declaring the queue and starting. */
     private static final double OVERHEAD_SECONDS = 0.5;
 
-    /** A feeder that needs longer for its head start, in times of a run, is too slow and is to show as such. */
-    private static final int LONGEST_HEAD = 2;
+    /**
+     * The longest time to spend on prefilling the queue, in run lengths. A slower feeder should show up as the
+     * bottleneck.
+     */
+    private static final int MAX_HEAD = 2;
 
     /**
-     * Sets the runs. All messages wait in the queue before the consumer begins, where broker and feeder manage that: on a
-     * machine with few processors a feeder at work is what disturbs a run most.
+     * Fixes the run length. If broker and feeder allow it, all messages are queued before the consumer starts, because
+     * on a small machine a busy feeder disturbs a run more than anything else.
      *
-     * @param effort says how long a run is to be
+     * @param settings says how long a run is to be
      * @param consumedPerSecond by the fastest loop
      * @param fedPerSecond by the feeder alone
      * @param mostBacklog messages the broker can keep
      */
     static CalibratedScenario of(
             Capabilities.Scenario scenario,
-            BenchSettings effort,
+            BenchSettings settings,
             double consumedPerSecond,
             double fedPerSecond,
             long mostBacklog) {
-        long messages = effort.messages(consumedPerSecond);
-        long quickly = Math.round(fedPerSecond * effort.runSeconds() * LONGEST_HEAD);
+        long messages = settings.messages(consumedPerSecond);
+        long quickly = Math.round(fedPerSecond * settings.runSeconds() * MAX_HEAD);
         long head = Math.min(Math.min(messages, quickly), mostBacklog);
         double seconds = messages / Math.min(consumedPerSecond, fedPerSecond) + messages / consumedPerSecond;
         return new CalibratedScenario(scenario, messages, head, seconds + OVERHEAD_SECONDS);
     }
 
-    /** The loops in the order of a round, counted from 1: each begins as often as the others. */
+    /** The order of the loops in a round, counted from 1. It rotates, so that each loop comes first equally often. */
     List<String> order(int round) {
         List<String> loops = new ArrayList<>(scenario.loops());
         Collections.rotate(loops, 1 - round);

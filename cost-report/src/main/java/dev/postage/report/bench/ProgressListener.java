@@ -3,7 +3,7 @@ package dev.postage.report.bench;
 /** Receives the progress of throughput runs. */
 public interface ProgressListener {
 
-    /** So many runs there will be, those that have ended among them; may be corrected later. */
+    /** The total number of runs, including finished ones. It may be corrected later. */
     void expects(int runs);
 
     /** A run begins. */

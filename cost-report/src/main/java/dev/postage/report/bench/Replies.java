@@ -21,9 +21,9 @@ final class Replies {
         }
     }
 
-    /** What a feeder did beside the consumer. */
+    /** What the feeder did during a run. */
     record Feed(long messages, long activeNs, long lowestBacklog, long emptyNs) {}
 
-    /** How late messages were. */
+    /** The latencies of a run. */
     record Delays(long messages, long p50Ns, long p99Ns, long p999Ns, long maxNs) {}
 }

@@ -26,9 +26,8 @@ public final class Testbed {
     private final SplittableRandom random = new SplittableRandom();
 
     /**
-     * @param consumer carries the messages and times them
-     * @param feeder publishes beside it
-     * @param broker the one both use, unless it runs by itself
+     * @param consumer receives the messages and times them
+     * @param feeder publishes them
      */
     public Testbed(ServiceProcess consumer, ServiceProcess feeder, RunningBroker broker) {
         this.consumer = consumer;
@@ -39,9 +38,9 @@ public final class Testbed {
     /**
      * What can be measured.
      *
-     * @throws LaunchException when the consumer does not reach the broker
+     * @throws LaunchException if the consumer does not reach the broker
      */
-    public Capabilities offer() throws LaunchException, InterruptedException {
+    public Capabilities capabilities() throws LaunchException, InterruptedException {
         return read(request(consumer, "offer", "look at the broker", SHORT_LIMIT), Capabilities.class);
     }
 

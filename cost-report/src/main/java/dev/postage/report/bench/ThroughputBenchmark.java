@@ -20,37 +20,41 @@ public final class ThroughputBenchmark {
 
     private static final int BELOW_HIGHEST = 5;
 
-    private final Testbed stage;
-    private final Capabilities offer;
-    private final BenchSettings effort;
+    private final Testbed testbed;
+    private final Capabilities capabilities;
+    private final BenchSettings settings;
     private final Ledger ledger;
-    private final ProgressListener watcher;
+    private final ProgressListener listener;
     private final Set<String> warm = new HashSet<>();
     private int runs;
 
     /**
-     * @param stage where the runs are
-     * @param offer what the consumer said of the broker
+     * @param testbed where the runs are
+     * @param capabilities what the consumer said of the broker
      * @param ledger takes each result as soon as there is one
      */
     public ThroughputBenchmark(
-            Testbed stage, Capabilities offer, BenchSettings effort, Ledger ledger, ProgressListener watcher) {
-        this.stage = stage;
-        this.offer = offer;
-        this.effort = effort;
+            Testbed testbed,
+            Capabilities capabilities,
+            BenchSettings settings,
+            Ledger ledger,
+            ProgressListener listener) {
+        this.testbed = testbed;
+        this.capabilities = capabilities;
+        this.settings = settings;
         this.ledger = ledger;
-        this.watcher = watcher;
+        this.listener = listener;
     }
 
     /**
      * Measures these scenarios.
      *
-     * @throws LaunchException when a program or the broker fails; what was measured before is in the ledger
+     * @throws LaunchException if a program or the broker fails; what was measured before is in the ledger
      */
     public void measure(List<Capabilities.Scenario> scenarios) throws LaunchException, InterruptedException {
         long startNs = System.nanoTime();
         int loops = scenarios.stream().mapToInt(each -> each.loops().size()).sum();
-        watcher.expects(loops * (2 + effort.rounds().orElse(BenchSettings.FEWEST)));
+        listener.expects(loops * (2 + settings.rounds().orElse(BenchSettings.FEWEST)));
         List<CalibratedScenario> trials = new ArrayList<>();
         for (Capabilities.Scenario scenario : scenarios) {
             ledger.announce(scenario.name(), scenario.queue(), scenario.bodyBytes(), scenario.loops());
@@ -60,8 +64,8 @@ public final class ThroughputBenchmark {
                 trials.stream().mapToDouble(CalibratedScenario::roundSeconds).sum();
         double left =
                 BenchSettings.TIME.toSeconds() - (System.nanoTime() - startNs) / 1e9 - loops * (DELAY_SECONDS + 1);
-        int rounds = effort.rounds(roundSeconds, left);
-        watcher.expects(runs + loops * (rounds + 1));
+        int rounds = settings.rounds(roundSeconds, left);
+        listener.expects(runs + loops * (rounds + 1));
         for (int round = 1; round <= rounds; round++) {
             for (CalibratedScenario trial : trials) {
                 round(trial, round);
@@ -74,12 +78,12 @@ public final class ThroughputBenchmark {
     }
 
     /**
-     * Runs that are not kept: they compile the code of each loop that has not run before, and tell how many messages take
-     * the time that is wanted. The first loop runs for each scenario.
+     * Makes trial runs, which warm up each loop that has not run yet and show how many messages fill a run. The first
+     * loop runs for every scenario.
      */
     private CalibratedScenario probe(Capabilities.Scenario scenario) throws LaunchException, InterruptedException {
-        long messages = effort.probe();
-        long head = Math.min(messages, offer.mostBacklog());
+        long messages = settings.probe();
+        long head = Math.min(messages, capabilities.mostBacklog());
         double consumed = 0;
         double fed = 0;
         for (String loop : scenario.loops()) {
@@ -89,7 +93,7 @@ public final class ThroughputBenchmark {
                 fed = Math.max(fed, head * 1e9 / outcome.headNs());
             }
         }
-        return CalibratedScenario.of(scenario, effort, consumed, fed, offer.mostBacklog());
+        return CalibratedScenario.of(scenario, settings, consumed, fed, capabilities.mostBacklog());
     }
 
     private void round(CalibratedScenario trial, int round) throws LaunchException, InterruptedException {
@@ -118,8 +122,8 @@ public final class ThroughputBenchmark {
     private Testbed.Outcome run(Capabilities.Scenario scenario, String loop, long messages, long head, String what)
             throws LaunchException, InterruptedException {
         begin(what + scenario.name() + " " + loop, messages);
-        Testbed.Outcome outcome = stage.run(plan(scenario, loop, messages, head));
-        watcher.ends();
+        Testbed.Outcome outcome = testbed.run(plan(scenario, loop, messages, head));
+        listener.ends();
         return outcome;
     }
 
@@ -129,17 +133,18 @@ public final class ThroughputBenchmark {
         for (String loop : trial.scenario().loops()) {
             long messages = perSecond * DELAY_SECONDS;
             begin("delays, " + name + " " + loop, messages);
-            ledger.add(name, loop, stage.delay(plan(trial.scenario(), loop, messages, 0), perSecond));
-            watcher.ends();
+            ledger.add(name, loop, testbed.delay(plan(trial.scenario(), loop, messages, 0), perSecond));
+            listener.ends();
         }
     }
 
     private void begin(String what, long messages) {
         runs++;
-        watcher.begins(what, messages);
+        listener.begins(what, messages);
     }
 
     private Testbed.Plan plan(Capabilities.Scenario scenario, String loop, long messages, long head) {
-        return new Testbed.Plan(scenario.queue(), loop, effort.prefetch(), messages, head, offer.mostBacklog());
+        return new Testbed.Plan(
+                scenario.queue(), loop, settings.prefetch(), messages, head, capabilities.mostBacklog());
     }
 }

@@ -9,10 +9,10 @@ import java.util.random.RandomGenerator;
  * another bucket of a hash table, the difference would be counted as a cost of the message.
  */
 final class QueueName {
-    /** Gives names, whatever pairs follow, the hash code under which the costs in saved baselines were counted. */
+    /** With any pairs after it, this prefix gives the hash code that existing baselines were measured with. */
     private static final String HEAD = "postage-agmnrtof";
 
-    /** A hash code takes 31 times the first letter and once the second, which is 3119 for each of them. */
+    /** Interchangeable in a hash code: 31 times the first letter plus the second is 3119 for each. */
     private static final String[] PAIRS = {"ap", "bQ", "c2"};
 
     /** Some 43 million names. */

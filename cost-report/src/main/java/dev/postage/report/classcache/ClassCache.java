@@ -35,7 +35,7 @@ record ClassCache(Optional<Path> folder) {
     static final String VARIABLE = "POSTAGE_CACHE";
 
     private static final String PART = ".part";
-    private static final long LONGEST_COPY_MS = 3_600_000;
+    private static final long MAX_COPY_MS = 3_600_000;
 
     /** The temporary folders of a command and of {@code @MessageCost}, whose random names must not be part of a key. */
     private static final Pattern RUN_FOLDER = Pattern.compile("postage-([0-9a-f]{16}|junit[0-9]+)");
@@ -48,15 +48,15 @@ record ClassCache(Optional<Path> folder) {
     private static final String PATCH = ".patch";
 
     private static final String PROGRAM = ".program";
-    private static final long MOST_BYTES_OF_PROGRAMS = 256L << 20;
+    private static final long MAX_BYTES_OF_PROGRAMS = 256L << 20;
 
-    /** The folder the environment names, else one in the user's folder for caches. */
+    /** The folder that {@code POSTAGE_CACHE} names, or else one in the user's cache directory. */
     static ClassCache of(Map<String, String> environment) {
         String named = environment.getOrDefault(VARIABLE, "");
         if (!named.isEmpty()) {
             return new ClassCache(named.equals(OFF) ? Optional.empty() : Optional.of(Path.of(named)));
         }
-        // the second is that of Windows; the specification of the first has relative ones ignored
+        // the second is for Windows; the XDG specification says to ignore relative paths
         String caches = Stream.of("XDG_CACHE_HOME", "LOCALAPPDATA")
                 .map(name -> environment.getOrDefault(name, ""))
                 .filter(place -> !place.isEmpty() && Path.of(place).isAbsolute())
@@ -117,7 +117,7 @@ record ClassCache(Optional<Path> folder) {
         }
     }
 
-    /** Has it stay longer than others. */
+    /** Marks the file as recently used. */
     private static void touch(Path kept) {
         try {
             Files.setLastModifiedTime(kept, FileTime.fromMillis(System.currentTimeMillis()));
@@ -127,7 +127,7 @@ record ClassCache(Optional<Path> folder) {
         }
     }
 
-    /** Each such file ends with the CRC-32 of all before. */
+    /** Every cached file ends with the CRC-32 of its content. */
     private static boolean isIntact(byte[] woven) {
         int end = woven.length - Integer.BYTES;
         if (end < 0) {
@@ -153,8 +153,8 @@ record ClassCache(Optional<Path> folder) {
                 Files.deleteIfExists(part);
             }
             for (Path left : latest(PART)) {
-                // by a command that was killed while it copied
-                if (left.toFile().lastModified() < System.currentTimeMillis() - LONGEST_COPY_MS) {
+                // left behind by a command that was killed while copying
+                if (left.toFile().lastModified() < System.currentTimeMillis() - MAX_COPY_MS) {
                     Files.deleteIfExists(left);
                 }
             }
@@ -162,17 +162,17 @@ record ClassCache(Optional<Path> folder) {
             removeOldest(latest(PATCH), MOST, file -> 1);
             removeOldest(
                     latest(PROGRAM),
-                    MOST_BYTES_OF_PROGRAMS,
+                    MAX_BYTES_OF_PROGRAMS,
                     file -> file.toFile().length());
         } catch (IOException e) {
-            // the next command weaves them again
+            // the next command instruments them again
             return;
         }
     }
 
     private List<Path> latest(String suffix) throws IOException {
         try (Stream<Path> files = Files.list(folder.orElseThrow())) {
-            // other commands use them meanwhile, and an order has to be one
+            // read each time once, because other commands may change it during the sort
             return files.filter(file -> file.toString().endsWith(suffix))
                     .map(file -> new Used(file, file.toFile().lastModified()))
                     .sorted(Comparator.comparingLong(Used::time).reversed())
@@ -194,7 +194,7 @@ record ClassCache(Optional<Path> folder) {
         }
     }
 
-    /** What decides how a program's classes are woven, and which these are likely to be. */
+    /** What determines how a program's classes are instrumented, and which classes they are likely to be. */
     private static String programVariant(ChildJvm jvm, ScenarioPlan plan) {
         return String.join(
                 "\n",
@@ -220,7 +220,7 @@ record ClassCache(Optional<Path> folder) {
         return HexFormat.of().formatHex(digest.digest(), 0, 16) + key.suffix();
     }
 
-    /** Tells one agent from another; a digest of megabytes would take this JVM longer than all else here. */
+    /** Identifies the agent. SHA-256 of several megabytes would take longer than everything else here. */
     private static String sums(byte[] jar) {
         CRC32 crc = new CRC32();
         crc.update(jar);

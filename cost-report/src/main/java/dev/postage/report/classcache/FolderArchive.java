@@ -17,7 +17,7 @@ import java.util.zip.CRC32;
 final class FolderArchive {
     private FolderArchive() {}
 
-    /** Writes one with all that is in the folder. */
+    /** Packs all files in the folder. */
     static void write(Path folder, Path file) throws IOException {
         ByteArrayOutputStream content = new ByteArrayOutputStream();
         DataOutputStream out = new DataOutputStream(content);
@@ -39,8 +39,8 @@ final class FolderArchive {
         }
     }
 
-    /** Writes the files into the folder again, from one whose checksum is right. */
-    static void unfold(Path file, Path folder) throws IOException {
+    /** Unpacks an archive whose checksum has been verified. */
+    static void extract(Path file, Path folder) throws IOException {
         byte[] content = Files.readAllBytes(file);
         DataInputStream in = new DataInputStream(new ByteArrayInputStream(content, 0, content.length - Integer.BYTES));
         while (in.available() > 0) {

@@ -32,14 +32,14 @@ public record PatchedJdk(Path folder, Clock clock) {
     private static final String MODULE = "java.base=";
     private static final String WRITER = "dev.postage.agent.PatchWriter";
     private static final String LOADER = "dev.postage.agent.JdkClassPreloader";
-    /** It takes seconds; a machine that is this busy would not measure either. */
+    /** It normally takes seconds. A machine that needs longer than this could not measure either. */
     private static final Duration LIMIT = Duration.ofMinutes(5);
 
     /**
-     * Makes the classes, those that are there for another clock excepted.
+     * Creates the classes or takes them from the cache. The patched ones are shared by both clocks.
      *
-     * @param parent where the folder is made
-     * @throws LaunchException when they cannot be made
+     * @param parent the folder to put them in
+     * @throws LaunchException if they cannot be created
      */
     public static PatchedJdk make(ChildJvm jvm, Clock clock, Path parent, Cleanup cleanup)
             throws LaunchException, InterruptedException {
@@ -64,7 +64,7 @@ public record PatchedJdk(Path folder, Clock clock) {
         try {
             Files.createDirectories(folder);
             if (cache.copy(ClassCache.Key.ofPatch(jvm), patch)) {
-                FolderArchive.unfold(patch, folder);
+                FolderArchive.extract(patch, folder);
             } else {
                 run(jvm, writer, "the classes that salts and clocks steer could not be fixed", cleanup);
                 FolderArchive.write(folder, patch);
@@ -80,7 +80,8 @@ public record PatchedJdk(Path folder, Clock clock) {
         Path parent = folder.getParent();
         Program loader = new Program(
                 List.of(
-                        // as in the measured JVMs: what an archive holds is not what the agent is shown
+                        // as in measured JVMs, because the agent is shown different bytes for classes from a CDS
+                        // archive
                         "-Xshare:off",
                         option(),
                         agentFlag(jvm.agent()),
@@ -116,7 +117,7 @@ public record PatchedJdk(Path folder, Clock clock) {
         }
     }
 
-    /** The file with the woven classes of the JDK. */
+    /** The file with the instrumented classes of the JDK. */
     public Path instrumented() {
         return folder.resolveSibling("jdk-" + clock);
     }
@@ -125,7 +126,7 @@ public record PatchedJdk(Path folder, Clock clock) {
         return OPTION + "=" + MODULE + folder;
     }
 
-    /** The words that let a JVM start with them: none for a program that replaces classes of {@code java.base} itself. */
+    /** The JVM options that apply the patch; empty for a program that patches {@code java.base} itself. */
     public List<String> options(Program program) {
         List<String> words = program.words();
         for (int i = 0; i < words.size(); i++) {

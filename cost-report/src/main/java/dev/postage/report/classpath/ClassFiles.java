@@ -26,8 +26,8 @@ public final class ClassFiles implements Function<String, Set<MethodKey>> {
     private static final String SUFFIX = ".class";
     private static final String SPRING_BOOT = "BOOT-INF/classes/";
 
-    /** A folder of the class path may be a home with all that is in it. */
-    private static final int MOST_FILES = 200_000;
+    /** A class path entry may be as large as a whole home directory. */
+    private static final int MAX_FILES = 200_000;
 
     private final ClassPath classPath;
     private Optional<List<Place>> places = Optional.empty();
@@ -42,7 +42,7 @@ public final class ClassFiles implements Function<String, Set<MethodKey>> {
         return find(className).map(MethodReferences::in).orElse(Set.of());
     }
 
-    /** The class file of a binary name. */
+    /** The class file for a binary name. */
     public Optional<byte[]> find(String className) {
         String file = className.replace('.', '/') + SUFFIX;
         return places().stream()
@@ -50,13 +50,13 @@ public final class ClassFiles implements Function<String, Set<MethodKey>> {
                 .findFirst();
     }
 
-    /** The binary names of all classes, as their files tell them. */
+    /** The binary names of all classes, derived from their file names. */
     public List<String> names() {
         return places().stream()
                 .flatMap(place -> place.names().stream())
                 .map(file -> file.substring(
                         file.startsWith(SPRING_BOOT) ? SPRING_BOOT.length() : 0, file.length() - SUFFIX.length()))
-                // neither module-info nor what lies in META-INF
+                // excludes module-info and META-INF
                 .filter(file -> !file.contains("-"))
                 .map(file -> file.replace('/', '.'))
                 .distinct()
@@ -84,7 +84,7 @@ public final class ClassFiles implements Function<String, Set<MethodKey>> {
                 addModules(place.path(), found);
             }
         } catch (InvalidPathException | IOException e) {
-            // nor does the JVM find anything there
+            // the JVM would find nothing there either
             return;
         }
     }
@@ -104,12 +104,12 @@ public final class ClassFiles implements Function<String, Set<MethodKey>> {
         }
     }
 
-    /** Where class files are. */
+    /** A folder or a jar. */
     private sealed interface Place {
-        /** The class file of a name, with slashes and suffix. */
+        /** Reads a file, given its path with slashes and extension. */
         Optional<byte[]> find(String name);
 
-        /** The names of all class files, written alike. */
+        /** The paths of all class files, in the same form. */
         Set<String> names();
     }
 
@@ -117,7 +117,7 @@ public final class ClassFiles implements Function<String, Set<MethodKey>> {
         @Override
         public Set<String> names() {
             try (Stream<Path> files = Files.walk(path, FileVisitOption.FOLLOW_LINKS)) {
-                return files.limit(MOST_FILES)
+                return files.limit(MAX_FILES)
                         .map(file -> path.relativize(file).toString().replace(File.separatorChar, '/'))
                         .filter(name -> name.endsWith(SUFFIX))
                         .collect(Collectors.toSet());

@@ -23,7 +23,9 @@ import java.util.zip.CheckedOutputStream;
  * classes. Thread-safe.
  */
 public final class ClassPathDigest {
-    /** Digests by checksums of the same content, which take a tenth of the time. Dates of files would miss a quick change. */
+    /**
+     * Digests by the checksums of their content, which take a tenth of the time. Timestamps would miss a quick change.
+     */
     private final Map<List<Long>, String> known = new HashMap<>();
 
     /**
@@ -37,7 +39,7 @@ public final class ClassPathDigest {
         return HexFormat.of().formatHex(digest.digest());
     }
 
-    /** The same, and sooner where this has seen the content before. */
+    /** Like {@link #of}, but faster for content that this instance has seen before. */
     public synchronized String remembered(ClassPath classPath) throws IOException {
         CRC32 crc = new CRC32();
         Adler32 adler = new Adler32();

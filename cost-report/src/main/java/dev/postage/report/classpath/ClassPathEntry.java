@@ -16,10 +16,10 @@ import java.util.stream.Stream;
  */
 record ClassPathEntry(Path path, boolean wildcard) {
     /**
-     * Reads an entry as it was written.
+     * Parses an entry.
      *
-     * @param directory from where it is named
-     * @throws InvalidPathException when it is no file name
+     * @param directory what a relative entry is resolved against
+     * @throws InvalidPathException if it is not a valid path
      */
     static ClassPathEntry of(Path directory, String entry) {
         boolean wildcard = entry.equals("*") || entry.endsWith("/*") || entry.endsWith(File.separator + "*");
@@ -30,7 +30,7 @@ record ClassPathEntry(Path path, boolean wildcard) {
     /**
      * The files in it, sorted: the jar itself, those of a folder and of all folders below, or the jars of a wildcard.
      *
-     * @throws IOException when the folder cannot be read
+     * @throws IOException if the folder cannot be read
      */
     List<Path> files() throws IOException {
         if (!Files.exists(path)) {

@@ -16,12 +16,12 @@ import org.objectweb.asm.Opcodes;
  * @param methods in the order of the file
  */
 public record DeclaredMethods(String parent, List<MethodKey> methods) {
-    /** Nothing when it is no class file, a damaged one, or newer than what can be read. */
+    /** Empty if the class file is damaged or newer than ASM. */
     public static Optional<DeclaredMethods> in(byte[] classFile) {
         try {
             return Optional.of(in(new ClassReader(classFile)));
         } catch (RuntimeException e) {
-            // the reader trusts the file: damage shows as whatever exception it leads to
+            // ASM does not validate its input, so damage may cause any exception
             return Optional.empty();
         }
     }

@@ -12,12 +12,12 @@ final class MethodReferences {
 
     private MethodReferences() {}
 
-    /** All of them; none when it is no class file, a damaged one, or newer than what can be read. */
+    /** Empty if the class file is damaged or newer than ASM. */
     static Set<MethodKey> in(byte[] classFile) {
         try {
             return in(new ClassReader(classFile));
         } catch (RuntimeException e) {
-            // the reader trusts the file: damage shows as whatever exception it leads to
+            // ASM does not validate its input, so damage may cause any exception
             return Set.of();
         }
     }
@@ -26,7 +26,7 @@ final class MethodReferences {
         char[] buffer = new char[reader.getMaxStringLength()];
         Set<MethodKey> found = new HashSet<>();
         for (int i = 1; i < reader.getItemCount(); i++) {
-            // behind the tag; 0 for the second place of a long or a double
+            // the offset after the tag; 0 for the second slot of a long or a double
             int item = reader.getItem(i);
             int tag = item == 0 ? 0 : reader.readByte(item - 1);
             if (tag == METHOD || tag == INTERFACE_METHOD) {

@@ -30,9 +30,9 @@ import picocli.CommandLine.Option;
             "  postage bench --from results.json --markdown throughput.md"
         })
 final class BenchCommand extends LaunchingCommand {
-    private static final int MOST_PREFETCH = 65_535;
-    private static final int MOST_ROUNDS = 1_000;
-    private static final int MOST_SECONDS = 600;
+    private static final int MAX_PREFETCH = 65_535;
+    private static final int MAX_ROUNDS = 1_000;
+    private static final int MAX_SECONDS = 600;
 
     @Mixin
     private ConfigOptions source = new ConfigOptions();
@@ -97,9 +97,9 @@ final class BenchCommand extends LaunchingCommand {
     }
 
     private BenchSettings settings() {
-        UsageException.requireRange("--prefetch", prefetch, 1, MOST_PREFETCH);
-        UsageException.requireRange("--seconds", seconds, 1, MOST_SECONDS);
-        rounds.ifPresent(wanted -> UsageException.requireRange("--rounds", wanted, 1, MOST_ROUNDS));
+        UsageException.requireRange("--prefetch", prefetch, 1, MAX_PREFETCH);
+        UsageException.requireRange("--seconds", seconds, 1, MAX_SECONDS);
+        rounds.ifPresent(wanted -> UsageException.requireRange("--rounds", wanted, 1, MAX_ROUNDS));
         return new BenchSettings(rounds, seconds, prefetch);
     }
 }

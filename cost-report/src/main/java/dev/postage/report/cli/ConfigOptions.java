@@ -39,9 +39,9 @@ final class ConfigOptions {
     }
 
     /**
-     * The configuration asked for.
+     * Reads the configuration.
      *
-     * @throws ConfigurationException when it is missing or not understood
+     * @throws ConfigurationException if it is missing or invalid
      */
     Configuration configuration(Console console) throws ConfigurationException {
         Path file = config.isPresent() ? config.get() : Configuration.find(console.directory());
@@ -49,10 +49,10 @@ final class ConfigOptions {
     }
 
     /**
-     * The same for a command that can do without.
+     * The same, for a command that also works without one.
      *
-     * @param example what may be typed where there is none
-     * @throws ConfigurationException when it is missing or not understood
+     * @param example the command to suggest if there is none
+     * @throws ConfigurationException if it is invalid
      */
     Configuration configuration(Console console, String example) throws ConfigurationException {
         if (config.isEmpty()) {

@@ -49,9 +49,9 @@ enum DelegatedCommand {
     }
 
     /**
-     * Runs it.
+     * Runs the command.
      *
-     * @param words what stands behind its name
+     * @param words the arguments after its name
      * @return the exit code
      */
     abstract int run(List<String> words, Console console, Cleanup cleanup);

@@ -23,7 +23,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
 
 /** Prints why a command failed and maps the exception to an exit code. */
 final class FailureHandler implements IParameterExceptionHandler, IExecutionExceptionHandler {
-    /** Of a process that Ctrl-C has ended. */
+    /** The exit code after Ctrl-C. */
     private static final int INTERRUPTED = 128 + 2;
 
     private final Console console;
@@ -52,7 +52,7 @@ final class FailureHandler implements IParameterExceptionHandler, IExecutionExce
         return ExitCode.WRONG_USAGE.code();
     }
 
-    /** The commands that people type. */
+    /** The names of the commands that are not hidden. */
     static String commands(CommandLine command) {
         return command.getSubcommands().entrySet().stream()
                 .filter(each -> !each.getValue().getCommandSpec().usageMessage().hidden())
@@ -90,7 +90,7 @@ final class FailureHandler implements IParameterExceptionHandler, IExecutionExce
     @Override
     public int handleExecutionException(Exception failure, CommandLine command, ParseResult arguments) {
         if (failure instanceof InterruptedException) {
-            // a signal ends this process, and which of two threads gives it its exit code may be chance
+            // a signal is ending the process, and either of two threads may set the exit code
             return INTERRUPTED;
         }
         if (failure instanceof UsageException) {
@@ -117,7 +117,7 @@ final class FailureHandler implements IParameterExceptionHandler, IExecutionExce
         return ExitCode.FAILED.code();
     }
 
-    /** What an input or output error says, which for a file alone is only its name. */
+    /** The message of a file system error is often just the file name, so this adds the kind of error. */
     private static String sentence(Exception failure) {
         return failure instanceof java.nio.file.FileSystemException
                 ? failure.getClass().getSimpleName().replace("Exception", "") + ": " + failure.getMessage()

@@ -10,14 +10,14 @@ import java.util.concurrent.TimeUnit;
 
 /** The entry point of the command line. */
 public final class Main {
-    /** For the result when the command is stopped; whoever stops a build kills it some seconds later. */
-    private static final long LONGEST_WRITING_SECONDS = 10;
+    /** How long a stopped command may take to write its result. A build server kills it soon after. */
+    private static final long MAX_WRITING_SECONDS = 10;
 
     private Main() {}
 
     /**
-     * Runs the command; on Ctrl-C and SIGTERM everything it started is ended before the process is, and what it has
-     * measured until then is written.
+     * Runs a command. On Ctrl-C or SIGTERM, it ends its child processes and writes its results so far before the
+     * process exits.
      */
     public static void main(String[] arguments) {
         String folder = System.getProperty("user.dir");
@@ -55,7 +55,7 @@ public final class Main {
 
     private static void await(CountDownLatch written) {
         try {
-            written.await(LONGEST_WRITING_SECONDS, TimeUnit.SECONDS);
+            written.await(MAX_WRITING_SECONDS, TimeUnit.SECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

@@ -13,7 +13,7 @@ import picocli.CommandLine;
  */
 record PositionalArguments(List<String> names, Optional<List<String>> program) {
 
-    /** @param words both, as picocli gives them */
+    /** @param words all positional arguments, as picocli collects them */
     static PositionalArguments of(CommandLine line, List<String> words) {
         List<String> all = line.getParseResult().originalArgs();
         int dashes = all.indexOf("--");

@@ -48,7 +48,7 @@ final class Postage implements Runnable {
      */
     static int execute(Console console, Cleanup cleanup, String... arguments) {
         int code = executed(console, cleanup, arguments);
-        // a stream that prints keeps its errors to itself
+        // a PrintStream swallows its errors
         console.summary().print(console.out().checkError() ? ExitCode.FAILED.code() : code);
         if (!console.out().checkError()) {
             return code;
@@ -106,7 +106,7 @@ final class Postage implements Runnable {
                 spec.commandLine(), "no command found, expected one of " + FailureHandler.commands(spec.commandLine()));
     }
 
-    /** The version with which Maven has packed this class. */
+    /** Reads the version that Maven recorded in the jar. */
     static final class Version implements IVersionProvider {
         private static final String FILE = "/META-INF/maven/dev.postage/postage-cost-report/pom.properties";
 

@@ -83,7 +83,7 @@ final class ProgramOptions {
             description = "The program's standard input, which each run reads from the start. Default: none.")
     private Optional<String> standardInput = Optional.empty();
 
-    /** At which numbers the program is run, checked with {@link #plan}. */
+    /** The sizes of the runs; {@link #plan} validates them. */
     List<Long> at() {
         return at;
     }
@@ -113,7 +113,7 @@ final class ProgramOptions {
         return new ScenarioPlan(name, program, deliveryPoints, inside, excluded, chosenThreads(), Clock.WORK, follow);
     }
 
-    /** N where the program is run with 1, N and 2N, checked after {@link #plan}. */
+    /** N, for runs whose last two sizes must be N and 2N. Call {@link #plan} first. */
     long middle() {
         long smaller = at.get(at.size() - 2);
         if (at.get(at.size() - 1) != 2 * smaller) {
@@ -124,7 +124,7 @@ final class ProgramOptions {
         return smaller;
     }
 
-    /** Refuses these options where no program was typed to which they could belong. */
+    /** Rejects these options for a command that has no program. */
     void requireNone() {
         command.commandLine().getParseResult().matchedOptions().stream()
                 .filter(option ->
@@ -137,7 +137,7 @@ final class ProgramOptions {
                 });
     }
 
-    /** What may be typed to measure a program with this command. */
+    /** An example of this command with a program. */
     String example() {
         String releases = command.name().equals("upgrade") ? " org.yaml:snakeyaml 2.1 2.3" : "";
         return command.qualifiedName() + releases + " -- -cp app.jar com.example.Main {n}";

@@ -22,7 +22,7 @@ import picocli.CommandLine.Option;
 /** The options for limits, baselines, repetitions and output files. */
 @Command(sortOptions = false)
 final class ReportOptions {
-    private static final int MOST_REPEATS = 1_000;
+    private static final int MAX_REPEATS = 1_000;
 
     @Option(
             names = "--limit",
@@ -94,17 +94,17 @@ final class ReportOptions {
     private boolean prove;
 
     /**
-     * The runs asked for.
+     * The runs that the options ask for.
      *
-     * @param deliveries at which numbers a scenario is run in any case
-     * @param judge what will judge them
+     * @param deliveries the sizes of the runs that are always made
+     * @param judge may need the spread of varying numbers
      */
     RunSeries series(List<Long> deliveries, Judge judge) {
         int least = prove ? 2 : 1;
         int measurements = repeat.orElse(least);
-        if (measurements < least || measurements > MOST_REPEATS) {
+        if (measurements < least || measurements > MAX_REPEATS) {
             throw new UsageException("--repeat " + measurements + " found, expected a number from " + least + " to "
-                    + MOST_REPEATS + (prove ? ": a proof compares at least two measurements" : ""));
+                    + MAX_REPEATS + (prove ? ": a proof compares at least two measurements" : ""));
         }
         RunSeries series = new RunSeries(deliveries, prove, measurements);
         return savedBaseline.isPresent() || renewedBaseline.isPresent() || judge.needsSpread()
@@ -127,9 +127,9 @@ final class ReportOptions {
     }
 
     /**
-     * What puts the report where it was asked for.
+     * Checks the output files and returns their writer.
      *
-     * @throws IOException when a file that was asked for could not be written
+     * @throws IOException if one of them cannot be written
      */
     ReportWriter writer(Console console, Baselines baselines) throws IOException {
         savedBaseline.ifPresent(Requests::baselineName);

@@ -55,7 +55,7 @@ public record Console(
         this(out, err, outIsTerminal, errIsTerminal, environment, directory, new SummaryLine());
     }
 
-    /** This process's own, in UTF-8 whatever the system's language is. */
+    /** The console of this process. It writes UTF-8 in every locale. */
     public static Console ofProcess() {
         return new Console(
                 stream(FileDescriptor.out),
@@ -70,7 +70,7 @@ public record Console(
         return new PrintStream(new FileOutputStream(descriptor), true, StandardCharsets.UTF_8);
     }
 
-    /** Whether progress is shown: to a person, never in a log. */
+    /** Whether to show progress: on a terminal, but not on a build server. */
     public boolean showsProgress() {
         return errIsTerminal && BuildServer.variable(environment).isEmpty();
     }
@@ -127,7 +127,7 @@ public record Console(
 
     /** The number of columns of the terminal that {@code err} goes to. */
     public int width() {
-        // shells keep the variable to themselves, and others set it for what they start
+        // shells do not export COLUMNS, but other tools set it for their children
         return columns(environment.getOrDefault("COLUMNS", ""))
                 .or(() -> errIsTerminal ? columns(StandardStream.ERR.size()) : Optional.empty())
                 .orElse(USUAL_WIDTH);

@@ -13,7 +13,7 @@ enum StandardStream {
     OUT(1),
     ERR(2);
 
-    /** Names those that are terminals, set by the start script, which can ask for each. */
+    /** The system property in which the start script lists the streams that are terminals. */
     private static final String KNOWN = "postage.terminals";
 
     private final int descriptor;
@@ -27,9 +27,9 @@ enum StandardStream {
         return known == null ? looksLikeOne() : known.contains(name().toLowerCase(Locale.ROOT));
     }
 
-    /** Rows and columns, as in {@code 24 80}; empty where nothing tells. */
+    /** Rows and columns, such as {@code 24 80}; empty if unknown. */
     String size() {
-        // the program asks the terminal behind its input
+        // stty queries the terminal on its standard input
         ProcessBuilder stty = new ProcessBuilder("/bin/sh", "-c", "exec stty size <&2").redirectError(Redirect.INHERIT);
         try (InputStream answer = stty.start().getInputStream()) {
             return new String(answer.readAllBytes(), StandardCharsets.US_ASCII).strip();
@@ -38,7 +38,9 @@ enum StandardStream {
         }
     }
 
-    /** Linux says it of each stream; elsewhere the JDK says it of the input and {@code OUT} together. */
+    /**
+     * Linux shows the device of each stream. Elsewhere the JDK only says whether both input and output are terminals.
+     */
     @SuppressWarnings("SystemConsoleNull") // with the property there is no console for files in any version
     private boolean looksLikeOne() {
         try {

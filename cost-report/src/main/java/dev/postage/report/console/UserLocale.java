@@ -18,7 +18,7 @@ public final class UserLocale {
 
     private static final char LOST = '\uFFFD';
 
-    /** The command that always starts a program in the folder of this process; the others may be given another one. */
+    /** The only command that always starts a program in the working directory. */
     private static final String STARTING = "count";
 
     private static final Set<String> TELLING = Set.of("-h", "--help", "-V", "--version");
@@ -42,10 +42,10 @@ public final class UserLocale {
     }
 
     /**
-     * Why the command cannot be done as it was written, or where it was; empty when nothing was lost that it needs.
+     * Explains which argument or folder name that the command needs has lost characters; empty if none has.
      *
-     * @param folder in which the process runs
-     * @param encoding by which the JVM has read the words and the folder
+     * @param folder the working directory
+     * @param encoding the charset that the JVM decoded them with
      */
     public static Optional<String> loss(String[] words, String folder, String encoding) {
         if (encoding.equals("UTF-8")) {
@@ -59,14 +59,14 @@ public final class UserLocale {
         return starts(words) ? hint(folder, encoding) : Optional.empty();
     }
 
-    /** What may be behind a failure, when the process runs in a folder whose name it cannot tell. */
+    /** A possible cause of any failure: the name of the working directory has lost characters. */
     public static Optional<String> hint(String folder, String encoding) {
         return !encoding.equals("UTF-8") && isDamaged(folder)
                 ? Optional.of("the name of the folder '" + folder + "'" + because(encoding))
                 : Optional.empty();
     }
 
-    /** Why there can be no file of this name. */
+    /** Explains why a file name is invalid. */
     public static String explained(InvalidPathException failure, String encoding) {
         return Charset.forName(encoding).newEncoder().canEncode(failure.getInput())
                 ? "'" + failure.getInput() + "' found, expected the name of a file: " + failure.getReason()
@@ -74,7 +74,7 @@ public final class UserLocale {
                         + encoding + ", lacks, expected UTF-8: set LC_ALL=C.UTF-8";
     }
 
-    /** That of the words and the names of files, for the JVM. */
+    /** The charset in which the JVM decodes arguments and file names. */
     public static String encoding() {
         return System.getProperty("sun.jnu.encoding", "UTF-8");
     }
@@ -88,7 +88,9 @@ public final class UserLocale {
                 + ", expected UTF-8: set LC_ALL=C.UTF-8";
     }
 
-    /** Whether a program is to be started, and not only told how. What follows {@code --} is the program's. */
+    /**
+     * Whether the command starts a program, and does not just print help. Arguments after {@code --} are the program's.
+     */
     private static boolean starts(String[] words) {
         return words.length > 0
                 && words[0].equals(STARTING)

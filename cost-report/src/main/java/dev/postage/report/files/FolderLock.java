@@ -16,7 +16,7 @@ import java.util.concurrent.ConcurrentHashMap;
 public final class FolderLock implements AutoCloseable {
     private static final String FILE = "in-use";
 
-    /** Folders of this process: to open their files and close them again would give the locks back. */
+    /** The folders of this process. Opening and closing their lock files again would release the locks. */
     private static final Set<Path> OWN = ConcurrentHashMap.newKeySet();
 
     private final Path folder;
@@ -28,14 +28,14 @@ public final class FolderLock implements AutoCloseable {
     }
 
     /**
-     * Marks a folder that has just been made. Where the file system knows no locks, nobody can tell that it is abandoned, and
-     * it stays if this process is killed.
+     * Locks a new folder. If the file system has no locks, the folder is never seen as abandoned, and stays if this
+     * process is killed.
      *
-     * @throws IOException when there can be no file in it
+     * @throws IOException if the lock file cannot be created
      */
     public static FolderLock take(Path folder) throws IOException {
         OWN.add(folder);
-        // under another name until it is locked, so that nobody finds it without
+        // it has another name until it is locked, so that nobody finds it unlocked
         Path unlocked = folder.resolve(FILE + ".new");
         FileChannel channel = FileChannel.open(unlocked, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
         try {
@@ -47,7 +47,7 @@ public final class FolderLock implements AutoCloseable {
         return new FolderLock(folder, channel);
     }
 
-    /** Whether the process that has marked a folder has ended without removing it. */
+    /** Whether the process that locked the folder has ended without deleting it. */
     public static boolean isAbandoned(Path folder) {
         if (OWN.contains(folder)) {
             return false;
@@ -56,12 +56,12 @@ public final class FolderLock implements AutoCloseable {
                 FileLock lock = channel.tryLock()) {
             return lock != null;
         } catch (IOException e) {
-            // it has no mark yet or any more, or belongs to somebody else
+            // the lock file is missing, or belongs to another user
             return false;
         }
     }
 
-    /** Gives the folder back, which must be removed next. */
+    /** Releases the lock. The caller deletes the folder next. */
     @Override
     public void close() {
         try {

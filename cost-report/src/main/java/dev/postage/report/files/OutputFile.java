@@ -19,10 +19,10 @@ import java.nio.file.StandardOpenOption;
 public final class OutputFile {
     private OutputFile() {}
 
-    /** Puts text somewhere. */
+    /** Produces the content of a file. */
     @FunctionalInterface
     public interface Text {
-        /** Writes all of it. */
+        /** Writes the whole content. */
         void write(Writer out) throws IOException;
     }
 
@@ -34,7 +34,7 @@ public final class OutputFile {
     /**
      * Writes text in UTF-8.
      *
-     * @throws IOException when it cannot be written; a file that was there before is untouched
+     * @throws IOException if it cannot be written; a file that was there before is untouched
      */
     public static void write(Path file, Text text) throws IOException {
         writeOctets(file, octets -> {
@@ -44,12 +44,12 @@ public final class OutputFile {
         });
     }
 
-    /** The same with a text that is there already. */
+    /** Writes a string in UTF-8. */
     public static void write(Path file, String text) throws IOException {
         write(file, out -> out.write(text));
     }
 
-    /** The same with what another file holds, whatever that is. */
+    /** Writes the bytes of another file. */
     public static void copy(Path source, Path file) throws IOException {
         writeOctets(file, out -> Files.copy(source, out));
     }
@@ -61,7 +61,7 @@ public final class OutputFile {
         } catch (FileSystemException e) {
             throw e;
         } catch (IOException e) {
-            // a full disk and a reader that has gone do not say where
+            // the errors for a full disk and a broken pipe do not name the file
             throw new IOException(file + " cannot be written: " + e.getMessage(), e);
         }
     }
@@ -71,14 +71,14 @@ public final class OutputFile {
             replace(replaced.path(), octets);
             return;
         }
-        // behind what the one who opened it has written there
+        // append to whatever has already been written to the stream
         try (OutputStream out = Files.newOutputStream(file, StandardOpenOption.WRITE, StandardOpenOption.APPEND)) {
             octets.write(out);
         }
     }
 
     private static void replace(Path file, Octets octets) throws IOException {
-        // not a temporary file of the JDK's, which nobody else may read, and so could not read the one it becomes
+        // not Files.createTempFile, whose owner-only permissions the final file would keep
         Path part = file.resolveSibling(
                 file.getFileName() + "." + ProcessHandle.current().pid() + ".part");
         try {
@@ -92,10 +92,9 @@ public final class OutputFile {
     }
 
     /**
-     * To be asked before much work is done for the file.
+     * Checks that the file can be written, before any work is done for it.
      *
-     * @throws IOException when it is a folder or may not be written, and when there is no folder for it, or none that may be
-     *     written to
+     * @throws IOException if it is a folder or is not writable, or if its folder is missing or not writable
      */
     public static void require(Path file) throws IOException {
         if (Files.isDirectory(file)) {
@@ -110,9 +109,9 @@ public final class OutputFile {
     }
 
     /**
-     * The same for a file whose folder is made when it is written.
+     * Like {@link #require}, for a file whose folder will be created.
      *
-     * @throws IOException when it is a folder or may not be written, and when its folder cannot be made
+     * @throws IOException if it is a folder or is not writable, or if its folder cannot be created
      */
     public static void requireWithFolder(Path file) throws IOException {
         Path folder = file.toAbsolutePath().getParent();

@@ -12,23 +12,23 @@ sealed interface OutputTarget {
     /** As many as Linux follows. */
     int MOST_LINKS = 40;
 
-    /** Folders whose entries are what a process has open: to replace one of them would reach nobody. */
+    /** Folders that list the open descriptors of a process. Replacing such an entry would reach no reader. */
     Pattern OPENED = Pattern.compile("/proc/.*/fd|/dev/fd");
 
     /**
-     * A regular file, or nothing yet.
+     * A regular file, which need not exist yet.
      *
-     * @param path without links
+     * @param path with symbolic links resolved
      */
     record File(Path path) implements OutputTarget {}
 
-    /** A device, a pipe, or what a process has open. */
+    /** A device, a pipe or an open descriptor. */
     record Stream() implements OutputTarget {}
 
     /**
-     * Follows links, also one that leads to nothing yet.
+     * Follows symbolic links, even dangling ones.
      *
-     * @throws IOException when a link cannot be read, or when links lead to each other
+     * @throws IOException if a link cannot be read or links form a loop
      */
     static OutputTarget of(Path name) throws IOException {
         Path path = name.toAbsolutePath();

@@ -17,18 +17,18 @@ public final class PrivateFolder {
     private PrivateFolder() {}
 
     /**
-     * Makes one that does not exist.
+     * Creates a new folder.
      *
-     * @throws IOException when it exists, or cannot be made
+     * @throws IOException if it exists or cannot be created
      */
     public static Path make(Path folder) throws IOException {
         return Files.createDirectory(folder, attributes(folder));
     }
 
     /**
-     * Makes one with the folders it is in, as far as they do not exist.
+     * Creates a folder and its missing parents.
      *
-     * @throws IOException when one of them cannot be made
+     * @throws IOException if one cannot be created
      */
     public static Path makeAll(Path folder) throws IOException {
         return Files.createDirectories(folder, attributes(folder));

@@ -15,10 +15,10 @@ public final class TextFile {
     private TextFile() {}
 
     /**
-     * The text in UTF-8, without a byte-order mark and with plain line feeds; what is no text stays as it is, for its reader to say what
-     * is wrong.
+     * The text in UTF-8, without a byte-order mark and with line feeds. Bytes that are not text are returned unchanged,
+     * so that the caller's parser reports the error.
      *
-     * @throws IOException when the file cannot be read
+     * @throws IOException if the file cannot be read
      */
     public static byte[] octets(Path file) throws IOException {
         byte[] saved = Files.readAllBytes(file);
@@ -30,9 +30,9 @@ public final class TextFile {
     }
 
     /**
-     * The same as text.
+     * The text as a string.
      *
-     * @throws IOException when the file cannot be read, or is no text: its letters would be other ones
+     * @throws IOException if the file cannot be read or decoded
      */
     public static String read(Path file) throws IOException {
         ByteBuffer octets = ByteBuffer.wrap(octets(file));

@@ -6,7 +6,7 @@ import java.util.regex.Pattern;
 
 /** Suggests the real clock when a program seems to have failed because of the fixed date. */
 public final class ClockHint {
-    /** What services say of dates that are too old, or to come. */
+    /** How services reject a timestamp that is too old or in the future. */
     private static final Pattern REFUSED =
             Pattern.compile("(?i)(.*\\W)?(clock ?skew|RequestTimeTooSkewed|RequestExpired"
                     + "|(token|JWT|signature|request|ticket|certificate|message|license)\\b.{0,60}\\b"

@@ -6,16 +6,16 @@ import java.util.regex.Pattern;
 
 /** Picks the line of a JVM's output that best explains why it failed. */
 public final class FailureReason {
-    /** Its notes, which are no reason to end, begin otherwise. */
+    /** The prefix of the agent's fatal errors. Its notes have another one. */
     private static final String AGENT = "postage agent: ";
 
-    /** What the launcher adds behind the reason why there is no JVM. */
+    /** The generic lines that the launcher prints after the real reason. */
     private static final Pattern NO_REASON =
             Pattern.compile("Error: (Could not create the Java Virtual Machine|A fatal exception has occurred)\\..*");
 
     private FailureReason() {}
 
-    /** What the agent said; else the last line that does not belong to a stack trace. */
+    /** The agent's last error, or else the last line that is not part of a stack trace. */
     public static String of(List<String> lines) {
         return ofAgent(lines)
                 .or(() -> last(lines.stream()
@@ -25,7 +25,7 @@ public final class FailureReason {
                 .orElse("look at its output");
     }
 
-    /** What the agent said; empty when it said nothing. */
+    /** The agent's last error, if any. */
     public static Optional<String> ofAgent(List<String> lines) {
         return last(lines.stream().filter(line -> line.startsWith(AGENT)).toList());
     }

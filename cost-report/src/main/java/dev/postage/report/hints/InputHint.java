@@ -9,18 +9,18 @@ import java.util.regex.Pattern;
  * failed.
  */
 public final class InputHint {
-    /** Begins of lines that tell of another reason. */
+    /** Lines that show that the failure has another cause. */
     private static final Pattern OTHER_REASON = Pattern.compile(
             "(postage agent: |Error: |Error occurred during initialization |Exception in thread \"[^\"]*\" java\\.lang\\."
                     + "(OutOfMemoryError|StackOverflowError|NoClassDefFoundError|UnsupportedClassVersionError)).*");
 
-    /** A program that has more variables has got all there are. */
+    /** A program with more variables than this has inherited the whole environment. */
     private static final int MOST = 20;
 
     private InputHint() {}
 
     /**
-     * What the program got and how it gets more; empty where that cannot be why it failed.
+     * A clause that lists what the program got and how to pass more; empty if that cannot be why it failed.
      *
      * @param lastLines the end of what it printed
      */

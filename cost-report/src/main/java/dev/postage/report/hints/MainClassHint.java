@@ -11,7 +11,7 @@ public final class MainClassHint {
 
     private MainClassHint() {}
 
-    /** What to type instead; empty where it failed for another reason, or nothing better is known. */
+    /** A clause that says what to type instead; empty if the failure has another cause or no correction is known. */
     public static Optional<String> of(ClassPath classPath, List<String> lastLines) {
         return lastLines.stream()
                 .filter(line -> line.startsWith(NOT_FOUND))

@@ -14,10 +14,10 @@ import java.util.stream.Stream;
  * because the counts contain nothing that ran outside those methods.
  */
 public final class MethodNameHint {
-    private static final int MOST_NAMED = 5;
+    private static final int MAX_NAMED = 5;
 
     /** Damaged class files may extend each other. */
-    private static final int MOST_PARENTS = 50;
+    private static final int MAX_PARENTS = 50;
 
     private final ClassFiles classes;
 
@@ -40,9 +40,9 @@ public final class MethodNameHint {
     }
 
     /**
-     * What was found, what was expected and what to write, of the first wrong name; empty where all may be right.
+     * Describes the first wrong name and how to correct it; empty if all may be right.
      *
-     * @param option what the names were given as
+     * @param option the option that the names were given with
      */
     public Optional<String> of(String option, List<String> points) {
         return points.stream()
@@ -65,7 +65,9 @@ public final class MethodNameHint {
         return ofJdk ? Optional.empty() : ofClass(sign, type, member);
     }
 
-    /** Without a similar name nothing is said: a loader of the program may find classes that are on no class path. */
+    /**
+     * Empty without a similar name, because the program's own class loaders may find classes outside the class path.
+     */
     private Optional<String> ofClass(String sign, String type, String member) {
         List<String> near = SimilarNames.to(type, classes.names());
         String method = name(member.replace("#", ""));
@@ -101,7 +103,7 @@ public final class MethodNameHint {
                         Optional.of(child),
                         Optional::isPresent,
                         known -> declarations(known.orElseThrow().parent()))
-                .limit(MOST_PARENTS)
+                .limit(MAX_PARENTS)
                 .flatMap(known -> known.orElseThrow().called(name).stream())
                 .findFirst()
                 .map(method -> write(Stream.of(method.className() + "#" + name)));
@@ -121,7 +123,7 @@ public final class MethodNameHint {
                 + (names.isEmpty()
                         ? ""
                         : ", or a method such as "
-                                + names.stream().limit(MOST_NAMED).collect(Collectors.joining(", ")));
+                                + names.stream().limit(MAX_NAMED).collect(Collectors.joining(", ")));
     }
 
     private Optional<DeclaredMethods> declarations(String type) {
@@ -133,6 +135,6 @@ public final class MethodNameHint {
     }
 
     private static String write(Stream<String> points) {
-        return points.limit(MOST_NAMED).collect(Collectors.joining("' or '", "write '", "'"));
+        return points.limit(MAX_NAMED).collect(Collectors.joining("' or '", "write '", "'"));
     }
 }

@@ -9,22 +9,22 @@ import java.util.stream.IntStream;
 
 /** Finds the class or method names that a misspelt one may stand for. */
 final class SimilarNames {
-    private static final int MOST_SLIPS = 2;
+    private static final int MAX_DISTANCE = 2;
 
     private SimilarNames() {}
 
-    /** Those whose last part is nearest to that of the typed one, the nearest as a whole first; none where all are far. */
+    /** The names whose last part is closest to that of the typed name, best match first; empty if none is close. */
     static List<String> to(String typed, List<String> names) {
         String last = last(typed);
-        int allowed = Math.min(MOST_SLIPS, (last.length() - 1) / 2);
-        TreeMap<Integer, List<String>> bySlips = names.stream()
+        int allowed = Math.min(MAX_DISTANCE, (last.length() - 1) / 2);
+        TreeMap<Integer, List<String>> byDistance = names.stream()
                 .distinct()
-                .collect(Collectors.groupingBy(name -> slips(last, last(name)), TreeMap::new, Collectors.toList()));
-        if (bySlips.isEmpty() || bySlips.firstKey() > allowed) {
+                .collect(Collectors.groupingBy(name -> distance(last, last(name)), TreeMap::new, Collectors.toList()));
+        if (byDistance.isEmpty() || byDistance.firstKey() > allowed) {
             return List.of();
         }
-        return bySlips.firstEntry().getValue().stream()
-                .sorted(Comparator.comparingInt((String name) -> slips(typed, name))
+        return byDistance.firstEntry().getValue().stream()
+                .sorted(Comparator.comparingInt((String name) -> distance(typed, name))
                         .thenComparing(Comparator.naturalOrder()))
                 .toList();
     }
@@ -35,7 +35,7 @@ final class SimilarNames {
     }
 
     /** Levenshtein's distance. */
-    private static int slips(String one, String other) {
+    private static int distance(String one, String other) {
         int[] row = IntStream.rangeClosed(0, other.length()).toArray();
         for (int i = 0; i < one.length(); i++) {
             int diagonal = row[0]++;

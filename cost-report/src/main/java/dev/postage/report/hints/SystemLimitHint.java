@@ -29,13 +29,13 @@ public enum SystemLimitHint {
     }
 
     /**
-     * The sentence with the reason behind it, where there is one.
+     * Appends advice to the sentence if it or the output shows that a limit was hit.
      *
      * @param sentence says what has failed
      * @param lines the end of what was printed
      */
     public static String explained(String sentence, List<String> lines) {
-        // what is refused first may be followed by other complaints
+        // the first refusal is the cause, and may lead to others
         Optional<SystemLimitHint> found = Stream.concat(Stream.of(sentence), lines.stream())
                 .flatMap(line -> Stream.of(values())
                         .filter(limit -> limit.words.matcher(line).find()))

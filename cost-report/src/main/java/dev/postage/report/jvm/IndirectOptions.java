@@ -25,7 +25,7 @@ public final class IndirectOptions {
     private IndirectOptions() {}
 
     /**
-     * The options with those of files in the place of their names.
+     * The options, with each {@code @argfile} replaced by its content.
      *
      * @param directory what names are relative to
      */
@@ -33,12 +33,12 @@ public final class IndirectOptions {
         return options.stream().flatMap(option -> expanded(option, directory)).toList();
     }
 
-    /** Whether a JVM reads options in the variable of this name. */
+    /** Whether the JVM reads options from this environment variable. */
     public static boolean isVariable(String name) {
         return VARIABLES.contains(name);
     }
 
-    /** The options in variables that a JVM reads, as far as there are any. */
+    /** The options in those environment variables. */
     public static List<String> inVariables(Map<String, String> environment) {
         return VARIABLES.stream()
                 .flatMap(name -> words(environment.getOrDefault(name, "")))
@@ -50,11 +50,11 @@ public final class IndirectOptions {
             return Stream.of(option);
         }
         try {
-            // decoded without a complaint: flags are ASCII
+            // malformed bytes do not matter, because flags are ASCII
             return words(
                     new String(Files.readAllBytes(directory.resolve(option.substring(1))), StandardCharsets.UTF_8));
         } catch (IOException | InvalidPathException e) {
-            // the launcher says what is wrong with it
+            // the launcher will report the unreadable file
             return Stream.of(option);
         }
     }

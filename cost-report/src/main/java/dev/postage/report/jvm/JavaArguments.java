@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
  * @param words everything after {@code java}
  */
 public record JavaArguments(List<String> words) {
-    /** The launcher's options that take the word behind them; all others carry their value or have none. */
+    /** The launcher's options whose value is the next argument. */
     private static final Set<String> WITH_VALUE = Set.of(
             "-cp",
             "-classpath",
@@ -33,21 +33,24 @@ public record JavaArguments(List<String> words) {
             "--patch-module",
             "--source");
 
-    /** What may change which compiler runs or what it replaces; files may hold any flag. */
-    private static final Pattern STEERING =
+    /**
+     * Options that may change which compiler runs or which intrinsics it uses. An argument file may contain any of
+     * them.
+     */
+    private static final Pattern COMPILER_OPTION =
             Pattern.compile("@.*|-Xcomp|-Xmixed|-XX:.*(Tiered|Compil|Intrinsic|Flags=|VMOptionsFile).*");
 
     private static final Set<String> PATHS = Set.of("-cp", "-classpath", "--class-path", "-p", "--module-path");
     private static final Set<String> CLASS_PATHS = Set.of("-cp", "-classpath", "--class-path");
     private static final String JAR = "-jar";
-    private static final Set<String> ENTRY_BEHIND = Set.of(JAR, "-m", "--module");
+    private static final Set<String> ENTRY_FOLLOWS = Set.of(JAR, "-m", "--module");
     private static final String ENTRY_IN = "--module=";
 
     public JavaArguments {
         words = List.copyOf(words);
     }
 
-    /** What names the program: main class, module, or jar without folder and ending; empty when there is none. */
+    /** The main class, the module, or the jar's name without folder and extension; empty if there is none. */
     public Optional<String> entry() {
         int index = entryIndex();
         if (index == words.size()) {
@@ -64,9 +67,10 @@ public record JavaArguments(List<String> words) {
         return words.subList(0, entryIndex());
     }
 
-    /** Whether the options may have another unit counted than the flags of ours. */
-    public boolean steerCompilers() {
-        return options().stream().anyMatch(option -> STEERING.matcher(option).matches());
+    /** Whether the options may override the compiler flags of Postage, and so change the unit of the counts. */
+    public boolean mayAffectCompilers() {
+        return options().stream()
+                .anyMatch(option -> COMPILER_OPTION.matcher(option).matches());
     }
 
     /** The main class as it was written; empty for a jar, a module, or where there is none. */
@@ -74,7 +78,7 @@ public record JavaArguments(List<String> words) {
         int index = entryIndex();
         boolean named = index < words.size()
                 && !words.get(index).startsWith(ENTRY_IN)
-                && (index == 0 || !ENTRY_BEHIND.contains(words.get(index - 1)));
+                && (index == 0 || !ENTRY_FOLLOWS.contains(words.get(index - 1)));
         return named ? Optional.of(words.get(index)) : Optional.empty();
     }
 
@@ -101,7 +105,7 @@ public record JavaArguments(List<String> words) {
         return others;
     }
 
-    /** What the program is given. */
+    /** The arguments for the program's main method. */
     public List<String> arguments() {
         return words.subList(Math.min(words.size(), entryIndex() + 1), words.size());
     }
@@ -128,11 +132,11 @@ public record JavaArguments(List<String> words) {
         return path.isEmpty() ? more : path + File.pathSeparator + more;
     }
 
-    /** Where the entry stands; the number of words when there is none. */
+    /** The index of the main class, jar or module; the number of arguments if there is none. */
     private int entryIndex() {
         for (int i = 0; i < words.size(); i++) {
             String word = words.get(i);
-            if (ENTRY_BEHIND.contains(word)) {
+            if (ENTRY_FOLLOWS.contains(word)) {
                 return i + 1;
             }
             if (word.startsWith(ENTRY_IN)) {

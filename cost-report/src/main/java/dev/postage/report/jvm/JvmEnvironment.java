@@ -13,7 +13,7 @@ import java.util.TreeMap;
  */
 public final class JvmEnvironment {
     private static final List<String> KEPT = List.of("PATH", "HOME", "TMPDIR");
-    /** The first is there on every Windows, and nowhere else; without it, a program finds no socket. */
+    /** The first is set on every Windows and nowhere else. Without it a program cannot open sockets. */
     private static final List<String> KEPT_ON_WINDOWS = List.of("SystemRoot", "Path", "TEMP", "TMP", "USERPROFILE");
 
     /** Proxy and cache settings, in either case. */

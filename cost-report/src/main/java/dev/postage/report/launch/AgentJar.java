@@ -18,7 +18,7 @@ public final class AgentJar {
     /**
      * The agent's jar.
      *
-     * @throws LaunchException when the reader does not come from an agent jar
+     * @throws LaunchException if the reader does not come from an agent jar
      */
     public static Path find() throws LaunchException {
         CodeSource source = RunFile.agent();

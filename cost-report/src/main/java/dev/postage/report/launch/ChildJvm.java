@@ -17,12 +17,12 @@ public record ChildJvm(JavaHome java, Mode mode, AgentOptions agent, HugePages p
         environment = Map.copyOf(environment);
     }
 
-    /** The same with counts by call path. */
+    /** A copy that also counts by call path. */
     public ChildJvm byPath() {
         return new ChildJvm(java, mode, new AgentOptions(agent.jar(), true), pages, environment);
     }
 
-    /** The same with the call paths of deliveries alone, where a program has a delivery point. */
+    /** A copy that counts by call path, but only within deliveries if the program has a delivery point. */
     public ChildJvm byPathOfDeliveries() {
         return new ChildJvm(java, mode, new AgentOptions(agent.jar(), true, false), pages, environment);
     }

@@ -15,18 +15,18 @@ public final class Cleanup implements AutoCloseable {
     private final Deque<Held<?>> open = new ArrayDeque<>();
     private boolean closed;
 
-    /** Makes one thing that will have to be undone. */
+    /** Acquires a resource. */
     @FunctionalInterface
     public interface Step<T> {
         /**
-         * Makes it.
+         * Returns the resource.
          *
-         * @throws LaunchException when it cannot be made
+         * @throws LaunchException if it cannot be acquired
          */
         T make() throws LaunchException;
     }
 
-    /** One thing to be undone; closing it undoes it now. */
+    /** A registered resource. Closing it releases the resource at once. */
     public static final class Held<T> implements AutoCloseable {
         private final Cleanup owner;
         private final T value;
@@ -39,12 +39,12 @@ public final class Cleanup implements AutoCloseable {
             this.undo = undo;
         }
 
-        /** The thing itself. */
+        /** The resource. */
         public T value() {
             return value;
         }
 
-        /** Forgets it: it has been undone in some other way. */
+        /** Unregisters a resource that has been released in another way. */
         synchronized void release() {
             undone = true;
             owner.forget(this);
@@ -61,9 +61,9 @@ public final class Cleanup implements AutoCloseable {
     }
 
     /**
-     * Makes something and remembers how it is undone, in one step that closing cannot fall into the middle of.
+     * Acquires a resource and registers how to release it, atomically with respect to {@link #close}.
      *
-     * @throws LaunchException when the step fails, or when everything is already being ended
+     * @throws LaunchException if the step fails, or if this has been closed
      */
     public synchronized <T> Held<T> hold(Step<T> step, Consumer<T> undo) throws LaunchException {
         if (closed) {

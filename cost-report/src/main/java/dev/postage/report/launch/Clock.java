@@ -5,14 +5,14 @@ import java.util.Locale;
 /** The clock that a measured program sees. */
 public enum Clock {
     /**
-     * Threads that handle deliveries see time pass by what they do, all others see real time. The date is the same in every run,
-     * unless the program has contact with the outside world: then it is the real one.
+     * On threads that handle deliveries, time advances with the work they do; other threads see real time. The date is
+     * the same in every run, unless the program has contact with the outside world.
      */
     WORK,
     /** The machine's clock. */
     REAL;
 
-    /** The word for it on the command line, in the configuration and in results. */
+    /** Its name on the command line, in the configuration and in results. */
     public String word() {
         return name().toLowerCase(Locale.ROOT);
     }

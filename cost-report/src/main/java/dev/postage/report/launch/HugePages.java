@@ -13,17 +13,17 @@ import java.util.List;
  * @param offered whether this system provides them on request
  */
 public record HugePages(boolean offered) {
-    /** Linux alone knows the flag; where pages are not to be had, the JVM warns. */
+    /** Only Linux has this flag, and the JVM warns if no huge pages are available. */
     static final String FLAG = "-XX:+UseTransparentHugePages";
 
     private static final Path SETTING = Path.of("/sys/kernel/mm/transparent_hugepage/enabled");
 
-    /** What this system does. */
+    /** The setting of this system. */
     public static HugePages here() {
         return at(SETTING);
     }
 
-    /** @param setting the file with the system's modes, the one in force in brackets */
+    /** @param setting the kernel's list of modes, with the active one in brackets */
     static HugePages at(Path setting) {
         try {
             String modes = Files.readString(setting);
@@ -33,7 +33,7 @@ public record HugePages(boolean offered) {
         }
     }
 
-    /** The words that ask for them. */
+    /** The JVM options that request them. */
     List<String> words() {
         return offered ? List.of(FLAG) : List.of();
     }

@@ -20,7 +20,7 @@ import java.util.function.UnaryOperator;
  */
 public record Inputs(
         SortedMap<String, Optional<String>> variables, Optional<String> standardInput, Map<String, String> others) {
-    /** Of a program that needs neither. */
+    /** No variables and no standard input. */
     public static final Inputs NONE = new Inputs(new TreeMap<>(), Optional.empty());
 
     public Inputs {
@@ -28,14 +28,14 @@ public record Inputs(
         others = Map.copyOf(others);
     }
 
-    /** Inputs on which numbers may depend. */
+    /** Inputs that are all part of the fingerprint. */
     public Inputs(SortedMap<String, Optional<String>> variables, Optional<String> standardInput) {
         this(variables, standardInput, Map.of());
     }
 
     /**
-     * The same with an environment besides, but for what steers a JVM, and for language and time zone, which stay what they are for
-     * every measured program.
+     * A copy that also passes on this environment, except for JVM options, the locale, the time zone and malloc
+     * settings.
      */
     public Inputs passingOn(Map<String, String> environment) {
         Map<String, String> passed = new TreeMap<>(environment);
@@ -49,10 +49,10 @@ public record Inputs(
     }
 
     /**
-     * Reads variables as they are written on a command line.
+     * Parses variables as they are given on the command line.
      *
-     * @param variables each {@code NAME} or {@code NAME=VALUE}; of two with the same name the latter counts
-     * @throws IllegalArgumentException when a name is missing; the message says what was expected
+     * @param variables each {@code NAME} or {@code NAME=VALUE}; the last one with a name wins
+     * @throws IllegalArgumentException if a name is missing
      */
     public static Inputs of(List<String> variables, Optional<String> standardInput) {
         TreeMap<String, Optional<String>> parsed = new TreeMap<>();
@@ -75,7 +75,7 @@ public record Inputs(
                 || variables.values().stream().flatMap(Optional::stream).anyMatch(value -> value.contains(placeholder));
     }
 
-    /** The same with each text replaced. */
+    /** A copy with the function applied to each value and to the file name. */
     Inputs filled(UnaryOperator<String> filling) {
         TreeMap<String, Optional<String>> filled = new TreeMap<>();
         variables.forEach((name, value) -> filled.put(name, value.map(filling)));
@@ -85,8 +85,8 @@ public record Inputs(
     /**
      * All variables with their values.
      *
-     * @param environment this process's own
-     * @throws LaunchException when it lacks one
+     * @param environment this process's environment
+     * @throws LaunchException if a variable to inherit is not set
      */
     public SortedMap<String, String> environment(Map<String, String> environment) throws LaunchException {
         TreeMap<String, String> values = new TreeMap<>(others);
@@ -103,10 +103,10 @@ public record Inputs(
     }
 
     /**
-     * The file behind standard input.
+     * The file for standard input.
      *
-     * @param directory what its name is relative to
-     * @throws LaunchException when it cannot be read more than once
+     * @param directory what its name is resolved against
+     * @throws LaunchException unless it is a readable regular file, which every run can read again
      */
     public Optional<Path> file(Path directory) throws LaunchException {
         if (standardInput.isEmpty()) {

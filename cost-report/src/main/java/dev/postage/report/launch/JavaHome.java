@@ -18,9 +18,9 @@ public record JavaHome(Path home, int feature) {
     private static final int OLDEST = 17;
 
     /**
-     * The Java that runs the measured program: the one asked for, else {@code JAVA_HOME}, else the one running now.
+     * The Java for measured programs: the requested one, else {@code JAVA_HOME}, else the one that is running.
      *
-     * @throws LaunchException when that folder holds no Java, or one below 17
+     * @throws LaunchException if that folder contains no Java 17 or later
      */
     public static JavaHome choose(Optional<Path> asked, Map<String, String> environment) throws LaunchException {
         if (asked.isPresent()) {
@@ -66,9 +66,9 @@ public record JavaHome(Path home, int feature) {
     }
 
     /**
-     * Sees to it that programs can be counted there.
+     * Checks that this VM can be counted.
      *
-     * @throws LaunchException when its VM is another one than HotSpot
+     * @throws LaunchException if it is not HotSpot
      */
     public void requireHotSpot() throws LaunchException {
         Optional<String> other = VmCapabilities.of(this).name();
@@ -79,7 +79,7 @@ public record JavaHome(Path home, int feature) {
         }
     }
 
-    /** The program to start. */
+    /** The {@code java} executable. */
     public Path executable() {
         return executable(home);
     }

@@ -17,9 +17,9 @@ public final class LaunchException extends Exception {
     }
 
     /**
-     * Where the system has refused something, the message says that too.
+     * Appends advice to the message if a limit of the operating system was hit.
      *
-     * @param sentence what was found, what was expected, the next step
+     * @param sentence what went wrong and what to do next
      * @param lastLines the end of the program's output, oldest line first
      */
     public LaunchException(String sentence, List<String> lastLines) {

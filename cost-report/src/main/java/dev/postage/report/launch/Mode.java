@@ -20,7 +20,7 @@ public enum Mode {
             return FastMode.knows(java.feature()) ? FastMode.intrinsics(java.feature()) : List.of();
         }
     },
-    /** The first compiler with every intrinsic off: several times quicker, the same counts. */
+    /** The C1 compiler with every intrinsic off: several times faster, with the same counts. */
     FAST {
         @Override
         List<Flag> flags(JavaHome java) {
@@ -40,7 +40,7 @@ public enum Mode {
 
     abstract List<Flag> flags(JavaHome java);
 
-    /** The intrinsics of which a run in this mode says whether they were off; none where that is not to be known. */
+    /** The intrinsics that a run in this mode reports as on or off; empty if they are not known for this release. */
     abstract List<String> intrinsics(JavaHome java);
 
     /** The quickest mode that is exact on this installation. */
@@ -58,7 +58,7 @@ public enum Mode {
         return VmCapabilities.of(java).reason();
     }
 
-    /** The word for it on the command line and in results. */
+    /** Its name on the command line and in results. */
     public String word() {
         return name().toLowerCase(Locale.ROOT);
     }

@@ -18,17 +18,17 @@ public record Program(List<String> words, Path directory, Inputs inputs) {
         words = List.copyOf(words);
     }
 
-    /** A program that gets nothing but its words. */
+    /** A program without variables or standard input. */
     public Program(List<String> words, Path directory) {
         this(words, directory, Inputs.NONE);
     }
 
-    /** True when some word or input holds this placeholder, given with its braces. */
+    /** Whether an argument or input contains this placeholder, which includes its braces. */
     public boolean mentions(String placeholder) {
         return words.stream().anyMatch(word -> word.contains(placeholder)) || inputs.mention(placeholder);
     }
 
-    /** The same with each placeholder replaced by its value. */
+    /** A copy with each placeholder replaced by its value. */
     public Program filled(Map<String, String> values) {
         return new Program(
                 words.stream().map(word -> filled(word, values)).toList(),

@@ -5,16 +5,16 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * How a scenario is run.
+ * How a scenario is run and which part of it is counted.
  *
- * @param name how messages call it
- * @param program what is started, with <code>{n}</code>, <code>{broker}</code> and <code>{queue}</code> in its words
- * @param deliveryPoints methods or annotations at which a delivery is handled; empty: runs are counted as a whole
- * @param inside methods below which alone is counted, each on its thread; empty: everything is
+ * @param name what reports and error messages call it
+ * @param program what is started, with <code>{n}</code>, <code>{broker}</code> and <code>{queue}</code> in its arguments
+ * @param deliveryPoints methods or annotations at which a delivery is handled; if empty, whole runs are counted
+ * @param inside count only these methods and what they call on their thread; if empty, everything is counted
  * @param excluded class name patterns left uncounted
  * @param threads the threads that do the work
- * @param clock what its time goes by
- * @param follows whether tasks count too that the methods of {@code inside} hand to other threads
+ * @param clock the clock that the program sees
+ * @param follows whether to also count the tasks that the {@code inside} methods hand to other threads
  * @param inherited how many of the program's first words are options inherited from the JVM that runs the tests; they come before
  *     Postage's agent, and a baseline need not match them
  * @param metrics the labels of the metrics that the agent only counts on request, such as
@@ -77,7 +77,7 @@ public record ScenarioPlan(
         this(name, program, deliveryPoints, inside, excluded, threads, clock, follows, 0);
     }
 
-    /** A scenario whose time is the machine's. */
+    /** A scenario with the real clock. */
     public ScenarioPlan(
             String name,
             Program program,
@@ -88,31 +88,31 @@ public record ScenarioPlan(
         this(name, program, deliveryPoints, inside, excluded, threads, Clock.REAL, false);
     }
 
-    /** The same of which everything is counted. */
+    /** A scenario with the real clock in which all methods are counted. */
     public ScenarioPlan(
             String name, Program program, List<String> deliveryPoints, List<String> excluded, ThreadFilter threads) {
         this(name, program, deliveryPoints, List.of(), excluded, threads);
     }
 
-    /** The same with other threads. */
+    /** A copy that counts other threads. */
     public ScenarioPlan counting(ThreadFilter others) {
         return new ScenarioPlan(
                 name, program, deliveryPoints, inside, excluded, others, clock, follows, inherited, metrics);
     }
 
-    /** The same of another program. */
+    /** A copy that runs another program. */
     public ScenarioPlan running(Program other) {
         return new ScenarioPlan(
                 name, other, deliveryPoints, inside, excluded, threads, clock, follows, inherited, metrics);
     }
 
-    /** The same by another name. */
+    /** A copy with another name. */
     public ScenarioPlan called(String other) {
         return new ScenarioPlan(
                 other, program, deliveryPoints, inside, excluded, threads, clock, follows, inherited, metrics);
     }
 
-    /** The same by another clock. */
+    /** A copy with another clock. */
     public ScenarioPlan timed(Clock other) {
         return new ScenarioPlan(
                 name, program, deliveryPoints, inside, excluded, threads, other, follows, inherited, metrics);
@@ -135,7 +135,7 @@ public record ScenarioPlan(
         return program.words().contains("dev.postage.junit.MeasuredTest");
     }
 
-    /** Whether deliveries are told apart. */
+    /** Whether the agent can see where each delivery begins and ends. */
     public boolean hasDeliveryPoint() {
         return !deliveryPoints.isEmpty();
     }

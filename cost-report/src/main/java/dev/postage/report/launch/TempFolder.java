@@ -29,10 +29,10 @@ public final class TempFolder {
     private record Made(Path folder, FolderLock lock) {}
 
     /**
-     * Makes the folder, readable by its owner only. Its name is always of the same length, so that a measured program
-     * that looks at its own flags does the same work in each run.
+     * Creates a folder that only its owner can read. Its name always has the same length, so that a program which
+     * inspects its JVM flags does the same work in every run.
      *
-     * @throws LaunchException when it cannot be made
+     * @throws LaunchException if it cannot be created
      */
     public static Path make(Cleanup cleanup) throws LaunchException {
         Path parent = Path.of(System.getProperty("java.io.tmpdir"));
@@ -63,7 +63,7 @@ public final class TempFolder {
                 }
             }
         } catch (IOException | DirectoryIteratorException e) {
-            // another command removes the same, or it is left to the next one
+            // another command is deleting the same folder, or the next one will
         }
     }
 
@@ -76,7 +76,7 @@ public final class TempFolder {
         try {
             Files.walkFileTree(folder, new Removal());
         } catch (IOException gone) {
-            // what cannot be removed is in the folder for temporary files, which the system empties
+            // the system cleans up its temporary directory eventually
         }
     }
 

@@ -30,7 +30,7 @@ record VmCapabilities(Optional<FastMode> fast, String reason, Optional<String> n
     private static VmCapabilities made(JavaHome java) {
         try {
             FastMode mode = FastMode.of(java.home(), java.feature());
-            // what was read is right where the VM starts with it, which is known of the names listed for a release
+            // the VM is known to start with the listed intrinsics off; any other list has to be tried
             boolean listed = FastMode.knows(java.feature())
                     && FastMode.intrinsics(java.feature()).equals(mode.intrinsics());
             return listed ? exact(mode) : tried(java, mode);
@@ -39,7 +39,7 @@ record VmCapabilities(Optional<FastMode> fast, String reason, Optional<String> n
         }
     }
 
-    /** What a VM that starts calls itself; one that does not, because the system refuses it memory, tells nothing. */
+    /** The VM's name unless it is HotSpot. Empty too if the VM did not start, for example for lack of memory. */
     private static Optional<String> otherName(PlainRunner.Attempt version) {
         if (!version.started() || version.lines().isEmpty()) {
             return Optional.empty();

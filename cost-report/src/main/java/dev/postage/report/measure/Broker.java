@@ -11,20 +11,20 @@ import java.nio.file.Path;
 public sealed interface Broker {
 
     /**
-     * Gets it ready.
+     * Starts the feeder, and the broker if it is Postage's own.
      *
-     * @param jvm of the installation that runs broker and feeder
-     * @param folder where they keep temporary files
-     * @throws LaunchException when broker or feeder do not get ready
+     * @param jvm provides the installation that runs them
+     * @param folder for their temporary files
+     * @throws LaunchException if one of them does not get ready
      */
     Messaging start(ChildJvm jvm, Path folder, Cleanup cleanup) throws LaunchException, InterruptedException;
 
     /**
      * A broker that is started when the first scenario needs it, and ended with the engine.
      *
-     * @param name how messages call it
+     * @param name what error messages call it
      * @param broker a program that starts it and prints {@code ready URI}
-     * @param feeder a program that fills queues, with <code>{broker}</code> in its words
+     * @param feeder a program that fills queues, with <code>{broker}</code> in its arguments
      */
     record Own(String name, Program broker, Program feeder) implements Broker {
         @Override
@@ -35,10 +35,10 @@ public sealed interface Broker {
     }
 
     /**
-     * A broker that runs already.
+     * A broker that is already running.
      *
      * @param uri its address
-     * @param feeder a program that fills queues, with <code>{broker}</code> in its words
+     * @param feeder a program that fills queues, with <code>{broker}</code> in its arguments
      */
     record Address(String uri, Program feeder) implements Broker {
         @Override

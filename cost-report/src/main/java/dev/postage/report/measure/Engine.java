@@ -30,12 +30,13 @@ public final class Engine implements AutoCloseable {
     }
 
     /**
-     * Measures scenarios and judges their costs. One that fails is a result too, so that the others still are measured.
+     * Measures scenarios and judges their costs. A scenario that fails becomes a failed result, and the others are
+     * still measured.
      *
-     * @param listener what is told how it goes on
-     * @throws LaunchException when what all scenarios need does not get ready, such as a broker, and when this is closed
-     * @throws StoppedException when interrupted after a scenario has been measured
-     * @throws InterruptedException when interrupted; what was running has been ended then
+     * @throws LaunchException if something that all scenarios need fails, such as the broker, or if the engine is
+     *     closed
+     * @throws StoppedException if interrupted after at least one scenario has finished
+     * @throws InterruptedException if interrupted earlier; running programs have been ended by then
      */
     public Report report(Request request, Listener listener) throws LaunchException, InterruptedException {
         begin(request.plans(), request.runs(), listener);
@@ -54,7 +55,7 @@ public final class Engine implements AutoCloseable {
         }
     }
 
-    /** Programs that closing has ended look as if they had failed. */
+    /** Programs that were ended by {@link #close} would look like failures. */
     private void requireOpen() throws LaunchException {
         if (closed) {
             throw new LaunchException("the engine was closed while it measured: there is no result");
@@ -62,11 +63,11 @@ public final class Engine implements AutoCloseable {
     }
 
     /**
-     * Counts by call path what messages cost.
+     * Measures the cost of messages by call path.
      *
-     * @param messages how many the counts are for: at least 2, or 1 for a whole run
-     * @param listener what is told how it goes on, and what a reader of the paths has to know
-     * @throws LaunchException when a run fails
+     * @param messages at least 2, or 1 for a whole run
+     * @param listener receives the progress and any caveats about the tree
+     * @throws LaunchException if a run fails
      */
     public RecordedTree tree(ScenarioPlan plan, long messages, TreeShape shape, Listener listener)
             throws LaunchException, InterruptedException {
@@ -78,9 +79,10 @@ public final class Engine implements AutoCloseable {
     }
 
     /**
-     * The same with both runs at once, for a program of which two are not in each other's way. Nothing checks that.
+     * Like {@link #tree}, with both runs at once. The caller must know that two instances of the program do not
+     * interfere.
      *
-     * @throws LaunchException when a run fails
+     * @throws LaunchException if a run fails
      */
     public RecordedTree treeSideBySide(ScenarioPlan plan, long messages, TreeShape shape, Listener listener)
             throws LaunchException, InterruptedException {
@@ -96,10 +98,10 @@ public final class Engine implements AutoCloseable {
     }
 
     /**
-     * Counts what messages cost, to hold samples of them against.
+     * Measures the total cost of some messages, to compare a profiler's samples with.
      *
      * @param messages at least 2
-     * @throws LaunchException when a run fails
+     * @throws LaunchException if a run fails
      */
     public ExactCost exactCost(ScenarioPlan plan, long messages, Listener listener)
             throws LaunchException, InterruptedException {
@@ -111,11 +113,11 @@ public final class Engine implements AutoCloseable {
     }
 
     /**
-     * What runs a scenario uncounted, as its users do, with the same broker. Its {@linkplain PlainRunner#folder() folder}
-     * stays until this is closed.
+     * A runner that starts the scenario without the agent, on the same broker. Its {@linkplain PlainRunner#folder()
+     * folder} exists until the engine is closed.
      *
-     * @param longer how much more time than a counted run it may take
-     * @throws LaunchException when its broker does not get ready
+     * @param longer added to the time limit of a run
+     * @throws LaunchException if the broker does not get ready
      */
     public PlainRunner uncounted(ScenarioPlan plan, Duration longer) throws LaunchException, InterruptedException {
         return runners.uncounted(plan, longer);

@@ -13,10 +13,10 @@ import dev.postage.report.runs.Counts;
 public record ExactCost(Counts counts, long messages) {
 
     /**
-     * Counts it, in the runs that its steady cost is taken from.
+     * Subtracts the run of N messages from that of 2N, as the steady cost does.
      *
      * @param messages at least 2
-     * @throws LaunchException when a run fails
+     * @throws LaunchException if a run fails
      */
     static ExactCost of(NotifyingRunner runs, long messages) throws LaunchException, InterruptedException {
         Counts smaller = runs.run(messages, Start.FRESH).measured().total();

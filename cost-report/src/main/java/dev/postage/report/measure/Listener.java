@@ -8,7 +8,7 @@ import java.util.List;
  */
 public interface Listener {
 
-    /** What was asked for looks like a mistake, and is measured all the same. Told before the measurement begins. */
+    /** The request seems to contain a mistake, but is measured anyway. Called before the measurement begins. */
     default void warning(String sentence) {}
 
     /**
@@ -19,29 +19,29 @@ public interface Listener {
     default void begins(int runs) {}
 
     /**
-     * A scenario of several begins, or the only one.
+     * A scenario begins.
      *
-     * @param number of it, from 1
-     * @param all how many there are
+     * @param number its position, from 1
+     * @param all the number of scenarios
      */
     default void scenarioBegins(String scenario, int number, int all) {}
 
-    /** A scenario that failed or was not exact beside others is measured again, alone. */
+    /** A scenario that failed or was not exact in parallel with others is measured again on its own. */
     default void scenarioRepeats(String scenario) {}
 
-    /** A run of so many deliveries begins. */
+    /** A run with this many deliveries begins. */
     default void runBegins(String scenario, long deliveries) {}
 
-    /** The run has ended well. */
+    /** The run has succeeded. */
     default void runEnds(String scenario, long deliveries) {}
 
     /**
-     * A scenario's program has failed; why is told by its result.
+     * A scenario's program has failed. Its result gives the reason.
      *
      * @param lastLines the end of what the program printed, oldest line first
      */
     default void failed(String scenario, List<String> lastLines) {}
 
-    /** A sentence that a reader of the result has to know. */
+    /** A caveat that belongs with the result. */
     default void note(String sentence) {}
 }

@@ -12,7 +12,7 @@ record NotifyingRunner(ScenarioRunner runner, ScenarioPlan plan, Listener listen
     /**
      * Runs it once.
      *
-     * @throws LaunchException when the run fails
+     * @throws LaunchException if the run fails
      */
     Run run(long deliveries, Start start) throws LaunchException, InterruptedException {
         listener.runBegins(plan.name(), deliveries);

@@ -6,16 +6,16 @@ import dev.postage.report.verdict.Judge;
 import java.util.List;
 
 /**
- * What is to be measured, and by what it is judged.
+ * The scenarios to measure, and how to judge them.
  *
  * @param scenarios at least one, with unique names; the metrics that the judge's limits need are added to their plans
- * @param series the runs of each
+ * @param series the runs that are made of each
  * @param jobs how many scenarios are measured at once, at least 1
  * @param owners who pays for which class
- * @param judge knows the baseline, and limits besides those of each scenario
- * @param ratchet whether improvements have an exit code of their own
- * @param independent whether scenarios are known to share no port or file; else one that fails or is not exact beside
- *     others is measured again alone
+ * @param judge has the baseline, and the limits that apply in addition to each scenario's own
+ * @param ratchet whether an improvement has its own exit code
+ * @param independent whether the scenarios are known to share no port or file; if not, one that fails or is not exact
+ *     in parallel with others is measured again on its own
  */
 public record Request(
         List<PlannedScenario> scenarios,
@@ -37,14 +37,14 @@ public record Request(
         }
     }
 
-    /** Of scenarios that are known to be independent. */
+    /** A request for scenarios that are known to be independent. */
     public Request(
             List<PlannedScenario> scenarios, RunSeries series, int jobs, Owners owners, Judge judge, boolean ratchet) {
         this(scenarios, series, jobs, owners, judge, ratchet, true);
     }
 
     /**
-     * The same tried side by side, without knowing that scenarios are independent.
+     * A copy that tries the scenarios in parallel, although they are not known to be independent.
      *
      * @param most how many at once, at least 1
      */
@@ -52,7 +52,7 @@ public record Request(
         return new Request(scenarios, series, most, owners, judge, ratchet, false);
     }
 
-    /** How many scenarios really are measured at once. */
+    /** How many scenarios are actually measured at once. */
     int workers() {
         return Math.min(jobs, scenarios.size());
     }
@@ -61,7 +61,7 @@ public record Request(
         return scenarios.stream().map(PlannedScenario::plan).toList();
     }
 
-    /** How many runs there are in all. */
+    /** The expected number of runs. */
     int runs() {
         return scenarios.stream()
                 .mapToInt(each -> Strategies.of(series, each).withoutRetries().expectedRuns())

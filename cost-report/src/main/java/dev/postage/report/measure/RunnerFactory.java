@@ -34,17 +34,17 @@ final class RunnerFactory {
     }
 
     /**
-     * A runner for one thread, that counts by method.
+     * A runner for one thread that counts by method.
      *
-     * @param plans what it may have to run, the first one first
-     * @param call removes its files
-     * @throws LaunchException when the broker does not get ready
+     * @param plans the scenarios that it may run, in order
+     * @param call deletes its files
+     * @throws LaunchException if the broker does not get ready
      */
     ScenarioRunner counting(List<ScenarioPlan> plans, Cleanup call) throws LaunchException, InterruptedException {
         return runner(setting.jvm(), plans, call);
     }
 
-    /** The same that counts by call path too. */
+    /** A runner that also counts by call path. */
     ScenarioRunner byPath(ScenarioPlan plan, TreeShape shape, Cleanup call)
             throws LaunchException, InterruptedException {
         ChildJvm jvm = shape.wholeRun() ? setting.jvm().byPath() : setting.jvm().byPathOfDeliveries();
@@ -52,9 +52,9 @@ final class RunnerFactory {
     }
 
     /**
-     * One that counts nothing, whose files stay to the end.
+     * A runner without the agent, whose files exist until the engine is closed.
      *
-     * @param longer how much more time than a counted run it may take
+     * @param longer added to the time limit of a run
      */
     PlainRunner uncounted(ScenarioPlan plan, Duration longer) throws LaunchException, InterruptedException {
         Optional<Messaging> broker = plan.needsBroker() ? messaging() : Optional.empty();

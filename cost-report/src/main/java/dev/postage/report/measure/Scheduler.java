@@ -21,7 +21,7 @@ final class Scheduler {
     private final UnaryOperator<ScenarioResult> finished;
     private final AtomicInteger begun = new AtomicInteger();
 
-    /** @param finished gets each result that is final, on any thread, and hands it back */
+    /** @param finished is called with each final result, on any thread, and returns it */
     Scheduler(Request request, Listener listener, UnaryOperator<ScenarioResult> finished) {
         this.request = request;
         this.listener = listener;

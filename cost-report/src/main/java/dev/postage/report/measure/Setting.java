@@ -23,7 +23,7 @@ import java.util.Optional;
  */
 public record Setting(ChildJvm jvm, Duration timeLimit, Optional<Broker> broker, PrintStream output) {
 
-    /** The same without what measured programs print. */
+    /** A setting that discards the programs' output. */
     public Setting(ChildJvm jvm, Duration timeLimit, Optional<Broker> broker) {
         this(jvm, timeLimit, broker, Processes.discarding());
     }
@@ -34,7 +34,7 @@ public record Setting(ChildJvm jvm, Duration timeLimit, Optional<Broker> broker,
      * @param java the installation
      * @param mode one that is {@linkplain Mode#exactOn exact} there
      * @param environment this process's environment, of which little is passed on
-     * @throws LaunchException when there is no agent, or when the installation has another VM than HotSpot
+     * @throws LaunchException if there is no agent, or when the installation has another VM than HotSpot
      */
     public static ChildJvm jvm(JavaHome java, Mode mode, Map<String, String> environment) throws LaunchException {
         java.requireHotSpot();

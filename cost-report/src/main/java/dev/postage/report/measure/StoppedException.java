@@ -13,7 +13,7 @@ public final class StoppedException extends InterruptedException {
         this.report = report;
     }
 
-    /** What was measured until then; the other scenarios have failed in it, each with a sentence that says so. */
+    /** The results so far. Scenarios that were not measured appear as failed, with that as the reason. */
     public Report report() {
         return report;
     }

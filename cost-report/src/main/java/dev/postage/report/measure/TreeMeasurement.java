@@ -20,10 +20,10 @@ record TreeMeasurement(NotifyingRunner runs, TreeShape shape) {
     private static final String JDK = "java.runtime.version";
 
     /**
-     * Measures. The runs are those of the scenario's steady cost, so that a tree adds up to that: N and 2N, which begin alike.
+     * Uses the same runs as the steady cost, N and 2N, so that the tree adds up to it.
      *
-     * @param messages how many the tree's counts are for
-     * @throws LaunchException when a run fails
+     * @param messages N
+     * @throws LaunchException if a run fails
      */
     RecordedTree of(long messages) throws LaunchException, InterruptedException {
         if (shape.wholeRun()) {
@@ -36,29 +36,29 @@ record TreeMeasurement(NotifyingRunner runs, TreeShape shape) {
     }
 
     /**
-     * The same difference, of two runs at the same time.
+     * The same difference, with both runs made at once.
      *
-     * @param others of the same scenario, with files of their own
-     * @throws LaunchException when a run fails, after the other has ended
+     * @param others a second runner of the same scenario
+     * @throws LaunchException if a run fails, once the other has ended
      */
     RecordedTree beside(NotifyingRunner others, long messages) throws LaunchException, InterruptedException {
         List<Outcome> both = new WorkerPool<>(List.of(runs, others))
-                .all(List.of(lane -> outcome(lane, messages), lane -> outcome(lane, 2 * messages)));
+                .all(List.of(worker -> outcome(worker, messages), worker -> outcome(worker, 2 * messages)));
         return difference(
                 messages,
                 both.get(0).run().paths().measured(shape.byThread()),
                 both.get(1).run());
     }
 
-    /** A run, or its failure, on the way from one thread to another. */
+    /** Carries a run or its failure from a worker thread to the caller. */
     @FunctionalInterface
     private interface Outcome {
         Run run() throws LaunchException;
     }
 
-    private static Outcome outcome(NotifyingRunner lane, long messages) throws InterruptedException {
+    private static Outcome outcome(NotifyingRunner worker, long messages) throws InterruptedException {
         try {
-            Run run = lane.run(messages, Start.FRESH);
+            Run run = worker.run(messages, Start.FRESH);
             return () -> run;
         } catch (LaunchException e) {
             return () -> {

@@ -18,36 +18,36 @@ import java.util.concurrent.TimeUnit;
  * @param <T> the type of the workers
  */
 final class WorkerPool<T> {
-    private static final int LONGEST_END_SECONDS = 10;
+    private static final int MAX_END_SECONDS = 10;
 
-    private final Queue<T> tools;
+    private final Queue<T> workers;
     private final int number;
 
-    /** @param tools one for each thread, at least one */
-    WorkerPool(List<T> tools) {
-        this.tools = new ConcurrentLinkedQueue<>(tools);
-        this.number = tools.size();
+    /** @param workers one for each thread, at least one */
+    WorkerPool(List<T> workers) {
+        this.workers = new ConcurrentLinkedQueue<>(workers);
+        this.number = workers.size();
     }
 
-    /** What is done with tools. */
+    /** A task that needs a worker. */
     @FunctionalInterface
     interface Job<T, R> {
-        /** Does it. */
-        R run(T tools) throws InterruptedException;
+        /** Runs the task. */
+        R run(T worker) throws InterruptedException;
     }
 
     /**
-     * Does all jobs, in their order as far as they are not done at once.
+     * Runs all jobs, starting them in order.
      *
      * @return the results in the order of the jobs
-     * @throws InterruptedException when interrupted while waiting; those that do the jobs are interrupted too
+     * @throws InterruptedException if interrupted while waiting; the jobs are then interrupted too
      */
     <R> List<R> all(List<Job<T, R>> jobs) throws InterruptedException {
         ExecutorService threads = Executors.newFixedThreadPool(number, task -> new Thread(task, "scenarios"));
         try {
             Queue<Future<R>> futures = new ArrayDeque<>();
             for (Job<T, R> job : jobs) {
-                futures.add(threads.submit(withTools(job)));
+                futures.add(threads.submit(withWorker(job)));
             }
             List<R> results = new ArrayList<>();
             for (Future<R> future : futures) {
@@ -60,11 +60,11 @@ final class WorkerPool<T> {
         }
     }
 
-    /** What the jobs use must not be taken away under them. */
+    /** Waits for the jobs, because the caller is about to release what they use. */
     private static void end(ExecutorService threads) {
         boolean interrupted = false;
         try {
-            threads.awaitTermination(LONGEST_END_SECONDS, TimeUnit.SECONDS);
+            threads.awaitTermination(MAX_END_SECONDS, TimeUnit.SECONDS);
         } catch (InterruptedException e) {
             interrupted = true;
         }
@@ -73,14 +73,14 @@ final class WorkerPool<T> {
         }
     }
 
-    private <R> Callable<R> withTools(Job<T, R> job) {
+    private <R> Callable<R> withWorker(Job<T, R> job) {
         return () -> {
-            // there are as many as threads, so that one is left
-            T own = tools.remove();
+            // there are as many workers as threads, so one is always free
+            T own = workers.remove();
             try {
                 return job.run(own);
             } finally {
-                tools.add(own);
+                workers.add(own);
             }
         };
     }

@@ -25,7 +25,7 @@ public final class FlameLinks {
      *
      * @param folder none gives no links
      * @param page the file that will link to them
-     * @throws IOException when the folder cannot be read
+     * @throws IOException if the folder cannot be read
      */
     public static List<FlameLink> links(Optional<Path> folder, Path page, ReportDocument report) throws IOException {
         if (folder.isEmpty()) {

@@ -29,7 +29,7 @@ public record FlameOutput(Path file, Optional<FlameFormat> format) {
     /**
      * Checks the name and the folder before anything is measured.
      *
-     * @throws IOException when no file can be written there
+     * @throws IOException if no file can be written there
      */
     public static FlameOutput of(Path file) throws IOException {
         return of(file, CallTreeFile.ENDING);
@@ -60,7 +60,7 @@ public record FlameOutput(Path file, Optional<FlameFormat> format) {
      *
      * @param earlier what it is compared with, if anything
      * @param owners who pays for which class, if frames are coloured by it
-     * @throws IOException when the file cannot be written
+     * @throws IOException if the file cannot be written
      */
     public void write(
             RecordedTree tree, MetricId metric, Optional<Named> earlier, Optional<Owners> owners, List<String> notes)

@@ -21,7 +21,7 @@ public final class JobSummary {
         this.console = console;
     }
 
-    /** Adds markdown where there is a summary; one that cannot be written is said on {@code err} and fails nothing. */
+    /** Appends markdown if there is a job summary. A failure to write it is only a warning. */
     public void add(String markdown) {
         String name = console.environment().getOrDefault(VARIABLE, "");
         if (name.isEmpty()) {

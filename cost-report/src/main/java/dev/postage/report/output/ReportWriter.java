@@ -49,7 +49,7 @@ public final class ReportWriter {
      * Writes table, JSON, markdown, job summary and baseline.
      *
      * @return the exit code
-     * @throws IOException when a file cannot be written; what was there before is untouched
+     * @throws IOException if a file cannot be written; what was there before is untouched
      */
     public int write(Report report) throws IOException {
         ReportDocument document = ReportDocument.of(report);
@@ -74,7 +74,7 @@ public final class ReportWriter {
 
     private void save(Report report, String name) throws IOException {
         List<Cost> costs = report.judged().stream()
-                .filter(ReportWriter::fit)
+                .filter(ReportWriter::canBeBaseline)
                 .map(Judged::cost)
                 .toList();
         if (costs.size() < report.results().size()) {
@@ -90,15 +90,15 @@ public final class ReportWriter {
                         + console.directory().relativize(file.toAbsolutePath()));
     }
 
-    /** Whether later costs may be held against this one: neither by chance what it is nor a lower bound. */
-    private static boolean fit(Judged judged) {
+    /** Whether the cost can serve as a baseline: it is reproducible and complete. */
+    private static boolean canBeBaseline(Judged judged) {
         boolean whole = judged.cost().runs().made().stream()
                 .allMatch(run -> run.coverage().failed().isEmpty());
-        return whole && !(judged.verdict() instanceof Verdict.NotExact) && !isInPart(judged.verdict());
+        return whole && !(judged.verdict() instanceof Verdict.NotExact) && !isPartial(judged.verdict());
     }
 
-    /** Whether the numbers are those of a part of the work. */
-    private static boolean isInPart(Verdict verdict) {
+    /** Whether only part of the work was counted. */
+    private static boolean isPartial(Verdict verdict) {
         return verdict instanceof Verdict.NotComparable not
                 && not.obstacles().stream().anyMatch(Verdict.Obstacle::ofAPart);
     }

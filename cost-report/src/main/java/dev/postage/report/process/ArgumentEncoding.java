@@ -11,7 +11,7 @@ import java.util.stream.Stream;
  * charset, and silently replaces any character that it lacks with a question mark.
  */
 final class ArgumentEncoding {
-    /** From this release on it is that of the locale; before, it is the one for the content of files too. */
+    /** Since this release, arguments are encoded in the locale's charset. Earlier releases use the default charset. */
     private static final int BY_LOCALE = 18;
 
     private static final char LOST = '\uFFFD';
@@ -19,12 +19,12 @@ final class ArgumentEncoding {
     private ArgumentEncoding() {}
 
     /**
-     * Sees to it that a program gets what it is to get.
+     * Checks that every argument and variable can be encoded.
      *
-     * @throws ProcessException when a letter would be lost
+     * @throws ProcessException if a character would be lost
      */
     static void requireEncodable(Command command) throws ProcessException {
-        // Windows takes them as they are
+        // Windows passes them as Unicode
         if (File.separatorChar == '/') {
             requireEncodable(command, charset());
         }
@@ -35,7 +35,7 @@ final class ArgumentEncoding {
                         command.words().stream(),
                         command.environment().entrySet().stream()
                                 .map(ArgumentEncoding::assignment)
-                                // of this process's own, such as HOME, that it could not read either
+                                // except inherited values, such as HOME, that this process could not decode either
                                 .filter(text -> text.indexOf(LOST) < 0))
                 .filter(text -> !charset.newEncoder().canEncode(text))
                 .findFirst();

@@ -11,12 +11,12 @@ import java.util.stream.Stream;
  * program down when it is done five times a second. On Linux, {@code /proc} shows much sooner that there are none.
  */
 final class Descendants {
-    /** Of more threads it takes as long to ask each. */
-    private static final int MOST_THREADS = 50;
+    /** With more threads, asking each takes as long as the JDK's scan. */
+    private static final int MAX_THREADS = 50;
 
     private Descendants() {}
 
-    /** Its children, theirs, and so on. */
+    /** Its direct and indirect children. */
     static Stream<ProcessHandle> of(ProcessHandle process) {
         return surelyNone(process) ? Stream.empty() : process.descendants();
     }
@@ -24,7 +24,7 @@ final class Descendants {
     private static boolean surelyNone(ProcessHandle process) {
         File[] threads = new File("/proc/" + process.pid() + "/task").listFiles();
         return threads != null
-                && threads.length <= MOST_THREADS
+                && threads.length <= MAX_THREADS
                 && Stream.of(threads).allMatch(Descendants::surelyNone);
     }
 
@@ -32,7 +32,7 @@ final class Descendants {
         try (InputStream children = new FileInputStream(new File(thread, "children"))) {
             return children.read() < 0;
         } catch (IOException e) {
-            // a kernel without the file, or a thread that has ended and left its children to another
+            // the kernel lacks the file, or the thread has ended and its children have moved to another
             return false;
         }
     }

@@ -17,18 +17,18 @@ final class LineReader {
     /** A line of the protocol is a word and a sentence; the rest of a longer one is dropped. */
     private static final int LONGEST = 4 * 1024;
 
-    /** A service that prints more than this without being asked is not spoken with, only kept in the tail. */
-    private static final int MOST_WAITING = 1_000;
+    /** If more lines than this are waiting, the oldest are dropped and remain only in the tail. */
+    private static final int MAX_WAITING = 1_000;
 
-    private static final long LAST_WORDS_MS = 2_000;
+    private static final long DRAIN_LIMIT_MS = 2_000;
 
     private final OutputTail tail = new OutputTail();
-    private final BlockingQueue<Line> waiting = new LinkedBlockingQueue<>(MOST_WAITING);
+    private final BlockingQueue<Line> waiting = new LinkedBlockingQueue<>(MAX_WAITING);
     private final Thread reader;
 
-    /** What is read next. */
+    /** A line or the end of the output. */
     sealed interface Line {
-        /** A line without its end. */
+        /** A line without its terminator. */
         record Text(String text) implements Line {}
 
         /** The service has closed its output. */
@@ -61,7 +61,7 @@ final class LineReader {
                 }
             }
         } catch (IOException ended) {
-            // the pipe breaks when the service is ended, which is the end of its lines
+            // the pipe breaks when the service is killed, which also ends its output
         }
         offer(new Line.End());
     }
@@ -77,13 +77,16 @@ final class LineReader {
         return Optional.ofNullable(waiting.poll(limit.toNanos(), TimeUnit.NANOSECONDS));
     }
 
-    /** The end of all it printed, once it has ended; a descendant that still holds its output is not waited for. */
+    /**
+     * The tail of the output after the service has exited. Does not wait long for a descendant that keeps the pipe
+     * open.
+     */
     List<String> lastOfAll() throws InterruptedException {
-        reader.join(LAST_WORDS_MS);
+        reader.join(DRAIN_LIMIT_MS);
         return tail.lines();
     }
 
-    /** The end of what it has printed until now. */
+    /** The tail of the output so far. */
     List<String> last() {
         return tail.lines();
     }

@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
 final class OrphanKiller implements AutoCloseable {
     private static final Path SHELL = Path.of("/bin/sh");
 
-    /** The last line counts. Signals that are meant for this process reach the shell too. */
+    /** Only the last line counts. The shell ignores the signals that reach it along with this process. */
     private static final String SCRIPT = "trap '' INT HUP TERM; pids=; while read -r line; do pids=$line; done;"
             + " [ -z \"$pids\" ] || kill -KILL $pids";
 
@@ -29,12 +29,12 @@ final class OrphanKiller implements AutoCloseable {
         this.shell = shell;
     }
 
-    /** One that never acts, for processes that end with their standard input. */
+    /** A killer that does nothing, for processes that exit when their standard input closes. */
     static OrphanKiller none() {
         return new OrphanKiller(OutputStream.nullOutputStream());
     }
 
-    /** One that ends whatever it was told of last. */
+    /** Starts the shell. */
     static OrphanKiller start() {
         if (!Files.isExecutable(SHELL)) {
             return none();
@@ -47,12 +47,12 @@ final class OrphanKiller implements AutoCloseable {
         try {
             return new OrphanKiller(builder.start().getOutputStream());
         } catch (IOException | OutOfMemoryError e) {
-            // a system that starts no shell, or no thread, will say so of the program too
+            // if no process or thread can be started, starting the program will report that
             return none();
         }
     }
 
-    /** Names all that are to be ended, in the place of those named before. */
+    /** Replaces the set of processes to kill. */
     void watch(Collection<ProcessHandle> processes) {
         tell(processes.stream().map(process -> Long.toString(process.pid())).collect(Collectors.joining(" ")));
     }
@@ -66,18 +66,18 @@ final class OrphanKiller implements AutoCloseable {
             shell.write((pids + "\n").getBytes(StandardCharsets.US_ASCII));
             shell.flush();
         } catch (IOException gone) {
-            // somebody has ended the shell: what it was for is only lost if this process is killed as well
+            // someone has ended the shell, which only matters if this process is killed too
         }
     }
 
-    /** Lets it go without having acted. */
+    /** Lets the shell exit without killing anything. */
     @Override
     public void close() {
         tell("");
         try {
             shell.close();
         } catch (IOException gone) {
-            // then it has ended already
+            // it has already exited
         }
     }
 }

@@ -10,12 +10,12 @@ import java.util.List;
  * the output to a stream and keeps the tail.
  */
 final class OutputPump {
-    private static final long LAST_WORDS_MS = 2_000;
+    private static final long DRAIN_LIMIT_MS = 2_000;
 
     private final OutputTail tail = new OutputTail();
     private final Thread reader;
 
-    /** Begins to read; {@code copy} gets every byte. */
+    /** Starts the thread; {@code copy} receives every byte. */
     static OutputPump of(InputStream program, PrintStream copy) {
         OutputPump output = new OutputPump(program, copy);
         output.reader.start();
@@ -36,13 +36,16 @@ final class OutputPump {
                 copy.flush();
             }
         } catch (IOException ended) {
-            // the pipe breaks when the program is ended: what was read until then is what there is
+            // the pipe breaks when the program is killed, which also ends its output
         }
     }
 
-    /** The last lines, once the program has ended; a descendant that still holds the pipe is not waited for. */
+    /**
+     * The tail of the output after the program has exited. Does not wait long for a descendant that keeps the pipe
+     * open.
+     */
     List<String> lastLines() throws InterruptedException {
-        reader.join(LAST_WORDS_MS);
+        reader.join(DRAIN_LIMIT_MS);
         return tail.lines();
     }
 }

@@ -8,8 +8,8 @@ final class OutputTail {
     /** Enough for a stack trace with causes; a program may print without end. */
     private static final int CAPACITY = 32 * 1024;
 
-    private static final int MOST_LINES = 30;
-    private static final int LONGEST_LINE = 400;
+    private static final int MAX_LINES = 30;
+    private static final int MAX_LINE = 400;
 
     private final byte[] ring = new byte[CAPACITY];
     private long written;
@@ -27,7 +27,7 @@ final class OutputTail {
                 .filter(line -> !line.isBlank())
                 .map(OutputTail::cut)
                 .toList();
-        return List.copyOf(lines.subList(Math.max(0, lines.size() - MOST_LINES), lines.size()));
+        return List.copyOf(lines.subList(Math.max(0, lines.size() - MAX_LINES), lines.size()));
     }
 
     private String text() {
@@ -40,6 +40,6 @@ final class OutputTail {
     }
 
     private static String cut(String line) {
-        return line.length() <= LONGEST_LINE ? line : line.substring(0, LONGEST_LINE) + "...";
+        return line.length() <= MAX_LINE ? line : line.substring(0, MAX_LINE) + "...";
     }
 }

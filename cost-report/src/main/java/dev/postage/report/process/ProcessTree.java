@@ -20,32 +20,32 @@ final class ProcessTree {
 
     private final Process process;
     private final ProcessHandle root;
-    private final OrphanKiller guard;
+    private final OrphanKiller killer;
     private final Set<ProcessHandle> descendants = new LinkedHashSet<>();
 
-    private ProcessTree(Process process, OrphanKiller guard) {
+    private ProcessTree(Process process, OrphanKiller killer) {
         this.process = process;
         this.root = process.toHandle();
-        this.guard = guard;
-        guard.watch(List.of(root));
+        this.killer = killer;
+        killer.watch(List.of(root));
     }
 
     /**
      * Starts a process, which the caller must {@link #end}.
      *
-     * @param guard kills the tree if this process is killed first
+     * @param killer kills the tree if this process is killed first
      * @throws ProcessException if it cannot be started
      */
-    static ProcessTree start(Command command, OrphanKiller guard) throws ProcessException {
+    static ProcessTree start(Command command, OrphanKiller killer) throws ProcessException {
         try {
             ArgumentEncoding.requireEncodable(command);
-            return new ProcessTree(command.builder().start(), guard);
+            return new ProcessTree(command.builder().start(), killer);
         } catch (ProcessException e) {
-            guard.close();
+            killer.close();
             throw e;
         } catch (IOException | OutOfMemoryError e) {
             // OutOfMemoryError means that the system refuses another thread
-            guard.close();
+            killer.close();
             throw new ProcessException(
                     "could not start " + command.words().get(0) + " in " + command.directory() + ": " + e.getMessage());
         }
@@ -55,17 +55,17 @@ final class ProcessTree {
         return process;
     }
 
-    /** Looks for processes started since the last look. */
+    /** Adds the descendants that have started since the last call. */
     synchronized void findDescendants() {
         Descendants.of(root).forEach(descendants::add);
         for (ProcessHandle seen : List.copyOf(descendants)) {
             Descendants.of(seen).forEach(descendants::add);
         }
         descendants.removeIf(seen -> !seen.isAlive());
-        guard.watch(all());
+        killer.watch(all());
     }
 
-    /** Asks all of them to end (SIGTERM), and ends (SIGKILL) what is left after three seconds. */
+    /** Sends SIGTERM to all of them, and SIGKILL to those that are left after three seconds. */
     void end() {
         findDescendants();
         List<ProcessHandle> all = all();
@@ -81,7 +81,7 @@ final class ProcessTree {
     }
 
     private synchronized void release() {
-        guard.close();
+        killer.close();
     }
 
     private synchronized List<ProcessHandle> all() {

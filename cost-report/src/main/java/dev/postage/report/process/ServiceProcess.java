@@ -28,8 +28,8 @@ public final class ServiceProcess implements AutoCloseable {
     private final LineReader lines;
     private String greeting = "";
 
-    /** How many answers are to come; the first one is that it is ready. */
-    private int owed = 1;
+    /** How many answers are outstanding, starting with {@code ready}. */
+    private int outstanding = 1;
 
     private ServiceProcess(String name, ProcessTree tree) {
         this.name = name;
@@ -63,9 +63,9 @@ public final class ServiceProcess implements AutoCloseable {
     }
 
     /**
-     * Ctrl-C reaches every process of the terminal: a service must outlive it until its queues are deleted, and is ended
-     * through its input then. Windows has no way to keep it from a process that is started from Java: there the service ends
-     * at once, and queues in a broker of another party stay.
+     * Makes the service ignore Ctrl-C, which reaches every process of the terminal, because it must stay alive until
+     * its queues are deleted. That is impossible on Windows: there the service exits at once, and queues on an external
+     * broker are left behind.
      */
     private static Command shielded(Command command) {
         if (!Files.isExecutable(SHELL)) {
@@ -76,7 +76,7 @@ public final class ServiceProcess implements AutoCloseable {
         return new Command(words, command.environment(), command.directory(), command.input());
     }
 
-    /** What followed the word {@code ready}; a broker's address. */
+    /** The text after {@code ready}; for a broker, its address. */
     public String greeting() {
         return greeting;
     }
@@ -91,7 +91,7 @@ public final class ServiceProcess implements AutoCloseable {
      */
     public synchronized String request(String request, String purpose, Duration limit)
             throws ProcessException, InterruptedException {
-        owed++;
+        outstanding++;
         try {
             OutputStream input = tree.process().getOutputStream();
             input.write((request + "\n").getBytes(StandardCharsets.UTF_8));
@@ -117,8 +117,8 @@ public final class ServiceProcess implements AutoCloseable {
                 throw ended(purpose);
             }
             boolean done = text.text().equals(wanted) || text.text().startsWith(wanted + " ");
-            // the answer to an order that nobody waits for any more comes before this one's
-            if ((done || text.text().startsWith("failed")) && --owed > 0) {
+            // skip the late answer to an earlier request that timed out
+            if ((done || text.text().startsWith("failed")) && --outstanding > 0) {
                 continue;
             }
             if (done) {
@@ -143,7 +143,7 @@ public final class ServiceProcess implements AutoCloseable {
                 name + how + " while it was asked to " + purpose + ": look at its last lines", lines.lastOfAll());
     }
 
-    /** Why it can no longer be used; empty while it runs. A process that is about to end is given a moment. */
+    /** Why the service has exited; empty while it runs. Waits half a second for one that is about to exit. */
     public Optional<ProcessException> failure() throws InterruptedException {
         Process process = tree.process();
         return !process.waitFor(DYING_MS, TimeUnit.MILLISECONDS)
@@ -154,7 +154,7 @@ public final class ServiceProcess implements AutoCloseable {
                         lines.lastOfAll()));
     }
 
-    /** Asks it to stop, and ends it with all it started when it does not within half a minute. */
+    /** Asks the service to stop, and kills it and its descendants if it has not done so after 30 seconds. */
     @Override
     public void close() {
 
@@ -162,7 +162,7 @@ public final class ServiceProcess implements AutoCloseable {
         try (OutputStream input = tree.process().getOutputStream()) {
             input.write("stop\n".getBytes(StandardCharsets.UTF_8));
         } catch (IOException gone) {
-            // it has ended by itself: what it left behind is ended below
+            // it has already exited; its descendants are ended below
         }
         try {
             tree.process().waitFor(STOP_LIMIT.toSeconds(), TimeUnit.SECONDS);

@@ -7,7 +7,7 @@ import java.util.Set;
  * may die of it before Postage starts to shut down. That is not a failure of the child.
  */
 final class TerminalSignal {
-    /** Of a program that was ended by SIGHUP, SIGINT or SIGTERM. */
+    /** The exit codes after SIGHUP, SIGINT and SIGTERM. */
     private static final Set<Integer> EXIT_CODES = Set.of(128 + 1, 128 + 2, 128 + 15);
 
     private static final long LIMIT_MS = 2_000;
@@ -15,9 +15,9 @@ final class TerminalSignal {
     private TerminalSignal() {}
 
     /**
-     * Returns when the child ended for a reason of its own, which for a signal takes two seconds to know.
+     * If the child died of such a signal, waits two seconds to see whether this process is interrupted too.
      *
-     * @throws InterruptedException when this process is being ended too
+     * @throws InterruptedException if it is
      */
     static void await(int exitCode) throws InterruptedException {
         if (EXIT_CODES.contains(exitCode)) {

@@ -15,7 +15,7 @@ public final class TimeLimit {
 
     private TimeLimit() {}
 
-    /** Reads a limit from 1 ms to 999,999 min; empty when the text is none. */
+    /** Parses a limit from 1 ms to 999,999 min; empty if the text is malformed. */
     public static Optional<Duration> parse(String text) {
         Matcher matcher = WRITTEN.matcher(text);
         if (!matcher.matches()) {
@@ -30,7 +30,7 @@ public final class TimeLimit {
                 });
     }
 
-    /** For sentences: {@code 1.5 s}. */
+    /** Formats a limit for a message, such as {@code 1.5 s}. */
     public static String seconds(Duration limit) {
         return BigDecimal.valueOf(limit.toMillis(), 3).stripTrailingZeros().toPlainString() + " s";
     }

@@ -15,7 +15,7 @@ import java.util.Map;
 record AllocationTimeline(List<Reading> readings) {
 
     /**
-     * One look.
+     * One reading.
      *
      * @param timeNs nanoseconds since 1970
      * @param bytes of all these threads since they began
@@ -27,10 +27,10 @@ record AllocationTimeline(List<Reading> readings) {
     }
 
     /**
-     * Reads them.
+     * Reads the timeline of a recording.
      *
-     * @throws RecordingException when it is no whole recording, or holds no such counts
-     * @throws IOException when it cannot be read
+     * @throws RecordingException if the recording is damaged or lacks these events
+     * @throws IOException if it cannot be read
      */
     static AllocationTimeline of(Recording recording, SampledThreads threads) throws IOException {
         List<OfThread> found = new ArrayList<>();
@@ -47,13 +47,16 @@ record AllocationTimeline(List<Reading> readings) {
     }
 
     /**
-     * What was read of one thread.
+     * One reading of one thread.
      *
-     * @param bytes since it began; 0 for one that does not do the work
+     * @param bytes since it started; 0 for a thread that is not selected
      */
     record OfThread(long timeNs, int thread, long bytes) {}
 
-    /** Adds up what all threads had allocated at each time; events stand in the file in the order of buffers. */
+    /**
+     * Sums the threads at each point in time. The file has the events in the order of its buffers, so they are sorted
+     * first.
+     */
     static AllocationTimeline added(List<OfThread> found) {
         List<Reading> readings = new ArrayList<>();
         Map<Integer, Long> byThread = new HashMap<>();
@@ -72,7 +75,7 @@ record AllocationTimeline(List<Reading> readings) {
         return last().bytes();
     }
 
-    /** How long the run was looked at, in nanoseconds. */
+    /** The time between the first and the last reading, in nanoseconds. */
     long lastedNs() {
         return last().timeNs() - readings.get(0).timeNs();
     }
@@ -86,10 +89,10 @@ record AllocationTimeline(List<Reading> readings) {
     }
 
     /**
-     * When this run had done what a shorter one did in all: when as much was allocated, which does not hang on how busy the
-     * machine is; where messages allocate next to nothing, when it had run as long.
+     * The time at which this run had done the work of a shorter one. That is when it had allocated as much, which does
+     * not depend on the machine's load. If messages allocate almost nothing, it is when it had run as long.
      *
-     * @param more how many messages it handled more
+     * @param more how many more messages this run handled
      */
     long doneNs(AllocationTimeline shorter, long more) {
         boolean tells = bytes() - shorter.bytes() >= more * SMALLEST_OBJECT;

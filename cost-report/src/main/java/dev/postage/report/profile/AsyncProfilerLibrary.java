@@ -24,16 +24,16 @@ record AsyncProfilerLibrary(String system, String processor) {
         return new AsyncProfilerLibrary(System.getProperty("os.name"), System.getProperty("os.arch"));
     }
 
-    /** For sentences. */
+    /** The platform's name for messages. */
     String platform() {
         return system + " on " + processor;
     }
 
     /**
-     * Makes it a file that a JVM can load.
+     * Writes the library to the folder.
      *
-     * @return empty when there is none for this platform
-     * @throws LaunchException when the file cannot be written
+     * @return empty if there is none for this platform
+     * @throws LaunchException if the file cannot be written
      */
     Optional<Path> unpacked(Path folder) throws LaunchException {
         Path file = folder.resolve(FILE);

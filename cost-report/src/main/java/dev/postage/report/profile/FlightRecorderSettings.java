@@ -18,7 +18,7 @@ final class FlightRecorderSettings {
      * The options for a JVM that records from its start to its end.
      *
      * @param events what is recorded beside the bytes each thread has allocated
-     * @throws LaunchException when the settings cannot be written beside the recording
+     * @throws LaunchException if the settings cannot be written beside the recording
      */
     static List<String> options(Path recording, List<String> events) throws LaunchException {
         Path settings = recording.resolveSibling("settings.jfc");
@@ -41,7 +41,7 @@ final class FlightRecorderSettings {
             text.append("  <event name=\"").append(event).append("\">\n");
             setting(text, "enabled", "true");
             setting(text, "stackTrace", "true");
-            // each event takes those that it knows
+            // each event ignores the settings that it does not have
             setting(text, "period", event.equals(ThreadAllocationEvent.NAME) ? "20 ms" : "10 ms");
             setting(text, "throttle", "1000/s");
             setting(text, "threshold", "10 us");

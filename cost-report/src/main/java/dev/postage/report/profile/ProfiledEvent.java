@@ -26,12 +26,12 @@ public enum ProfiledEvent {
         this.type = type;
     }
 
-    /** The word for it on the command line. */
+    /** Its name on the command line. */
     public String word() {
         return name().toLowerCase(Locale.ROOT);
     }
 
-    /** What async-profiler is asked for. */
+    /** The arguments for async-profiler. */
     String arguments() {
         return arguments;
     }
@@ -46,7 +46,7 @@ public enum ProfiledEvent {
         };
     }
 
-    /** What its samples are in a recording. */
+    /** The class of its samples in a recording. */
     Class<? extends Event> type() {
         return type;
     }

@@ -22,13 +22,13 @@ public final class Profiler {
     private static final long GROWTH = 8;
     private static final long MOST = 1_000_000_000;
 
-    /** What a broker with a heap of 64 MB holds of messages of half a kilobyte, with room to spare. */
-    private static final long MOST_IN_QUEUE = 50_000;
+    /** How many messages of half a kilobyte safely fit into a broker with a heap of 64 MB. */
+    private static final long MAX_IN_QUEUE = 50_000;
 
-    /** So much longer has a run to be before it tells how long messages take: JVMs do not start equally fast. */
+    /** Startup times vary, so a run must take this much longer than the previous one to show the time per message. */
     private static final long TELLING_MS = 1_000;
 
-    private static final int MOST_JVMS = 10;
+    private static final int MAX_JVMS = 10;
 
     private final PlainRunner runner;
     private final ScenarioPlan plan;
@@ -54,8 +54,8 @@ public final class Profiler {
      * Samples one JVM that handles a given number of messages.
      *
      * @param messages at least 2; up to half of them are its warm-up
-     * @throws LaunchException when a run fails
-     * @throws IOException when a recording cannot be read or kept
+     * @throws LaunchException if a run fails
+     * @throws IOException if a recording cannot be read or kept
      */
     public SampledProfile of(long messages) throws LaunchException, IOException, InterruptedException {
         long first = Math.min(FIRST * GROWTH, messages / 2);
@@ -66,11 +66,11 @@ public final class Profiler {
      * Samples for some time: in one JVM, or in several where a queue does not hold enough for one.
      *
      * @param time how long after the warm-up, about
-     * @throws LaunchException when a run fails
-     * @throws IOException when a recording cannot be read or kept
+     * @throws LaunchException if a run fails
+     * @throws IOException if a recording cannot be read or kept
      */
     public SampledProfile lasting(Duration time) throws LaunchException, IOException, InterruptedException {
-        long most = plan.needsQueue() ? MOST_IN_QUEUE : MOST;
+        long most = plan.needsQueue() ? MAX_IN_QUEUE : MOST;
         long messages = FIRST;
         AllocationTimeline shorter = run(messages);
         while (true) {
@@ -108,9 +108,9 @@ public final class Profiler {
             Window window = new Window(warmUp.messages(), more, run.endNs() - fromNs, bytes);
             windows.add(window);
             leftMs -= window.lastedMs();
-            // messages may be quicker than the warm-up made believe
+            // messages may be faster than the warm-up suggested
             more = Math.min(room, Math.max(more, more * Math.max(0, leftMs) / Math.max(1, window.lastedMs())));
-        } while (leftMs > time.toMillis() / 4 && windows.size() < MOST_JVMS);
+        } while (leftMs > time.toMillis() / 4 && windows.size() < MAX_JVMS);
         return new SampledProfile(
                 runner.java().feature(),
                 event,
@@ -143,7 +143,7 @@ public final class Profiler {
         return sampler instanceof Sampler.AsyncProfiler ? runner.folder().resolve("sampled.jfr") : flight();
     }
 
-    /** Recordings may stand one behind the other in a file. */
+    /** Concatenated recordings are a valid recording. */
     private static void append(Path recording, Path all) throws IOException {
         try (OutputStream out = Files.newOutputStream(all, StandardOpenOption.CREATE, StandardOpenOption.APPEND)) {
             Files.copy(recording, out);

@@ -24,10 +24,10 @@ record Recording(Path file) {
     }
 
     /**
-     * Goes through all events, in the order in which they stand.
+     * Visits all events in file order.
      *
-     * @throws RecordingException when it is no whole recording
-     * @throws IOException when it cannot be read
+     * @throws RecordingException if the recording is damaged
+     * @throws IOException if it cannot be read
      */
     void forEach(Visitor visitor) throws IOException {
         requireWholeChunks();
@@ -39,7 +39,7 @@ record Recording(Path file) {
                 events++;
             }
         } catch (IOException | RuntimeException | StackOverflowError | OutOfMemoryError e) {
-            // the reader believes every length, place and depth that a damaged file names
+            // the reader does not validate the lengths, offsets and depths in a damaged file
             throw new RecordingException(file, 0, "what cannot be read after " + events + " events (" + e + ")");
         }
     }

@@ -25,11 +25,11 @@ final class SampleAggregator {
     }
 
     /**
-     * Adds those of a recording.
+     * Adds the samples of a recording.
      *
-     * @param fromNs samples before it are left out, in nanoseconds since 1970
-     * @throws RecordingException when it is no whole recording
-     * @throws IOException when it cannot be read
+     * @param fromNs earlier samples are skipped; in nanoseconds since 1970
+     * @throws RecordingException if the recording is damaged
+     * @throws IOException if it cannot be read
      */
     void add(Recording recording, long fromNs) throws IOException {
         recording.forEach((reader, sample) -> {
@@ -41,7 +41,7 @@ final class SampleAggregator {
 
     private void add(JfrReader reader, Event sample) {
         List<MethodKey> path = StackFrames.path(reader, sample.stackTraceId);
-        // compilers and collectors run no method of a class
+        // compiler and collector threads run no Java methods
         if (!threads.include(reader, sample.tid) || path.stream().noneMatch(StackFrames::isJava)) {
             others += sample.samples();
             return;
@@ -67,17 +67,17 @@ final class SampleAggregator {
         return new Counts(amount, sample.samples(), 0);
     }
 
-    /** By call path: samples or nanoseconds in the place of instructions, samples in that of objects, and bytes. */
+    /** The samples by call path; see {@link SampledProfile#tree} for what its counts mean. */
     CallTree tree() {
         return tree.build();
     }
 
-    /** How many there are on the threads that do the work. */
+    /** The number of samples from the selected threads. */
     long shown() {
         return shown;
     }
 
-    /** How many there are elsewhere. */
+    /** The number of all other samples. */
     long others() {
         return others;
     }

@@ -7,7 +7,7 @@ import one.jfr.JfrReader;
 record SampledThreads(ThreadFilter filter) {
     private static final String MAIN = "main";
 
-    /** What the VM calls the thread that ran the main method once that has returned, and async-profiler from the start. */
+    /** The JVM's name for the main thread after {@code main} has returned. Async-profiler uses it from the start. */
     private static final String AFTER_MAIN = "DestroyJavaVM";
 
     boolean include(JfrReader reader, int thread) {

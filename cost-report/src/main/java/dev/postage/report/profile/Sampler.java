@@ -30,7 +30,7 @@ public sealed interface Sampler {
      * Async-profiler where it works, which is tried with a JVM that does nothing else, and the Flight Recorder where it does
      * not.
      *
-     * @throws LaunchException when no JVM can be started
+     * @throws LaunchException if no JVM can be started
      */
     static Sampler choose(ProfiledEvent event, PlainRunner runner) throws LaunchException, InterruptedException {
         return new SamplerSelector(AsyncProfilerLibrary.ofThisMachine(), runner).of(event);

@@ -14,7 +14,7 @@ record SamplerSelector(AsyncProfilerLibrary library, PlainRunner runner) {
     /**
      * Async-profiler if a JVM starts with it, else the Flight Recorder with the reason.
      *
-     * @throws LaunchException when no JVM can be started
+     * @throws LaunchException if no JVM can be started
      */
     Sampler of(ProfiledEvent event) throws LaunchException, InterruptedException {
         Optional<Path> file = library.unpacked(runner.folder());

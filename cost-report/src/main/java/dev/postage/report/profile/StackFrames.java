@@ -16,14 +16,14 @@ import one.jfr.StackTrace;
  * such as {@code [libjvm]} or {@code [kernel]}.
  */
 public final class StackFrames {
-    /** How names of what is no Java class begin. */
+    /** The prefix of the class name of a native frame. */
     public static final String NATIVE = "[";
 
     private static final String KERNEL = "[kernel]";
 
     private StackFrames() {}
 
-    /** The methods of a path, where the thread began first; empty when the sample has none. */
+    /** The frames of a stack trace, outermost first; empty if the sample has none. */
     static List<MethodKey> path(JfrReader reader, int stackTrace) {
         StackTrace stack = reader.stackTraces.get(stackTrace);
         List<MethodKey> path = new ArrayList<>();
@@ -33,7 +33,7 @@ public final class StackFrames {
         return path;
     }
 
-    /** What stands at the end of a path for objects of a class. */
+    /** The leaf frame that stands for objects of a class. */
     static MethodKey allocated(JfrReader reader, long classId) {
         ClassRef type = reader.classes.get(classId);
         String name = type == null ? "" : text(reader, type.name).replace('/', '.');
@@ -64,7 +64,7 @@ public final class StackFrames {
         return MethodKey.normalised(className.replace('/', '.'), name, descriptor);
     }
 
-    /** Without folder and ending: what stands before a dot would be taken for a package. */
+    /** Drops the folder and the extension, because a dot would be taken for a package separator. */
     private static String library(String file) {
         String name = file.substring(file.lastIndexOf('/') + 1);
         int dot = name.indexOf('.');

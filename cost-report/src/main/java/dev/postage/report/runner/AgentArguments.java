@@ -47,7 +47,7 @@ record AgentArguments(AgentOptions agent, ScenarioPlan plan, AgentFiles files, P
             options.add(agent.wholeRun() || !plan.hasDeliveryPoint() ? "tree=on" : "tree=deliveries");
         }
         options.add("woven=" + files.instrumented());
-        if (!new JavaArguments(plan.program().words()).steerCompilers()) {
+        if (!new JavaArguments(plan.program().words()).mayAffectCompilers()) {
             options.add("jdk=" + jdk.instrumented());
         }
         return JavaArguments.agentFlag(agent.jar(), options);

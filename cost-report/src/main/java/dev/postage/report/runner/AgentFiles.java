@@ -23,9 +23,9 @@ record AgentFiles(Path counts, Path instrumented) {
     }
 
     /**
-     * Removes what a run must not find that weaves every class itself.
+     * Deletes the instrumented classes, so that the next run cannot reuse them.
      *
-     * @throws LaunchException when a file cannot be removed
+     * @throws LaunchException if a file cannot be removed
      */
     void deleteInstrumented() throws LaunchException {
         delete(instrumented);
@@ -34,7 +34,7 @@ record AgentFiles(Path counts, Path instrumented) {
     /**
      * Removes what was counted and logged.
      *
-     * @throws LaunchException when the file cannot be removed
+     * @throws LaunchException if the file cannot be removed
      */
     void deleteCounts() throws LaunchException {
         delete(counts);

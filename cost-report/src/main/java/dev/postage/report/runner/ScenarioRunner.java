@@ -134,7 +134,7 @@ public final class ScenarioRunner {
         List<String> lastLines = result.lastLines();
         try {
             Run run = RunFile.read(files.counts(), deliveries, plan.threads(), plan.hasDeliveryPoint());
-            return RunConditions.added(
+            return RunConditions.addTo(
                     run, shared.jvm(), plan, program, shared.jdk(plan.clock()), shared.classPathDigest(program));
         } catch (NoSuchFileException e) {
             throw new LaunchException(

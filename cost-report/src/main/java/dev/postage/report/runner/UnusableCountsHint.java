@@ -10,7 +10,7 @@ import dev.postage.report.runs.RunException;
 final class UnusableCountsHint {
     private UnusableCountsHint() {}
 
-    /** @param inputHint what the program got, since one whose input ends at once does no work and ends well */
+    /** @param inputHint what input the program got; with empty input it may do no work and still exit normally */
     static String why(RunException e, ScenarioPlan plan, Program program, String inputHint) {
         return switch (e.reason()) {
             case WRONG_DELIVERIES -> ofDeliveries(e, plan, program, inputHint);

@@ -7,7 +7,7 @@ import java.lang.management.ManagementFactory;
 
 /** Chooses how many scenarios to measure at once if neither the command line nor the configuration says so. */
 final class DefaultParallelism {
-    /** A heap of 1 GB, the JVM around it, and as much again for the build that has started this. */
+    /** A heap of 1 GB, the rest of its JVM, and headroom for the build that started Postage. */
     private static final long BYTES_EACH = 3L << 30;
 
     /** A large server is shared with other builds. */
@@ -15,7 +15,7 @@ final class DefaultParallelism {
 
     private DefaultParallelism() {}
 
-    /** The request for this machine or container, if the configuration leaves it to that. */
+    /** Adapts the request to this machine or container, if the configuration allows that. */
     static Request byDefault(Request request, Configuration configuration) {
         if (!configuration.sideBySide() || request.scenarios().size() == 1) {
             return request;

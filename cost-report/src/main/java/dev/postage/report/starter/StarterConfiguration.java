@@ -26,10 +26,10 @@ import java.util.Optional;
  * @param cost the result, from which the limits are derived
  */
 record StarterConfiguration(ScenarioPlan plan, long messages, Optional<Clock> clock, Cost cost) {
-    /** Longer runs than those of the default time limit leave room for. */
+    /** For programs that might exceed the default time limit. */
     private static final String TIME_LIMIT = "10min";
 
-    private static final int MOST_IN_LINE = 4;
+    private static final int MAX_IN_LINE = 4;
 
     /** @param slow whether a run takes so long that the usual time limit may be too short */
     String text(boolean slow) {
@@ -62,14 +62,14 @@ record StarterConfiguration(ScenarioPlan plan, long messages, Optional<Clock> cl
         return simple.replaceAll("(?<=[a-z0-9])(?=[A-Z])", "-").toLowerCase(Locale.ROOT);
     }
 
-    /** What the JVM leaves out because it is not there would be an error in a configuration. */
+    /** Omits missing entries, which the JVM ignores but a configuration rejects. */
     private List<String> classPath(JavaArguments words) {
         Path directory = plan.program().directory();
         List<String> entries = words.classPath().stream()
                 .filter(entry -> entry.endsWith("*") || Files.exists(directory.resolve(entry)))
                 .map(entry -> near(directory, entry))
                 .toList();
-        if (entries.size() <= MOST_IN_LINE) {
+        if (entries.size() <= MAX_IN_LINE) {
             return List.of("classPath: " + YamlScalars.list(entries));
         }
         List<String> lines = new ArrayList<>(List.of("classPath:"));
@@ -82,7 +82,7 @@ record StarterConfiguration(ScenarioPlan plan, long messages, Optional<Clock> cl
         return lines;
     }
 
-    /** The name from the configuration's folder for what lies below it. */
+    /** Makes an entry relative to the configuration's folder if it lies below it. */
     private static String near(Path directory, String entry) {
         if (entry.endsWith("*") || !directory.resolve(entry).startsWith(directory)) {
             return entry;

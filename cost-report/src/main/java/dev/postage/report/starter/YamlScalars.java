@@ -6,7 +6,7 @@ import java.util.stream.Collectors;
 
 /** Formats YAML values, quoting them only if necessary. */
 final class YamlScalars {
-    /** Without what means something to YAML at the begin, within a list, or as another type. */
+    /** Text without characters that are special in YAML, and that cannot be read as a number. */
     private static final Pattern PLAIN = Pattern.compile("[A-Za-z./][A-Za-z0-9_./$#<=+%-]*");
 
     private static final Pattern WORD = Pattern.compile("(?i)true|false|yes|no|on|off|null|y|n");
@@ -32,7 +32,7 @@ final class YamlScalars {
         return text.append('"').toString();
     }
 
-    /** Others are refused in a file, or end a line. */
+    /** YAML rejects other characters or treats them as line breaks. */
     private static boolean isPrintable(char letter) {
         boolean lineEnd = letter == 0x2028 || letter == 0x2029;
         return !Character.isISOControl(letter) && !lineEnd && letter != 0xFEFF && letter < 0xFFFE;

@@ -53,7 +53,7 @@ final class JavaArgumentsTest {
         "-XX:+UseParallelGC, false"
     })
     void tellsOptionsThatMayChangeWhatCompilersDo(String option, boolean steers) {
-        assertThat(new JavaArguments(List.of(option, "a.Main", "-Xcomp")).steerCompilers())
+        assertThat(new JavaArguments(List.of(option, "a.Main", "-Xcomp")).mayAffectCompilers())
                 .isEqualTo(steers);
     }
 }

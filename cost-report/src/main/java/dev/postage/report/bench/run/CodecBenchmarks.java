@@ -26,9 +26,9 @@ public final class CodecBenchmarks {
     }
 
     /**
-     * Runs them to their end.
+     * Runs the benchmarks.
      *
-     * @return what their program ended with, or 1 when it is not there or could not be started
+     * @return their exit code, or 1 if they are missing or cannot be started
      */
     public int run(List<String> words, Cleanup cleanup) {
         try {

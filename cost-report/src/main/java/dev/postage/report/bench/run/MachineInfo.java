@@ -25,7 +25,7 @@ final class MachineInfo {
                 system.getName() + " " + release(system.getVersion()) + " " + system.getArch());
     }
 
-    /** Without what a builder has added to its number. */
+    /** Removes the vendor's suffix. */
     private static String release(String version) {
         return version.replaceFirst("[^0-9.].*", "");
     }

@@ -53,7 +53,7 @@ public record ThroughputRun(BenchSettings settings, List<String> scenarios, Cons
                 .orElseThrow(() -> new UsageException("no key 'throughput' found in " + configuration.file()
                         + ", expected one with a consumer and a feeder: add it"));
         Testbed testbed = start(programs, chosenBroker, jvm);
-        Capabilities capabilities = testbed.offer();
+        Capabilities capabilities = testbed.capabilities();
         List<Capabilities.Scenario> chosen = chosen(capabilities.scenarios());
         Ledger ledger = new Ledger(conditions(capabilities, programs.consumer()));
         try (Cleanup.Held<Ledger> held =

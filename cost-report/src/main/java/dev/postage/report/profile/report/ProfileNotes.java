@@ -61,7 +61,10 @@ record ProfileNotes(ProfileReport report) {
                 + ".";
     }
 
-    /** Holds the bytes that bytecode asks for against those that the VM counted for the same threads without an agent. */
+    /**
+     * Compares the bytes that the bytecode allocates with those that the JVM counted for the same threads without the
+     * agent.
+     */
     private String removed(ExactCost exact) {
         Counts total = exact.counts();
         List<Window> windows = report.profile().windows();

@@ -38,7 +38,7 @@ record ProfileReport(String scenario, SampledProfile profile, Owners owners, Opt
                 .colouredBy(owners);
     }
 
-    /** Which of the three numbers of each path holds what is shown. */
+    /** The metric of the call tree that holds the sampled quantity. */
     Metric metric() {
         return profile.event() == ProfiledEvent.ALLOC ? Metric.BYTES : Metric.INSTRUCTIONS;
     }

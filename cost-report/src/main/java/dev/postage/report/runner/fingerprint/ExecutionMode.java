@@ -20,16 +20,16 @@ final class ExecutionMode {
     private static final String COUNTED = "unit.counted";
     private static final String ALL_BODIES = "instructions";
 
-    /** The word for every way to run bytecode but the two of {@link Mode}. */
+    /** The name of any execution mode other than those of {@link Mode}. */
     private static final String OTHER = "jit";
 
     private ExecutionMode() {}
 
     /**
-     * The entries of mode and unit, and the number of intrinsics that were off in the place of their names.
+     * The fingerprint entries for the mode, the unit and the number of disabled intrinsics.
      *
-     * @param agent entries the agent has written
-     * @param known the names of all that have to be off where the first compiler is to count what the interpreter does
+     * @param agent the entries that the agent wrote
+     * @param known the intrinsics that must be off for C1 to count what the interpreter counts
      */
     static SortedMap<String, String> entries(Map<String, String> agent, List<String> known) {
         int feature = Runtime.Version.parse(agent.getOrDefault(VERSION, "1")).feature();
@@ -46,7 +46,9 @@ final class ExecutionMode {
         return entries;
     }
 
-    /** Whether the agent counted bodies that something may have replaced: then the counts are in no unit. */
+    /**
+     * Whether the agent counted method bodies that intrinsics may have replaced, which makes the counts meaningless.
+     */
     static boolean unitBroken(Map<String, String> agent, List<String> known) {
         return ALL_BODIES.equals(agent.get(COUNTED))
                 && !entries(agent, known).get(Fingerprint.UNIT).equals(Unit.INSTRUCTIONS.label());

@@ -48,7 +48,7 @@ final class HostConditions {
                     ? Files.readString(HOST)
                     : InetAddress.getLocalHost().getHostName();
         } catch (IOException e) {
-            // a machine without a name is one as well
+            // an unknown name is recorded as empty
             return "";
         }
     }

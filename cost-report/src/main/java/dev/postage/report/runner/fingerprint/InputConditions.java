@@ -20,10 +20,10 @@ final class InputConditions {
     private InputConditions() {}
 
     /**
-     * The entries of the fingerprint; none for a program that got nothing.
+     * The fingerprint entries; empty for a program without inputs.
      *
-     * @param program with its placeholders, so that runs of any number of deliveries have the same
-     * @throws IOException when the file behind standard input cannot be read
+     * @param program with its placeholders, so that runs of all sizes get the same entries
+     * @throws IOException if the file for standard input cannot be read
      */
     static SortedMap<String, String> of(Program program) throws IOException {
         TreeMap<String, String> entries = new TreeMap<>();

@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  * class and its message handlers.
  */
 final class OwnPackages {
-    /** Names below which many have their projects: of {@code org.apache.kafka} the third one tells whose it is. */
+    /** Prefixes that many projects share. Below them, the third part of a package identifies the owner. */
     private static final Set<String> SHARED = Set.of(
             "com.github",
             "com.google",
@@ -31,12 +31,12 @@ final class OwnPackages {
             "org.codehaus",
             "org.eclipse");
 
-    /** What Spring Boot starts when its loader has the class path together. */
+    /** The manifest attribute with the real main class of a Spring Boot jar. */
     private static final String START_CLASS = "Start-Class";
 
     private OwnPackages() {}
 
-    /** Their names with blanks between them, sorted; nothing where the program is in no package. */
+    /** The package names, sorted and separated by spaces; empty for the default package. */
     static String of(ScenarioPlan plan) {
         Stream<String> methods = Stream.of(plan.deliveryPoints(), plan.inside())
                 .flatMap(List::stream)
@@ -74,7 +74,7 @@ final class OwnPackages {
             return Optional.ofNullable(attributes.getValue(START_CLASS))
                     .or(() -> Optional.ofNullable(attributes.getValue(Attributes.Name.MAIN_CLASS)));
         } catch (IOException e) {
-            // the JVM has read it, and without it only fewer names stand in a baseline
+            // the only consequence is that the baseline lists fewer packages
             return Optional.empty();
         }
     }

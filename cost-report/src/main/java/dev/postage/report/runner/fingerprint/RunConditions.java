@@ -22,14 +22,14 @@ public final class RunConditions {
     /** The agent's entry for the JVM's flags. */
     private static final String FLAGS = "jvm.flags";
 
-    /** The agent's entry for the words that load other agents. */
+    /** The agent's entry for the options that load other agents. */
     private static final String AGENTS = "other.agents.arguments";
 
-    /** The folders of an absolute path, which are other ones on another machine or in another run. */
+    /** The directory part of an absolute path, which differs between machines and runs. */
     private static final Pattern FOLDERS =
             Pattern.compile("(?<=[=:,;])(?:/(?:[^=:,; ]*/)?|[A-Za-z]:\\\\(?:[^=:,; ]*\\\\)?)");
 
-    /** The names of all intrinsics are some 6,000 characters: a list is told by its length and its hash. */
+    /** The list of all intrinsics has about 6,000 characters, so it is recorded by its length and hash. */
     private static final Pattern INTRINSICS = Pattern.compile("(-XX:DisableIntrinsic=)(\\S{80,})");
 
     private static final String OWN_BASE = Fingerprint.REAL_CLOCK + "because the program replaces classes of java.base";
@@ -37,16 +37,15 @@ public final class RunConditions {
     private RunConditions() {}
 
     /**
-     * The run with the digest of its class path, with what of it is counted, in which unit, and with flags that are the
-     * same for every number of deliveries.
+     * Adds the class path, the scope and unit of the counts, the inputs and the host to the run's fingerprint, and
+     * removes from its flags whatever varies between runs.
      *
-     * @param jvm it ran in
      * @param plan with the program's placeholders
      * @param filled the program as it ran
-     * @param base what the JVM started with, in a folder of another name each time
-     * @throws IOException when the class path or the standard input cannot be read, and when bodies were counted that a compiler may have replaced
+     * @param base the patched classes, whose folder has a different name each time
+     * @throws IOException if standard input cannot be read, or if intrinsics may have replaced counted methods
      */
-    public static Run added(
+    public static Run addTo(
             Run run, ChildJvm jvm, ScenarioPlan plan, Program filled, PatchedJdk base, String classPathDigest)
             throws IOException {
         List<String> intrinsics = JvmCommands.intrinsics(jvm);
@@ -59,7 +58,7 @@ public final class RunConditions {
         entries.put(Fingerprint.PROGRAM + "classPath", classPathDigest);
         entries.put(Fingerprint.PACKAGES, OwnPackages.of(plan));
         entries.putAll(InputConditions.of(plan.program()));
-        // fewer threads or classes give lower numbers, which are no improvement
+        // counting fewer threads or classes lowers the numbers without being an improvement
         entries.put(
                 Fingerprint.THREADS,
                 plan.threads().isByDeliveries()
