@@ -2,8 +2,11 @@ package dev.postage.report;
 
 import static com.tngtech.archunit.base.DescribedPredicate.anyElementThat;
 import static com.tngtech.archunit.base.DescribedPredicate.not;
+import static com.tngtech.archunit.core.domain.JavaCall.Predicates.target;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.equivalentTo;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
+import static com.tngtech.archunit.core.domain.properties.HasOwner.Predicates.With.owner;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noFields;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noMethods;
@@ -15,6 +18,9 @@ import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
+import dev.postage.report.console.BuildServer;
+import dev.postage.report.launch.Processes;
+import dev.postage.report.measure.Engine;
 import java.io.IOException;
 import java.io.Serial;
 import java.nio.file.Files;
@@ -32,6 +38,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 
 /**
  * Checks the rules of ARCHITECTURE.md. To let a package use another, add it to the "may use" column of the table there.
@@ -83,6 +91,61 @@ final class LayersTest {
     @Test
     void packagesFormNoCycles() {
         slices().matching(ROOT + "(**)").should().beFreeOfCycles().check(MAIN);
+    }
+
+    @Test
+    void theCommandLineConsistsOfCommandsOptionsAndTheirParsing() {
+        List<String> others = MAIN.that(resideInAnyPackage(ROOT + "cli")).stream()
+                .filter(JavaClass::isTopLevelClass)
+                .filter(type -> !type.isAnnotatedWith(Command.class))
+                .filter(type -> type.getFields().stream().noneMatch(field -> field.isAnnotatedWith(Option.class)))
+                .map(JavaClass::getSimpleName)
+                .toList();
+        assertThat(others)
+                .as("classes of cli that are neither commands nor options")
+                .isSubsetOf(
+                        "package-info",
+                        "Main",
+                        "Converters",
+                        "MetricIdConverter",
+                        "PositionalArguments",
+                        "TestRequest",
+                        "DelegatedCommand",
+                        "ExitCodeHelp",
+                        "FailureHandler");
+    }
+
+    @Test
+    void theCommandLineRunsNoEngineOrProcessItself() {
+        DescribedPredicate<JavaClass> workers =
+                equivalentTo(Engine.class).or(equivalentTo(Processes.class)).or(equivalentTo(ProcessBuilder.class));
+        noClasses()
+                .that()
+                .resideInAPackage(ROOT + "cli")
+                .should()
+                .callCodeUnitWhere(target(owner(workers)))
+                .check(MAIN);
+    }
+
+    @Test
+    void onlyTheCommandLineEndsTheProcess() {
+        noClasses()
+                .that()
+                .resideOutsideOfPackage(ROOT + "cli")
+                .should()
+                .callMethod(System.class, "exit", int.class)
+                .check(MAIN);
+    }
+
+    // The Gradle plugin loads it without the libraries of this module.
+    @Test
+    void buildServersAreRecognisedWithTheJdkAlone() {
+        classes()
+                .that()
+                .belongToAnyOf(BuildServer.class)
+                .should()
+                .onlyDependOnClassesThat(resideInAnyPackage("java..").or(equivalentTo(BuildServer.class)))
+                .check(MAIN);
     }
 
     @Test

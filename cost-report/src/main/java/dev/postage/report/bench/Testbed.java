@@ -122,7 +122,7 @@ public final class Testbed {
         try {
             return json.readValue(answer, type);
         } catch (JsonProcessingException e) {
-            throw new LaunchException("'" + answer + "' found as an answer, expected JSON for " + type.getSimpleName()
+            throw new LaunchException("'" + answer + "' is not valid JSON for " + type.getSimpleName()
                     + ": use the programs that belong to this Postage");
         }
     }

@@ -79,7 +79,7 @@ public record CallTreeGraph(Console console, FlameOutput output, MetricId metric
         if (before.messages() != after.messages() || !before.unit().equals(after.unit())) {
             throw new IOException("call paths of " + before.messages() + " messages in " + before.unit() + " and of "
                     + after.messages() + " in " + after.unit()
-                    + " found, expected the same: measure both with the same N and the same JIT flags");
+                    + " cannot be compared: measure both with the same N and the same JIT flags");
         }
         stored.requireNoPartOf(after);
     }

@@ -66,13 +66,13 @@ public record PatchedJdk(Path folder, Clock clock) {
             if (cache.copy(ClassCache.Key.ofPatch(jvm), patch)) {
                 FolderArchive.extract(patch, folder);
             } else {
-                run(jvm, writer, "the classes that salts and clocks steer could not be fixed", cleanup);
+                run(jvm, writer, "the JDK's classes that depend on salts and clocks could not be patched", cleanup);
                 FolderArchive.write(folder, patch);
                 cache.store(ClassCache.Key.ofPatch(jvm), patch);
             }
             Files.createFile(complete);
         } catch (IOException e) {
-            throw new LaunchException("the folder for fixed classes cannot be made: " + e.getMessage());
+            throw new LaunchException("the folder for patched classes cannot be created: " + e.getMessage());
         }
     }
 
@@ -89,7 +89,7 @@ public record PatchedJdk(Path folder, Clock clock) {
                         jvm.agent().jar().toString(),
                         LOADER),
                 parent);
-        run(jvm, loader, "the classes of the JDK could not be woven", cleanup);
+        run(jvm, loader, "the classes of the JDK could not be instrumented", cleanup);
     }
 
     private String agentFlag(AgentOptions agent) {

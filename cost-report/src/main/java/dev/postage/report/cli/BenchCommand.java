@@ -91,7 +91,8 @@ final class BenchCommand extends LaunchingCommand {
         } else if (json.isEmpty()) {
             writer.writeSaved(from);
         } else {
-            throw new UsageException("--json beside --from found, expected --markdown or neither");
+            throw new UsageException(
+                    "--json cannot be combined with --from, which measures nothing: use --markdown or leave it out");
         }
         return (writer.failed() ? ExitCode.FAILED : ExitCode.WITHIN_LIMITS).code();
     }

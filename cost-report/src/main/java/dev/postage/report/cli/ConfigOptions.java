@@ -88,7 +88,7 @@ final class ConfigOptions {
         program.requireNone();
         Configuration configuration = configuration(console, program.example());
         if (arguments.names().isEmpty()) {
-            throw new UsageException("no scenario found, expected one of "
+            throw new UsageException("no scenario given: name one of "
                     + String.join(", ", ScenarioSelection.all(configuration).names()) + ", or a program, as in: "
                     + program.example());
         }

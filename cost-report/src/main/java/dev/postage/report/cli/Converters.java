@@ -29,7 +29,7 @@ final class Converters {
         try {
             return Long.valueOf(text);
         } catch (NumberFormatException e) {
-            throw new TypeConversionException("'" + text + "' found, expected a whole number");
+            throw new TypeConversionException("'" + text + "' is not a whole number");
         }
     }
 

@@ -81,7 +81,7 @@ final class CountCommand extends LaunchingCommand {
         ScenarioPlan plan = program.plan(words, console).withMetrics(reporting.metrics());
         if (varies && (exact || reporting.prove())) {
             throw new UsageException((exact ? "--exact" : "--prove")
-                    + " and --varies found, expected one of them: what varies is not exact");
+                    + " cannot be combined with --varies, because numbers that vary are not exact");
         }
         Baselines baselines = new Baselines(console.directory().resolve("baselines"));
         ReportWriter writer = reporting.writer(console, baselines);

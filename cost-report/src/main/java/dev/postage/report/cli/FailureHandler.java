@@ -2,8 +2,8 @@ package dev.postage.report.cli;
 
 import dev.postage.report.config.ConfigurationException;
 import dev.postage.report.console.Console;
+import dev.postage.report.console.LocaleCheck;
 import dev.postage.report.console.UsageException;
-import dev.postage.report.console.UserLocale;
 import dev.postage.report.launch.LaunchException;
 import dev.postage.report.verdict.ExitCode;
 import java.io.IOException;
@@ -39,7 +39,7 @@ final class FailureHandler implements IParameterExceptionHandler, IExecutionExce
         CommandLine command = failure.getCommandLine();
         if (failure instanceof UnmatchedArgumentException unmatched && isCommand(unmatched)) {
             console.note(
-                    "no command '" + unmatched.getUnmatched().get(0) + "' found, expected one of " + commands(command));
+                    "no command '" + unmatched.getUnmatched().get(0) + "' exists: use one of " + commands(command));
         } else {
             console.note(failure.getMessage());
             showUsage(failure, command);
@@ -48,7 +48,7 @@ final class FailureHandler implements IParameterExceptionHandler, IExecutionExce
     }
 
     private int wrongUsage(CommandLine command) {
-        err.println("'" + command.getCommandSpec().qualifiedName() + " --help' tells more.");
+        err.println("See '" + command.getCommandSpec().qualifiedName() + " --help'.");
         return ExitCode.WRONG_USAGE.code();
     }
 
@@ -102,7 +102,7 @@ final class FailureHandler implements IParameterExceptionHandler, IExecutionExce
             return ExitCode.WRONG_USAGE.code();
         }
         if (failure instanceof InvalidPathException path) {
-            console.note(UserLocale.explained(path, UserLocale.encoding()));
+            console.note(LocaleCheck.explained(path, LocaleCheck.encoding()));
             return ExitCode.WRONG_USAGE.code();
         }
         if (failure instanceof LaunchException launch) {

@@ -46,7 +46,7 @@ final class FlameCommand extends LaunchingCommand {
             arity = "0..*",
             paramLabel = "WORD",
             description = {
-                "A scenario of postage.yaml, or behind '--' a program as you type it after 'java', with {n} for the number"
+                "A scenario of postage.yaml, or after '--' the arguments that you would pass to 'java', with {n} for the number"
                         + " of messages.",
                 "N: how many messages the cost is taken over, at least 2. Default: that of the configuration, else 1000."
             })
@@ -118,8 +118,7 @@ final class FlameCommand extends LaunchingCommand {
         } else if (words.isEmpty()) {
             graph.drawDifference(compared.get(0), compared.get(1));
         } else {
-            throw new UsageException(
-                    "'" + words.get(0) + "' and --diff found, expected one of them: --diff measures nothing");
+            throw new UsageException("'" + words.get(0) + "' cannot be combined with --diff, which measures nothing");
         }
         console.err().println("Wrote " + output);
         return ExitCode.WITHIN_LIMITS.code();

@@ -27,8 +27,7 @@ final class LibraryOptions {
             names = "--prepare",
             paramLabel = "COMMAND",
             description =
-                    "What a shell runs before each release is measured, such as a generator of code. {version} stands"
-                            + " for the release, here as in --sources and in the program's words.")
+                    "A shell command to run before each release is measured, such as a code generator. {version} is replaced by the release here, in --sources and in the program's arguments.")
     private Optional<String> preparation = Optional.empty();
 
     /** @param library its coordinates */

@@ -1,7 +1,7 @@
 package dev.postage.report.cli;
 
 import dev.postage.report.console.Console;
-import dev.postage.report.console.UserLocale;
+import dev.postage.report.console.LocaleCheck;
 import dev.postage.report.launch.Cleanup;
 import dev.postage.report.verdict.ExitCode;
 import java.util.Optional;
@@ -20,8 +20,8 @@ public final class Main {
      * process exits.
      */
     public static void main(String[] arguments) {
-        String folder = System.getProperty("user.dir");
-        Optional<String> loss = UserLocale.loss(arguments, folder, UserLocale.encoding());
+
+        Optional<String> loss = LocaleCheck.loss(arguments);
         if (loss.isPresent()) {
             System.err.println("postage: " + loss.get());
             System.exit(ExitCode.WRONG_USAGE.code());
@@ -41,8 +41,7 @@ public final class Main {
         try {
             code = Postage.execute(Console.ofProcess(), cleanup, arguments);
             if (code == ExitCode.FAILED.code() || code == ExitCode.WRONG_USAGE.code()) {
-                UserLocale.hint(folder, UserLocale.encoding())
-                        .ifPresent(hint -> System.err.println("postage: " + hint));
+                LocaleCheck.damagedFolder().ifPresent(hint -> System.err.println("postage: " + hint));
             }
         } finally {
             written.countDown();

@@ -36,12 +36,12 @@ record PositionalArguments(List<String> names, Optional<List<String>> program) {
             return Optional.empty();
         }
         if (names.size() > index + 1) {
-            throw new UsageException("'" + names.get(index + 1) + "' found, expected nothing behind N");
+            throw new UsageException("'" + names.get(index + 1) + "' is unexpected: nothing may follow N");
         }
         String text = names.get(index);
         if (!text.matches("[0-9]{1,18}")) {
-            throw new UsageException("'" + text + "' found, expected N, a number of messages"
-                    + (index == 0 ? ": a program stands behind '--' and a scenario alone" : ""));
+            throw new UsageException("'" + text + "' is not a number of messages"
+                    + (index == 0 ? ": give either a scenario or a program after '--', not both" : ""));
         }
         return Optional.of(Long.valueOf(text));
     }

@@ -53,10 +53,7 @@ final class Postage implements Runnable {
         if (!console.out().checkError()) {
             return code;
         }
-        console.err()
-                .println(
-                        "postage: standard output did not take the whole result, expected a reader until its end or a disk"
-                                + " with room: write to another place");
+        console.note("standard output did not take the whole result: its reader has exited or the disk is full");
         return ExitCode.FAILED.code();
     }
 
@@ -103,7 +100,7 @@ final class Postage implements Runnable {
     @Override
     public void run() {
         throw new ParameterException(
-                spec.commandLine(), "no command found, expected one of " + FailureHandler.commands(spec.commandLine()));
+                spec.commandLine(), "no command given: use one of " + FailureHandler.commands(spec.commandLine()));
     }
 
     /** Reads the version that Maven recorded in the jar. */

@@ -42,7 +42,7 @@ final class ProfileCommand extends LaunchingCommand {
             arity = "0..*",
             paramLabel = "WORD",
             description = {
-                "A scenario of postage.yaml, or behind '--' a program as you type it after 'java', with {n} for the number"
+                "A scenario of postage.yaml, or after '--' the arguments that you would pass to 'java', with {n} for the number"
                         + " of messages.",
                 "N: messages of the JVM that is sampled, at least 2. Default: as many as the time takes."
             })
@@ -79,7 +79,7 @@ final class ProfileCommand extends LaunchingCommand {
 
     @Option(
             names = "--sampled-only",
-            description = "Do not count what messages allocate in bytecode, which tells what the JIT removed.")
+            description = "Do not count what messages allocate in bytecode, which shows what the JIT removed.")
     private boolean sampledOnly;
 
     @Mixin

@@ -96,19 +96,19 @@ final class ProgramOptions {
     ScenarioPlan plan(List<String> words, Console console) {
         String name = new JavaArguments(words)
                 .entry()
-                .orElseThrow(() -> new UsageException("no class or jar found after '--', expected"
-                        + " what is typed after 'java', as in: " + example()));
+                .orElseThrow(() -> new UsageException(
+                        "no main class or jar given. After '--', give the arguments that you would pass to 'java', as in: "
+                                + example()));
         Program program = new Program(words, console.directory(), inputs());
         if (!program.mentions(ScenarioPlan.DELIVERIES)) {
             throw new UsageException(
-                    "no {n} found in the program's words, expected it where the program is told how much to do");
+                    "the program's arguments contain no {n}: put it where the program is told how many messages to handle");
         }
         checkAscending();
         checkInputs(program, console);
         if (follow && inside.isEmpty()) {
-            throw new UsageException(
-                    "--follow found without --inside, expected the method whose tasks are to be followed, as in:"
-                            + " --inside com.example.Import#row --follow");
+            throw new UsageException("--follow needs --inside with the method whose tasks are followed, as in:"
+                    + " --inside com.example.Import#row --follow");
         }
         return new ScenarioPlan(name, program, deliveryPoints, inside, excluded, chosenThreads(), Clock.WORK, follow);
     }
@@ -119,7 +119,7 @@ final class ProgramOptions {
         if (at.get(at.size() - 1) != 2 * smaller) {
             throw new UsageException(
                     "--at " + String.join(",", at.stream().map(String::valueOf).toList())
-                            + " found, expected a last number twice the one before, such as 1,1000,2000");
+                            + " does not work here: the last number must be twice the one before, as in 1,1000,2000");
         }
         return smaller;
     }
@@ -131,9 +131,8 @@ final class ProgramOptions {
                         option.userObject() instanceof Field field && field.getDeclaringClass() == ProgramOptions.class)
                 .findFirst()
                 .ifPresent(option -> {
-                    throw new UsageException(
-                            option.longestName() + " found without a program, expected one behind '--': a scenario"
-                                    + " has all this in its configuration");
+                    throw new UsageException(option.longestName()
+                            + " only applies to a program after '--'; for a scenario, set it in the configuration");
                 });
     }
 
@@ -178,7 +177,7 @@ final class ProgramOptions {
         if (!ascending) {
             throw new UsageException(
                     "--at " + String.join(",", at.stream().map(String::valueOf).toList())
-                            + " found, expected two or more ascending numbers from 1 up, such as 1,1000,2000");
+                            + " is invalid: give two or more ascending numbers from 1 up, such as 1,1000,2000");
         }
     }
 }

@@ -103,8 +103,8 @@ final class ReportOptions {
         int least = prove ? 2 : 1;
         int measurements = repeat.orElse(least);
         if (measurements < least || measurements > MAX_REPEATS) {
-            throw new UsageException("--repeat " + measurements + " found, expected a number from " + least + " to "
-                    + MAX_REPEATS + (prove ? ": a proof compares at least two measurements" : ""));
+            throw new UsageException("--repeat " + measurements + " is out of range: use a number from " + least
+                    + " to " + MAX_REPEATS + (prove ? ": a proof compares at least two measurements" : ""));
         }
         RunSeries series = new RunSeries(deliveries, prove, measurements);
         return savedBaseline.isPresent() || renewedBaseline.isPresent() || judge.needsSpread()
@@ -175,11 +175,11 @@ final class ReportOptions {
         Requests.baselineName(name);
         if (baseline.isPresent() || savedBaseline.isPresent()) {
             throw new UsageException("--renew-baseline and " + (baseline.isPresent() ? "--baseline" : "--save-baseline")
-                    + " found, expected one of them: a renewed baseline is compared and saved");
+                    + " cannot be combined: renewing already compares and saves");
         }
         if (!baselines.read(name).exists()) {
-            throw new UsageException("no baseline '" + name
-                    + "' found, expected one to renew: save the first with --save-baseline " + name);
+            throw new UsageException(
+                    "no baseline '" + name + "' exists to renew: save the first with --save-baseline " + name);
         }
     }
 }

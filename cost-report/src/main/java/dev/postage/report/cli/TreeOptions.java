@@ -3,11 +3,7 @@ package dev.postage.report.cli;
 import dev.postage.report.cost.Metric;
 import dev.postage.report.cost.MetricId;
 import dev.postage.report.measure.TreeShape;
-import java.util.Arrays;
-import java.util.stream.Collectors;
-import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.TypeConversionException;
 
 /** The options for the shape of a call tree and the metric that it shows. */
 final class TreeOptions {
@@ -26,7 +22,7 @@ final class TreeOptions {
 
     @Option(
             names = "--fold-recursion",
-            description = "Add what a method costs that is on the path already to where it first stands.")
+            description = "Merge recursive calls into the first occurrence of their method on the path.")
     private boolean foldRecursion;
 
     @Option(names = "--by-thread", description = "Begin each path with the name of its thread, without its numbers.")
@@ -39,21 +35,5 @@ final class TreeOptions {
     /** Which call paths are kept. */
     TreeShape shape() {
         return new TreeShape(wholeRun, foldRecursion, byThread);
-    }
-
-    /** Reads the name of a metric. */
-    static final class MetricConverter implements ITypeConverter<Metric> {
-        @Override
-        public Metric convert(String text) {
-            return Arrays.stream(Metric.values())
-                    .filter(metric ->
-                            metric.label().equals(text) || metric.displayName().equals(text))
-                    .findFirst()
-                    .orElseThrow(() -> new TypeConversionException("expected one of "
-                            + Arrays.stream(Metric.values())
-                                    .map(Metric::displayName)
-                                    .collect(Collectors.joining(", "))
-                            + " but was '" + text + "'"));
-        }
     }
 }

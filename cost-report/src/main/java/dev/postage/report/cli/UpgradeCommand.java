@@ -55,7 +55,7 @@ final class UpgradeCommand extends LaunchingCommand {
     @Parameters(
             arity = "0..*",
             paramLabel = "WORD",
-            description = "The library, its releases, and behind '--' the program.")
+            description = "The library, its releases, and the program after '--'.")
     private List<String> words = new ArrayList<>();
 
     @Option(
@@ -147,15 +147,14 @@ final class UpgradeCommand extends LaunchingCommand {
         refuse(given, "--history", List.of("--base", "--bisect", "--flame", "--limit"));
         refuse(given, "--base", List.of("--bisect", "--flame", "--with", "--sources", "--prepare"));
         if (given.contains("--chart") && !history) {
-            throw new UsageException(
-                    "--chart found without --history, expected both: it draws one release beside the other");
+            throw new UsageException("--chart needs --history: it draws several releases side by side");
         }
     }
 
     private void refuse(List<String> given, String option, List<String> others) {
         if (given.contains(option)) {
             others.stream().filter(given::contains).findFirst().ifPresent(other -> {
-                throw new UsageException(other + " found beside " + option + ", expected one of them");
+                throw new UsageException(other + " cannot be combined with " + option);
             });
         }
     }
@@ -166,9 +165,9 @@ final class UpgradeCommand extends LaunchingCommand {
         List<String> names = typed.names();
         boolean range = names.size() == 2 && names.get(1).contains(RangeSearch.DOTS);
         if (typed.program().isEmpty() || (bisected.isPresent() && !range) || (!range && names.size() != 3)) {
-            throw new UsageException(names.size() + " words found before '--', expected "
+            throw new UsageException(names.size() + " arguments before '--', expected "
                     + (bisected.isPresent() ? "GROUP:ARTIFACT FIRST..LAST" : "GROUP:ARTIFACT OLD NEW")
-                    + " and a program behind it, as in: "
+                    + " and a program after it, as in: "
                     + spec.usageMessage().footer()[bisected.isPresent() ? 1 : 0].strip());
         }
         ScenarioPlan plan = program.plan(typed.program().get(), console);
@@ -187,8 +186,8 @@ final class UpgradeCommand extends LaunchingCommand {
         List<String> names = typed.names();
         if (typed.program().isEmpty() || names.isEmpty() || names.size() > 2) {
             throw new UsageException(
-                    names.size() + " words found before '--', expected GROUP:ARTIFACT, with releases or without, and a"
-                            + " program behind it, as in: postage upgrade --history org.yaml:snakeyaml 2.0,2.1,2.2 -- -cp"
+                    names.size() + " arguments before '--', expected GROUP:ARTIFACT, with releases or without, and a"
+                            + " program after it, as in: postage upgrade --history org.yaml:snakeyaml 2.0,2.1,2.2 -- -cp"
                             + " classes com.example.Main {n}");
         }
         List<String> releases = names.size() == 2 ? List.of(names.get(1).split(",", -1)) : List.of();
@@ -201,9 +200,8 @@ final class UpgradeCommand extends LaunchingCommand {
     private int compareWithCommit(UpgradeRun run, String commit)
             throws ConfigurationException, LaunchException, IOException, InterruptedException {
         if (!words.isEmpty()) {
-            throw new UsageException(
-                    "--base found beside a library, a program, --flame or --bisect, expected it alone: the project's"
-                            + " postage.yaml says what is measured");
+            throw new UsageException("--base cannot be combined with a library or a program: the project's"
+                    + " postage.yaml says what is measured");
         }
         program.requireNone();
         return run.compareWithCommit(commit, limits(List.of()));

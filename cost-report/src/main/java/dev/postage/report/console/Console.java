@@ -62,7 +62,7 @@ public record Console(
                 stream(FileDescriptor.err),
                 StandardStream.OUT.isTerminal(),
                 StandardStream.ERR.isTerminal(),
-                UserLocale.environment(),
+                LocaleCheck.environment(),
                 Path.of("").toAbsolutePath());
     }
 

@@ -19,7 +19,8 @@ public final class UsageException extends RuntimeException {
      */
     public static void requireRange(String option, long value, long min, long max) {
         if (value < min || value > max) {
-            throw new UsageException(option + " " + value + " found, expected a number from " + min + " to " + max);
+            throw new UsageException(
+                    option + " " + value + " is out of range: use a number from " + min + " to " + max);
         }
     }
 }

@@ -98,13 +98,12 @@ public final class OutputFile {
      */
     public static void require(Path file) throws IOException {
         if (Files.isDirectory(file)) {
-            throw new IOException(file + " is a folder, expected the name of a file: add one");
+            throw new IOException(file + " is a folder: add a file name");
         }
         if (OutputTarget.of(file) instanceof OutputTarget.File replaced) {
             requireFolder(file, replaced.path().getParent());
         } else if (!Files.isWritable(file)) {
-            throw new IOException(
-                    file + " cannot be written, expected something open for that: check it, or name a file");
+            throw new IOException(file + " is not open for writing: check it, or name a file");
         }
     }
 
@@ -119,8 +118,8 @@ public final class OutputFile {
             folder = folder.getParent();
         }
         if (!Files.isDirectory(folder)) {
-            throw new IOException(
-                    folder + " is no folder, expected one to write " + file.getFileName() + " to: rename or remove it");
+            throw new IOException(folder + " is not a folder, so Postage cannot write " + file.getFileName()
+                    + " there: rename or remove it");
         }
         if (folder.equals(file.toAbsolutePath().getParent())) {
             require(file);
@@ -131,8 +130,8 @@ public final class OutputFile {
 
     private static void requireFolder(Path file, Path folder) throws IOException {
         if (folder == null || !Files.isDirectory(folder)) {
-            throw new IOException("no folder " + folder + " found, expected one to write " + file.getFileName()
-                    + " to: make it first");
+            throw new IOException(
+                    "no folder " + folder + " exists to write " + file.getFileName() + " to: create it first");
         }
         if (!Files.isWritable(folder)) {
             throw new IOException(

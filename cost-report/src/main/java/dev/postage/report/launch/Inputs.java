@@ -60,7 +60,7 @@ public record Inputs(
             int equals = variable.indexOf('=');
             if (variable.isEmpty() || equals == 0) {
                 throw new IllegalArgumentException("'" + variable
-                        + "' found, expected NAME=VALUE, or NAME for a variable that is set where the command runs");
+                        + "' has no name: write NAME=VALUE, or NAME to pass on a variable that is set here");
             }
             parsed.put(
                     equals < 0 ? variable : variable.substring(0, equals),
@@ -96,7 +96,7 @@ public record Inputs(
             values.put(
                     name,
                     value.orElseThrow(() -> new LaunchException("no variable " + name
-                            + " found in the environment, expected one to pass on: export it, or write " + name
+                            + " is set in the environment: export it, or write " + name
                             + "=VALUE")));
         }
         return values;
@@ -114,8 +114,8 @@ public record Inputs(
         }
         Path file = directory.resolve(standardInput.get()).toAbsolutePath();
         if (!Files.isRegularFile(file) || !Files.isReadable(file)) {
-            throw new LaunchException("no file " + standardInput.get() + " found for standard input, expected one that"
-                    + " each run can read from its begin: write it first");
+            throw new LaunchException("no file " + standardInput.get()
+                    + " found for standard input: create it first, as a regular file that every run can read");
         }
         return Optional.of(file);
     }

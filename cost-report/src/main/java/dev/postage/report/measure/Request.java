@@ -32,8 +32,8 @@ public record Request(
                         each.withMetrics(judge.requestedMetrics(each.scenario().name())))
                 .toList();
         if (scenarios.isEmpty() || jobs < 1) {
-            throw new IllegalArgumentException(scenarios.size() + " scenarios, " + jobs
-                    + " of them at once, found, expected at least one of each");
+            throw new IllegalArgumentException(
+                    scenarios.size() + " scenarios, " + jobs + " of them at once: both numbers must be at least 1");
         }
     }
 

@@ -19,7 +19,7 @@ public record RunSeries(List<Long> deliveries, boolean prove, int measurements, 
         deliveries = List.copyOf(deliveries);
         if (deliveries.size() < 2 || measurements < 1) {
             throw new IllegalArgumentException(measurements + " measurements with runs of " + deliveries
-                    + " deliveries found, expected one or more with at least two runs");
+                    + " deliveries: a series needs at least one measurement of two runs");
         }
     }
 

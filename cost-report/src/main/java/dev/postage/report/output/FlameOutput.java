@@ -49,7 +49,7 @@ public record FlameOutput(Path file, Optional<FlameFormat> format) {
                             Arrays.stream(FlameFormat.values()).map(FlameFormat::ending), Stream.of(rawEnding))
                     .collect(Collectors.joining(", "));
             throw new UsageException(
-                    "-o " + file.getFileName() + " found, expected a name that ends with one of " + endings);
+                    "-o " + file.getFileName() + " has an unknown format: use a name that ends with one of " + endings);
         }
         OutputFile.require(file);
         return new FlameOutput(file, format);

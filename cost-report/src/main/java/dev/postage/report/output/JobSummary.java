@@ -31,7 +31,7 @@ public final class JobSummary {
             add(console.directory().resolve(name), ("\n" + markdown).getBytes(StandardCharsets.UTF_8));
         } catch (IOException | InvalidPathException e) {
             console.note(name + " of " + VARIABLE + " cannot be written ("
-                    + e.getClass().getSimpleName() + "), expected a file: the job's summary lacks this report");
+                    + e.getClass().getSimpleName() + "), so the job's summary lacks this report");
         }
     }
 

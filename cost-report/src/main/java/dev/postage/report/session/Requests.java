@@ -69,7 +69,7 @@ public final class Requests {
         try {
             ScopedLimit limit = ScopedLimit.parse(text);
             if (!scenarios.isEmpty() && limit.fitsNone(scenarios)) {
-                throw new UsageException("--limit " + text + " fits no scenario, expected a pattern for one of "
+                throw new UsageException("--limit " + text + " matches no scenario: use a pattern for one of "
                         + String.join(", ", scenarios));
             }
             return limit;
@@ -85,8 +85,9 @@ public final class Requests {
      */
     public static String baselineName(String name) {
         if (!Baselines.isName(name)) {
-            throw new UsageException("baseline name '" + name
-                    + "' found, expected a letter or digit, then letters, digits, dots, dashes and underscores");
+            throw new UsageException(
+                    "baseline name '" + name
+                            + "' is invalid: start with a letter or digit, then use letters, digits, dots, dashes and underscores");
         }
         return name;
     }

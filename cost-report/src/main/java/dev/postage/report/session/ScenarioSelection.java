@@ -46,7 +46,9 @@ public record ScenarioSelection(Configuration configuration, List<ConfiguredScen
         Set<String> matched = new HashSet<>();
         for (String pattern : patterns) {
             Glob glob = new Glob(pattern);
-            matched.addAll(where(each -> glob.matches(each.name()), "--scenario " + pattern + " fits none, there are ")
+            matched.addAll(where(
+                            each -> glob.matches(each.name()),
+                            "--scenario " + pattern + " matches nothing; the scenarios are ")
                     .names());
         }
         return new ScenarioSelection(
@@ -60,7 +62,7 @@ public record ScenarioSelection(Configuration configuration, List<ConfiguredScen
      * @throws UsageException if there is none
      */
     public ScenarioSelection named(String name) {
-        return where(each -> each.name().equals(name), "scenario '" + name + "' found, expected one of ");
+        return where(each -> each.name().equals(name), "scenario '" + name + "' does not exist: use one of ");
     }
 
     /** The names of the scenarios. */
@@ -88,7 +90,7 @@ public record ScenarioSelection(Configuration configuration, List<ConfiguredScen
         Program feeder = configuration
                 .feeder()
                 .orElseThrow(() -> new UsageException("no key 'feeder' found in " + configuration.file()
-                        + ", expected one that fills queues: add it"));
+                        + ": add one, with a program that fills queues"));
         if (asked.isPresent() && asked.get().contains("://")) {
             return new Broker.Address(asked.get(), feeder);
         }
@@ -97,7 +99,7 @@ public record ScenarioSelection(Configuration configuration, List<ConfiguredScen
                 .orElseThrow(() -> new UsageException(
                         "no broker found in " + configuration.file() + ": give the address of one with --broker"));
         if (!brokers.containsKey(name)) {
-            throw new UsageException("--broker " + name + " found, expected an address or one of "
+            throw new UsageException("--broker " + name + " is unknown: give an address or one of "
                     + String.join(", ", brokers.keySet()));
         }
         return new Broker.Own(name, brokers.get(name), feeder);

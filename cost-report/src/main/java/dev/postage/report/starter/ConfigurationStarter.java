@@ -74,13 +74,12 @@ public final class ConfigurationStarter {
         if (java.jar().isEmpty()
                 && (java.mainClass().isEmpty() || java.classPath().isEmpty())) {
             throw new UsageException(
-                    "no class path and main class found, nor a jar, expected -cp PATH MAIN or -jar FILE: a"
-                            + " configuration has no other programs");
+                    "a configuration can only describe programs that are started with -cp PATH MAIN or -jar FILE");
         }
         Path file = console.directory().resolve(FILE);
         if (Files.exists(file) && !force) {
             throw new UsageException(
-                    FILE + " found, expected none: add a scenario to it by hand, or replace it with --force");
+                    FILE + " already exists: add a scenario to it by hand, or replace it with --force");
         }
         OutputFile.require(file);
         return file;

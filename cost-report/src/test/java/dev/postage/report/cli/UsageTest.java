@@ -203,8 +203,7 @@ final class UsageTest {
         assertThat(Postage.execute(console, new Cleanup(), "--help")).isEqualTo(ExitCode.FAILED.code());
         assertThat(err.toString(StandardCharsets.UTF_8))
                 .isEqualTo(
-                        "postage: standard output did not take the whole result, expected a reader until its end or a"
-                                + " disk with room: write to another place\n");
+                        "postage: standard output did not take the whole result: its reader has exited or the disk is full\n");
     }
 
     @Test
@@ -265,9 +264,10 @@ final class UsageTest {
                 .isEqualTo(
                         options.contains("none")
                                 ? "postage: no folder " + folder.resolve("none")
-                                        + " found, expected one to write x.html to: make it first\n"
-                                : "postage: " + folder.resolve("baselines") + " is no folder, expected one to write "
+                                        + " exists to write x.html to: create it first\n"
+                                : "postage: " + folder.resolve("baselines")
+                                        + " is not a folder, so Postage cannot write "
                                         + (options.startsWith("count") ? "main.txt" : "main.Never.tree")
-                                        + " to: rename or remove it\n");
+                                        + " there: rename or remove it\n");
     }
 }

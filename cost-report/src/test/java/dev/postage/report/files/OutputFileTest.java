@@ -82,11 +82,9 @@ class OutputFileTest {
 
     @Test
     void aFolderIsRefused() {
-        assertThatThrownBy(() -> OutputFile.write(folder, "text"))
-                .hasMessage(folder + " is a folder, expected the name of a file: add one");
+        assertThatThrownBy(() -> OutputFile.write(folder, "text")).hasMessage(folder + " is a folder: add a file name");
         assertThatThrownBy(() -> OutputFile.require(folder.resolve("none/result.json")))
-                .hasMessage("no folder " + folder.resolve("none")
-                        + " found, expected one to write result.json to: make it first");
+                .hasMessage("no folder " + folder.resolve("none") + " exists to write result.json to: create it first");
     }
 
     @Test

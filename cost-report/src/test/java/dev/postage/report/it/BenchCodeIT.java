@@ -62,8 +62,9 @@ final class BenchCodeIT {
 
     @Test
     void jobsAreFromOneToSixtyFour() throws Exception {
-        assertThat(bench("--jobs", "0").ends(2).err()).contains("--jobs 0 found, expected a number from 1 to 64");
-        assertThat(bench("--jobs", "65").ends(2).err()).contains("--jobs 65 found, expected a number from 1 to 64");
+        assertThat(bench("--jobs", "0").ends(2).err()).contains("--jobs 0 is out of range: use a number from 1 to 64");
+        assertThat(bench("--jobs", "65").ends(2).err())
+                .contains("--jobs 65 is out of range: use a number from 1 to 64");
     }
 
     private void measuresTheOthers(CommandLineRun run) throws Exception {

@@ -38,11 +38,10 @@ final class InputsTest {
     @Test
     void whatIsMissingIsNamed() throws Exception {
         assertThatThrownBy(() -> program(Optional.empty(), "SHOP").inputs().environment(Map.of()))
-                .hasMessage("no variable SHOP found in the environment, expected one to pass on: export it, or write"
-                        + " SHOP=VALUE");
+                .hasMessage("no variable SHOP is set in the environment: export it, or write" + " SHOP=VALUE");
         assertThatThrownBy(() -> program(Optional.of("orders")).inputs().file(folder))
-                .hasMessage("no file orders found for standard input, expected one that each run can read from its"
-                        + " begin: write it first");
+                .hasMessage(
+                        "no file orders found for standard input: create it first, as a regular file that every run can read");
         Files.createDirectory(folder.resolve("orders"));
         assertThatThrownBy(() -> program(Optional.of("orders")).inputs().file(folder))
                 .isInstanceOf(LaunchException.class);

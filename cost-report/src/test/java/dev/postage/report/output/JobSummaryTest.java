@@ -38,7 +38,7 @@ final class JobSummaryTest {
         assertThat(add(folder.toString(), "one\n").err())
                 .startsWith("postage: " + folder + " of GITHUB_STEP_SUMMARY cannot be written (");
         assertThat(add(folder.resolve("none/summary.md").toString(), "one\n").err())
-                .contains("cannot be written (NoSuchFileException), expected a file");
+                .contains("cannot be written (NoSuchFileException), so the");
         assertThat(add("a\0b", "one\n").err()).contains("cannot be written (InvalidPathException)");
     }
 

@@ -51,7 +51,7 @@ public record ThroughputRun(BenchSettings settings, List<String> scenarios, Cons
         ThroughputPrograms programs = configuration
                 .throughput()
                 .orElseThrow(() -> new UsageException("no key 'throughput' found in " + configuration.file()
-                        + ", expected one with a consumer and a feeder: add it"));
+                        + ": add one, with a consumer and a feeder"));
         Testbed testbed = start(programs, chosenBroker, jvm);
         Capabilities capabilities = testbed.capabilities();
         List<Capabilities.Scenario> chosen = chosen(capabilities.scenarios());
@@ -79,7 +79,7 @@ public record ThroughputRun(BenchSettings settings, List<String> scenarios, Cons
                         : scenarios.stream().anyMatch(pattern -> new Glob(pattern).matches(scenario.name())))
                 .toList();
         if (chosen.isEmpty()) {
-            throw new UsageException("--scenario " + String.join(" ", scenarios) + " fits none, this broker has "
+            throw new UsageException("--scenario " + String.join(" ", scenarios) + " matches nothing; this broker has "
                     + String.join(
                             ", ", all.stream().map(Capabilities.Scenario::name).toList()));
         }

@@ -53,7 +53,7 @@ public final class RunConditions {
                 new TreeMap<>(ExecutionMode.entries(run.fingerprint().entries(), intrinsics));
         if (ExecutionMode.unitBroken(run.fingerprint().entries(), intrinsics)) {
             throw new IOException("the VM says it ran with a compiler or with intrinsics that its command line does not"
-                    + " show, expected what the command line says: put flags of the JIT there and into no file");
+                    + " show: put JIT flags on the command line, not in a file");
         }
         entries.put(Fingerprint.PROGRAM + "classPath", classPathDigest);
         entries.put(Fingerprint.PACKAGES, OwnPackages.of(plan));

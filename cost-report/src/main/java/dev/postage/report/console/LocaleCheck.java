@@ -1,7 +1,9 @@
 package dev.postage.report.console;
 
+import dev.postage.codec.input.UserLocale;
 import java.nio.charset.Charset;
 import java.nio.file.InvalidPathException;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -12,18 +14,16 @@ import java.util.stream.Stream;
  * Detects characters that were lost because the JVM decodes arguments and file names in the locale's charset. The start
  * script avoids this by replacing a locale that only supports ASCII.
  */
-public final class UserLocale {
+public final class LocaleCheck {
     /** What the start script has replaced: {@code NAME=VALUE}, or {@code NAME} of a variable that was not there. */
     private static final String REPLACED = "postage.replaced";
-
-    private static final char LOST = '\uFFFD';
 
     /** The only command that always starts a program in the working directory. */
     private static final String STARTING = "count";
 
-    private static final Set<String> TELLING = Set.of("-h", "--help", "-V", "--version");
+    private static final Set<String> HELP_OPTIONS = Set.of("-h", "--help", "-V", "--version");
 
-    private UserLocale() {}
+    private LocaleCheck() {}
 
     /** This process's environment as it was before the start script. */
     static Map<String, String> environment() {
@@ -41,29 +41,20 @@ public final class UserLocale {
         return restored;
     }
 
-    /**
-     * Explains which argument or folder name that the command needs has lost characters; empty if none has.
-     *
-     * @param folder the working directory
-     * @param encoding the charset that the JVM decoded them with
-     */
-    public static Optional<String> loss(String[] words, String folder, String encoding) {
-        if (encoding.equals("UTF-8")) {
-            return Optional.empty();
-        }
-        for (String word : words) {
-            if (isDamaged(word)) {
-                return Optional.of("the argument '" + word + "'" + because(encoding));
-            }
-        }
-        return starts(words) ? hint(folder, encoding) : Optional.empty();
+    /** Explains which argument or folder name that the command needs has lost characters; empty if none has. */
+    public static Optional<String> loss(String[] arguments) {
+        return UserLocale.loss(List.of(arguments))
+                .or(() -> startsProgram(arguments) ? damagedFolder() : Optional.empty());
     }
 
     /** A possible cause of any failure: the name of the working directory has lost characters. */
-    public static Optional<String> hint(String folder, String encoding) {
-        return !encoding.equals("UTF-8") && isDamaged(folder)
-                ? Optional.of("the name of the folder '" + folder + "'" + because(encoding))
-                : Optional.empty();
+    public static Optional<String> damagedFolder() {
+        try {
+            UserLocale.path("");
+            return Optional.empty();
+        } catch (IllegalArgumentException e) {
+            return Optional.of(e.getMessage());
+        }
     }
 
     /** Explains why a file name is invalid. */
@@ -79,21 +70,12 @@ public final class UserLocale {
         return System.getProperty("sun.jnu.encoding", "UTF-8");
     }
 
-    private static boolean isDamaged(String text) {
-        return text.indexOf(LOST) >= 0;
-    }
-
-    private static String because(String encoding) {
-        return " has lost letters, because the encoding of this locale is " + encoding
-                + ", expected UTF-8: set LC_ALL=C.UTF-8";
-    }
-
     /**
      * Whether the command starts a program, and does not just print help. Arguments after {@code --} are the program's.
      */
-    private static boolean starts(String[] words) {
+    private static boolean startsProgram(String[] words) {
         return words.length > 0
                 && words[0].equals(STARTING)
-                && Stream.of(words).takeWhile(word -> !word.equals("--")).noneMatch(TELLING::contains);
+                && Stream.of(words).takeWhile(word -> !word.equals("--")).noneMatch(HELP_OPTIONS::contains);
     }
 }
