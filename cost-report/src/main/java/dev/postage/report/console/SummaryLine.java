@@ -15,7 +15,11 @@ public final class SummaryLine {
 
     private record Pending(PrintStream stream, String text) {}
 
-    /** @param report ends with a blank line and the summary line */
+    /**
+     * Prints a report and holds back its last line.
+     *
+     * @param report ends with a blank line and the summary line
+     */
     public void printAllButLastLine(PrintStream stream, String report) {
         int start = report.lastIndexOf("\n\n") + 1;
         stream.print(report.substring(0, start));
