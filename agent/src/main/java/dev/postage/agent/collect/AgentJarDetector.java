@@ -4,13 +4,13 @@ import java.io.IOException;
 import java.util.jar.JarFile;
 import java.util.jar.Manifest;
 
-/** Tells this agent's jar from those of others by what the jar says: its user may have given it any name. */
+/** Recognises this agent's jar by its manifest, because users may rename the file. */
 final class AgentJarDetector {
     private static final String ENTRY = "dev.postage.agent.CostAgent";
 
     private AgentJarDetector() {}
 
-    /** Whether the file is a jar of this agent; one that cannot be read is none. */
+    /** Whether the file is a jar of this agent; false if it cannot be read. */
     static boolean is(String file) {
         try (JarFile jar = new JarFile(file)) {
             Manifest manifest = jar.getManifest();

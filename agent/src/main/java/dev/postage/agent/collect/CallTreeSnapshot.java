@@ -5,20 +5,20 @@ import dev.postage.agent.boot.PostageTree;
 import dev.postage.agent.boot.PostageTreeNode;
 import java.util.Arrays;
 
-/** A copy of one thread's counters by call path; it can be taken again into the same array. */
+/** A copy of one thread's call tree counters. Copying again reuses the array. */
 final class CallTreeSnapshot {
-    /** The paths themselves never change, only their counters do. */
+    /** Shared with the live tree: nodes never change, only their counters do. */
     PostageTreeNode[] nodes = {};
 
     int number;
 
-    /** The counters of one path after those of another. */
+    /** The counters of all nodes, one node after the other. */
     long[] counts = {};
 
-    /** Which of the first paths need not be written, by their numbers; see {@link IdlePaths}. */
+    /** By node number, whether the node can be left out; may be shorter than the tree. See {@link IdlePaths}. */
     boolean[] idle = {};
 
-    /** Copies the counters as they are now. Their thread may run, and add paths at any moment. */
+    /** Copies the counters. Their thread may be running and add nodes at any moment. */
     void copy(PostageTree tree) {
         number = tree.number;
         nodes = tree.nodes;
@@ -38,7 +38,7 @@ final class CallTreeSnapshot {
         }
     }
 
-    /** The sums over all paths, by class and slot as a thread has them whose counters are not kept by path. */
+    /** The totals of all paths, by class and slot, as a thread without a call tree has them. */
     long[][] pages() {
         long[][] pages = new long[0][];
         int place = 0;
@@ -49,7 +49,7 @@ final class CallTreeSnapshot {
         return pages;
     }
 
-    /** The same of counters as they are now, in one pass and without a copy: a start leaves up to a million paths. */
+    /** The same totals for a live tree, without copying it first: start-up can leave a million paths. */
     static long[][] pages(PostageTree tree) {
         int paths = tree.number;
         PostageTreeNode[] all = tree.nodes;
@@ -60,7 +60,7 @@ final class CallTreeSnapshot {
         return pages;
     }
 
-    /** Adds the counters of a path, which begin at a place; gives the same pages, or more of them. */
+    /** Adds one node's counters, which start at {@code from[place]}, and returns the pages, enlarged if necessary. */
     private static long[][] added(long[][] before, PostageTreeNode path, long[] from, int place) {
         int slots = path.counts.length - 1;
         if (slots == 0) {

@@ -9,21 +9,23 @@ import java.util.StringTokenizer;
 import java.util.TreeSet;
 
 /**
- * How this VM runs bytecode, as the VM itself says at its end: flags on the command line may be overruled by later ones,
- * by a file or by the VM.
+ * Adds to the fingerprint which JIT compiler was in use and which intrinsics were disabled. It asks the JVM at exit,
+ * because a flag on the command line may have been overridden by a later flag, by a file or by the JVM itself.
  *
  * @param vmInfo the property {@code java.vm.info} before the program could change it
  */
 record CompilerSettings(String vmInfo) {
-    private static final String[] STEERING = {
+    private static final String[] INTRINSIC_CONTROLS = {
         "ControlIntrinsic", "CompileCommand", "CompileCommandFile", "CompilerDirectivesFile"
     };
 
-    /** Adds {@code jvm.compiler}: {@code none}, {@code C1} or {@code any}; and the intrinsics that are surely off. */
+    /** Adds {@code jvm.compiler} ({@code none}, {@code C1} or {@code any}) and {@code jvm.intrinsics.off}. */
     void describe(SortedMap<String, String> entries) {
         HotSpotDiagnosticMXBean vm = ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class);
         entries.put("jvm.compiler", vm == null ? "any" : compiler(vm));
-        entries.put("jvm.intrinsics.off", vm == null || steered(vm) ? "" : sorted(value(vm, "DisableIntrinsic")));
+        entries.put(
+                "jvm.intrinsics.off",
+                vm == null || mayEnableIntrinsics(vm) ? "" : sorted(value(vm, "DisableIntrinsic")));
     }
 
     private String compiler(HotSpotDiagnosticMXBean vm) {
@@ -43,8 +45,8 @@ record CompilerSettings(String vmInfo) {
                 || vm.getVMOption("UseCompiler").getOrigin() == VMOption.Origin.VM_CREATION;
     }
 
-    private static boolean steered(HotSpotDiagnosticMXBean vm) {
-        for (String option : STEERING) {
+    private static boolean mayEnableIntrinsics(HotSpotDiagnosticMXBean vm) {
+        for (String option : INTRINSIC_CONTROLS) {
             String value = value(vm, option).toLowerCase(Locale.ROOT);
             // a command to the compiler may be about anything else; what a file says is not looked at
             if (option.equals("CompileCommand") ? value.contains("intrinsic") : !value.isEmpty()) {
@@ -54,7 +56,9 @@ record CompilerSettings(String vmInfo) {
         return false;
     }
 
-    /** A locked option cannot have been set; the VM speaks of it as of one that does not exist. */
+    /**
+     * The option's value; empty for a locked option, which the JVM reports as unknown and which cannot have been set.
+     */
     private static String value(HotSpotDiagnosticMXBean vm, String option) {
         try {
             return vm.getVMOption(option).getValue();
@@ -75,7 +79,10 @@ record CompilerSettings(String vmInfo) {
         return String.join(",", sorted);
     }
 
-    /** Of names with a comma behind each. Postage's own are in order, and woven classes take long to sort hundreds. */
+    /**
+     * Checks names that each end in a comma. Postage passes hundreds in order, and sorting is slow in instrumented
+     * code.
+     */
     private static boolean isSorted(char[] names) {
         int before = -1;
         int start = 0;

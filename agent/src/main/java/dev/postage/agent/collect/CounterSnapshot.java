@@ -12,7 +12,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** A copy of all threads' counters, taken at one mark; it can be taken again into the same arrays. */
+/** A copy of all threads' counters at one mark. Taking it again reuses its arrays. */
 final class CounterSnapshot {
     Mark mark;
     Handovers handovers = Handovers.NONE;
@@ -28,24 +28,24 @@ final class CounterSnapshot {
         // without those that have ended since: there may be many in the course of time
         Map<PostageThread, ThreadSnapshot> living = new HashMap<>();
         for (PostageThread state : PostageThreads.all()) {
-            ThreadSnapshot image = live.get(state);
-            if (image == null) {
-                image = new ThreadSnapshot(name(state));
+            ThreadSnapshot snapshot = live.get(state);
+            if (snapshot == null) {
+                snapshot = new ThreadSnapshot(name(state));
             }
-            living.put(state, image);
-            image.copy(state, allocated(state, allocated), byPath);
-            taken.add(image);
+            living.put(state, snapshot);
+            snapshot.copy(state, allocated(state, allocated), byPath);
+            taken.add(snapshot);
         }
         live = living;
         for (ThreadSnapshot ended : retired) {
-            ThreadSnapshot image = new ThreadSnapshot(ended.name);
-            image.copy(ended, byPath);
-            taken.add(image);
+            ThreadSnapshot snapshot = new ThreadSnapshot(ended.name);
+            snapshot.copy(ended, byPath);
+            taken.add(snapshot);
         }
         threads = taken;
     }
 
-    /** The name at the first mark: what a thread did before and after it was renamed stays together. */
+    /** The thread's name when it was first seen, so that renaming a thread does not split its counts. */
     static String name(PostageThread state) {
         if (state.name == null) {
             state.name = state.thread.getName();
@@ -53,12 +53,12 @@ final class CounterSnapshot {
         return state.name;
     }
 
-    /** Threads and sums of ended threads. */
+    /** The live threads, followed by the totals of ended threads. */
     List<ThreadSnapshot> threads() {
         return threads;
     }
 
-    /** What the VM says the thread has allocated since counting began, without the agent's part. */
+    /** The bytes that the JVM says the thread has allocated since counting began, less the agent's own. */
     static long allocated(PostageThread state, AllocatedBytes allocated) {
         if (PostageInside.on) {
             return ThreadCounts.VM_BYTES_UNKNOWN;

@@ -10,8 +10,8 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Adds up pages of counters while the program runs. What each slot stands for is looked up once a class. Safe for use by
- * several threads.
+ * Adds up a thread's counter pages to one total per metric, while the program is running. The layout of each class's
+ * slots is cached. Thread-safe.
  */
 final class CounterTotals {
     /** Totals start with instructions, objects and bytes; the extra metrics follow. */
@@ -30,7 +30,7 @@ final class CounterTotals {
         this.coverage = coverage;
     }
 
-    /** The slots of a class: of instructions, of blocks, and the size of each of the latter's or where their bytes are. */
+    /** The slots of one class by what they count, and the object size for each allocation site. */
     private static final class ClassSlots {
         private final int[] instructions;
         private final AllocationSite[] allocations;
@@ -55,7 +55,7 @@ final class CounterTotals {
         return STANDARD + registry.metrics().size();
     }
 
-    /** Sums over all pages, by class number; missing ones are null. */
+    /** The totals of the pages, which are indexed by class number and may be null. */
     synchronized long[] of(long[][] pages) {
         long[] sums = new long[width()];
         for (int number = 0; number < pages.length; number++) {

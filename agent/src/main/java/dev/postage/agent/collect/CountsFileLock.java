@@ -11,49 +11,48 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * Whose a counts file is: the JVM's that began first. A program may start others with the flags it was started with, or
- * through {@code JAVA_TOOL_OPTIONS}, and they would write over the numbers of the one that was meant. As long as the owner
- * runs, a note beside the file says which process it is; one that a killed JVM left behind counts for nothing.
+ * Reserves the counts file for the first JVM that uses it. A program may pass its agent options on to child JVMs, which
+ * would otherwise overwrite its counts. The lock is a file beside the counts file that holds the owner's process ID and
+ * start time; a lock left by a killed JVM is ignored.
  */
 public final class CountsFileLock {
-    private static final String NOTE = ".owner";
+    private static final String LOCK_SUFFIX = ".owner";
     private static final long NOBODY = 0;
-    /** Systems tell the start of a process to the second, and the VM tells its own a little later. */
+    /** The operating system reports a process's start to the second, and the JVM records its own a little later. */
     private static final long START_TOLERANCE_MS = 2_000;
 
     private CountsFileLock() {}
 
     /**
-     * Takes the counts file for this JVM, unless another one has it.
+     * Locks the counts file for this JVM, unless another JVM owns it.
      *
-     * @return the other one, in words; empty when the file is this JVM's
+     * @return a description of the other JVM; empty if this JVM got the lock
      */
     public static Optional<String> refused(Path out) {
         RuntimeMXBean vm = ManagementFactory.getRuntimeMXBean();
-        File note = note(out);
-        long owner = owner(note);
+        File lockFile = lockFile(out);
+        long owner = owner(lockFile);
         if (owner != NOBODY && owner != vm.getPid()) {
             return Optional.of("process " + owner);
         }
         makeFolder(out);
-        // before the note is written: afterwards a busy machine may let time pass that would make this JVM older than
-        // it
+        // measured before the lock is written: on a busy machine a later reading could be too high
         long age = ProcessAge.ms(System.currentTimeMillis() - vm.getStartTime());
-        try (FileOutputStream file = new FileOutputStream(note)) {
+        try (FileOutputStream file = new FileOutputStream(lockFile)) {
             file.write((vm.getPid() + " " + vm.getStartTime()).getBytes(StandardCharsets.US_ASCII));
         } catch (IOException e) {
-            // nor will there be a counts file, and the end of the JVM says why
+            // the counts file cannot be written either, which is reported at exit
             return Optional.empty();
         }
         // by the clock of the file system, which may not be this machine's
-        if (out.toFile().lastModified() > note.lastModified() - age) {
+        if (out.toFile().lastModified() > lockFile.lastModified() - age) {
             release(out);
             return Optional.of("a process that has ended since this one was started");
         }
         return Optional.empty();
     }
 
-    /** Makes the folders that are missing; where that fails there will be no counts file, and the end of the JVM says why. */
+    /** Creates missing parent directories. A failure is reported at exit, when the file cannot be written. */
     static void makeFolder(Path out) {
         File folder = out.toAbsolutePath().toFile().getParentFile();
         if (folder != null) {
@@ -61,23 +60,23 @@ public final class CountsFileLock {
         }
     }
 
-    /** Gives the file back, once it is written. */
+    /** Releases the lock after the counts file has been written. */
     static void release(Path out) {
-        // a note that stays is no more than that of a killed JVM
-        note(out).delete();
+        // a lock that cannot be deleted is ignored like that of a killed JVM
+        lockFile(out).delete();
     }
 
-    private static File note(Path out) {
-        return new File(out + NOTE);
+    private static File lockFile(Path out) {
+        return new File(out + LOCK_SUFFIX);
     }
 
-    /** The process that the note names, if it is still the same. */
-    private static long owner(File note) {
-        if (!note.exists()) {
+    /** The process ID in the lock file if that process is still running, otherwise {@code NOBODY}. */
+    private static long owner(File lockFile) {
+        if (!lockFile.exists()) {
             return NOBODY;
         }
         try {
-            String text = SmallFileReader.text(note.getPath());
+            String text = SmallFileReader.text(lockFile.getPath());
             int space = text.indexOf(' ');
             long process = Long.parseLong(text.substring(0, Math.max(0, space)));
             return runs(process, Long.parseLong(text.substring(space + 1))) ? process : NOBODY;

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Keeps the account of what is counted and what is not. Safe for use by several threads. */
+/** Records which classes were instrumented, which were excluded and which failed. Thread-safe. */
 public final class CoverageLog {
     private final Map<String, Integer> counted = new HashMap<>();
     private final Map<String, String> excluded = new HashMap<>();
@@ -16,7 +16,7 @@ public final class CoverageLog {
     private long hiddenBefore;
     private long hiddenSeen;
 
-    /** The class is woven. */
+    /** Records an instrumented class. */
     public synchronized void counted(String name, int methods, boolean hidden, List<String> tooLarge) {
         counted.put(name, methods);
         hiddenCounted += hidden ? 1 : 0;
@@ -32,22 +32,25 @@ public final class CoverageLog {
         excluded.put(name, reason);
     }
 
-    /** The class could not be woven. */
+    /** Records a class that could not be instrumented. */
     public synchronized void failed(String name, String reason) {
         failed.put(name, reason);
     }
 
-    /** A hidden class was there before the agent. */
+    /** Records a hidden class that was defined before the agent started. */
     public synchronized void hiddenBefore() {
         hiddenBefore++;
     }
 
-    /** A hidden class is on its way into the VM, whatever becomes of it. */
+    /** Records a hidden class that is being defined, whether or not it can be instrumented. */
     public synchronized void hiddenSeen() {
         hiddenSeen++;
     }
 
-    /** So many hidden classes are loaded at the end; more than were seen mean that the VM defined some past the agent. */
+    /**
+     * Takes the number of hidden classes at exit. If it exceeds those recorded, some were defined behind the agent's
+     * back.
+     */
     synchronized void hiddenLoaded(long classes) {
         long missed = classes - hiddenBefore - hiddenSeen;
         if (missed > 0) {
@@ -55,7 +58,7 @@ public final class CoverageLog {
         }
     }
 
-    /** Whether the class is accounted for in one way or the other. */
+    /** Whether the class has been recorded as counted, excluded or failed. */
     public synchronized boolean knows(String name) {
         return counted.containsKey(name) || excluded.containsKey(name) || failed.containsKey(name);
     }

@@ -8,17 +8,17 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The sums of threads that have ended; threads of one name are one from then on. Safe for use by several threads. */
+/** The totals of threads that have ended, merged by thread name. Thread-safe. */
 final class EndedThreads {
     private static final int MOST_NAMES = 10_000;
     private static final String OTHERS = "(other ended threads)";
 
-    /** By name; for who has {@link PostageEndedThreads#SUM}. */
+    /** By thread name; guarded by {@link PostageEndedThreads#SUM}. */
     private final Map<String, ThreadSnapshot> sums = new LinkedHashMap<>();
 
     /**
-     * Adds the counters of a thread, unless somebody else is adding up and will find it. Called by carriers too, so that
-     * it waits for nobody.
+     * Adds an ended thread's counters, or queues them for the thread that is merging at the moment. Never blocks,
+     * because carriers of virtual threads call it too.
      */
     void add(PostageThread state, AllocatedBytes allocated) {
         // for a virtual thread, which its carrier ends, the VM keeps no number
@@ -28,25 +28,25 @@ final class EndedThreads {
         addWaiting();
     }
 
-    /** Until {@link #release} the sums stand still: threads that end wait, so that none is in a sum and elsewhere too. */
+    /** Freezes the totals until {@link #release}, so that a snapshot never sees a thread both live and merged. */
     void hold() {
         while (!PostageEndedThreads.SUM.tryAcquire()) {
             Thread.onSpinWait();
         }
     }
 
-    /** The sums, for who {@linkplain #hold holds} them. */
+    /** The totals; the caller must {@linkplain #hold hold} them. */
     List<ThreadSnapshot> sums() {
         return new ArrayList<>(sums.values());
     }
 
-    /** Ends what {@link #hold} began. */
+    /** Unfreezes the totals and merges the threads that have ended in the meantime. */
     void release() {
         PostageEndedThreads.SUM.release();
         addWaiting();
     }
 
-    /** Asks again after giving the lock back: a thread may have come that found it taken. */
+    /** Checks the queue again after releasing the lock, because a thread may have ended while it was held. */
     private void addWaiting() {
         boolean waiting = true;
         while (waiting && PostageEndedThreads.first() != null) {

@@ -37,7 +37,7 @@ public final class ExitWriter implements Runnable {
     private final CoverageLog coverage;
     private final SnapshotRecorder marks;
     private final InvocationCosts points;
-    /** Those the JVM was started with. */
+    /** The system properties as they were at start-up. */
     private final Properties properties = (Properties) System.getProperties().clone();
 
     private final HeapReserve reserve = new HeapReserve();
@@ -75,16 +75,16 @@ public final class ExitWriter implements Runnable {
             // where it stays, a reader knows that the counts of this JVM are missing
             CountsFileLock.release(out);
         } catch (IOException e) {
-            say(e.getMessage());
+            report(e.getMessage());
         } catch (SecurityException e) {
-            say("the program's security manager denies it: " + e.getMessage());
+            report("the program's security manager denies it: " + e.getMessage());
         } catch (RuntimeException | Error e) {
             // the VM would end without a word
             reserve.release();
-            if (ofFullHeap(e)) {
-                sayFull();
+            if (isOutOfMemory(e)) {
+                reportFullHeap();
             } else {
-                say("this is a mistake in the agent: " + e + "; report it with the program that did it");
+                report("this is a mistake in the agent: " + e + "; report it with the program that did it");
             }
         }
     }
@@ -104,8 +104,10 @@ public final class ExitWriter implements Runnable {
         }
     }
 
-    /** A class that could not be initialised for lack of memory says so in its own way, and in another when asked again. */
-    private static boolean ofFullHeap(Throwable thrown) {
+    /**
+     * Searches the text as well as the causes: a class that ran out of memory while initialising reports it only there.
+     */
+    private static boolean isOutOfMemory(Throwable thrown) {
         for (Throwable cause = thrown; cause != null; cause = cause.getCause()) {
             if (cause.toString().contains("OutOfMemoryError")) {
                 return true;
@@ -114,8 +116,8 @@ public final class ExitWriter implements Runnable {
         return false;
     }
 
-    /** Makes no object and needs no class that is not there. */
-    private void sayFull() {
+    /** Allocates nothing and loads no class. */
+    private void reportFullHeap() {
         try {
             errors.write(full);
         } catch (IOException e) {
@@ -124,7 +126,7 @@ public final class ExitWriter implements Runnable {
         }
     }
 
-    private void say(String reason) {
+    private void report(String reason) {
         System.err.println(notWritten() + reason);
     }
 
@@ -133,31 +135,31 @@ public final class ExitWriter implements Runnable {
     }
 
     private RawCounts counts() {
-        List<CounterSnapshot> images = marks.finish();
-        missed();
-        overflowed();
-        NameResolver naming = new NameResolver(registry, new TypeSizes(vm, coverage));
+        List<CounterSnapshot> copies = marks.finish();
+        recordMissedClasses();
+        recordStackOverflows();
+        NameResolver resolver = new NameResolver(registry, new TypeSizes(vm, coverage));
         PathCountsBuilder paths =
-                new PathCountsBuilder(naming, threads, registry.metrics().size());
+                new PathCountsBuilder(resolver, threads, registry.metrics().size());
         List<Snapshot> snapshots = new ArrayList<>();
-        for (CounterSnapshot image : images) {
-            snapshots.add(naming.snapshot(image, threads));
+        for (CounterSnapshot copy : copies) {
+            snapshots.add(resolver.snapshot(copy, threads));
         }
         if (marks.pathsOfDeliveries) {
-            paths.addDeliveries(images, snapshots);
+            paths.addDeliveries(copies, snapshots);
         } else {
-            paths.addAll(images);
+            paths.addAll(copies);
         }
         List<PathCounts> byPath = paths.counts();
         return new RawCounts(
                 fingerprint.read(),
                 PostageDeliveries.deliveries,
                 coverage.coverage(),
-                naming.methods,
-                naming.types,
+                resolver.methods,
+                resolver.types,
                 snapshots,
                 byPath,
-                deliverers(images.get(images.size() - 1)),
+                deliverers(copies.get(copies.size() - 1)),
                 points.counts(),
                 metrics());
     }
@@ -189,7 +191,7 @@ public final class ExitWriter implements Runnable {
         return List.copyOf(names);
     }
 
-    private void overflowed() {
+    private void recordStackOverflows() {
         long times = StackOverflows.thrown(vm);
         if (times > 0) {
             coverage.failed(
@@ -200,22 +202,22 @@ public final class ExitWriter implements Runnable {
         }
     }
 
-    /** Classes the transformer never saw: loaded while it was at work itself, or hidden and defined past the agent. */
-    private void missed() {
+    /** Records the classes that the transformer never saw: those loaded while it was running, and some hidden ones. */
+    private void recordMissedClasses() {
         long hidden = 0;
         for (Class<?> type : vm.getAllLoadedClasses()) {
             if (type.isHidden()) {
                 hidden++;
-            } else if (vm.isModifiableClass(type) && !ours(type) && !coverage.knows(type.getName())) {
+            } else if (vm.isModifiableClass(type) && !isAgentClass(type) && !coverage.knows(type.getName())) {
                 coverage.failed(
                         type.getName(),
-                        "not shown to the agent, as when it was loaded while the agent was weaving or is damaged");
+                        "not shown to the agent: it is damaged, or was loaded while another class was being instrumented");
             }
         }
         coverage.hiddenLoaded(hidden);
     }
 
-    private static boolean ours(Class<?> type) {
+    private static boolean isAgentClass(Class<?> type) {
         return type.getProtectionDomain() == ExitWriter.class.getProtectionDomain()
                 || type.getName().startsWith("java.lang.Postage");
     }

@@ -4,7 +4,10 @@ import dev.postage.agent.boot.PostageLayout;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 
-/** Tells the size of instances by their fields, where the VM makes none to be asked about because the class has failed. */
+/**
+ * Computes an instance's size from its field offsets. Needed for a class whose initialiser failed, because the JVM
+ * cannot create an instance to measure.
+ */
 final class FieldSizes {
     private static final int REFERENCES = 1;
     private static final int INTS = 10;

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** What the numbers of this JVM depend on. */
+/** Collects the settings that this JVM's counts depend on: the JDK, its flags, the object layout and other agents. */
 public final class Fingerprint {
     private static final String[] PROPERTIES = {"java.vendor", "java.vm.name", "java.runtime.version", "os.arch"};
 
@@ -57,7 +57,7 @@ public final class Fingerprint {
         return entries;
     }
 
-    /** The VM has read the jar's manifest for the loader of this class, and for no class behind that. */
+    /** The agent's version. Only the package of the agent's class loader was defined with the jar's manifest. */
     private static String version() {
         Package loader = Fingerprint.class.getClassLoader().getClass().getPackage();
         String version = loader.getImplementationVersion();

@@ -5,11 +5,11 @@ import dev.postage.agent.boot.PostageTreeNode;
 import java.util.HashMap;
 import java.util.Map;
 
-/** Finds the call paths on which nothing was counted between two marks, neither by their last method nor by what it calls. */
+/** Finds the call paths that counted nothing between two marks, either in their last method or below it. */
 final class IdlePaths {
     private IdlePaths() {}
 
-    /** Notes them in both images. A thread that has ended in between has its counts on other paths then, and none is idle. */
+    /** Marks the idle paths in both snapshots. A thread that ended in between has none, because its tree was merged. */
     static void find(CounterSnapshot earlier, CounterSnapshot later) {
         Map<PostageTreeNode, CallTreeSnapshot> byRoot = new HashMap<>();
         for (ThreadSnapshot thread : earlier.threads()) {
@@ -26,7 +26,7 @@ final class IdlePaths {
         }
     }
 
-    /** Paths are only added, each behind its caller: those that both have stand in the same places. */
+    /** Nodes are only appended, each after its caller, so a node has the same index in both snapshots. */
     private static boolean[] idle(CallTreeSnapshot before, CallTreeSnapshot after) {
         boolean[] idle = new boolean[after.number];
         int place = 0;

@@ -20,9 +20,9 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * What each delivery point costs. A thread that enters one gets empty counters, and has those from before back with the new
- * ones added when it leaves, so that a delivery point within another counts for both. Recursion is part of the first call.
- * Safe for use by several threads.
+ * Measures the cost of each invocation of a test or delivery point. A thread that enters one gets empty counters; when
+ * it leaves, they are read and added to its previous ones. A nested invocation therefore counts for both points, and
+ * recursion is part of the outermost invocation. Thread-safe.
  */
 public final class InvocationCosts {
     private final SiteRegistry registry;
@@ -32,7 +32,7 @@ public final class InvocationCosts {
     /** Source names that differ from JVM names, by place in the declaring class. */
     private final Map<Place, String> sourceNames = new HashMap<>();
 
-    /** The same by name, since a class may be there several times; in the order in which they are written. */
+    /** By name, in the order in which they are written. Several class loaders may define the same class. */
     private final Map<String, InvocationStatistics> points = new TreeMap<>();
 
     /** Runs of suspend functions that have their result while one of their slices is still running. */
@@ -44,10 +44,10 @@ public final class InvocationCosts {
     }
 
     /**
-     * Where a delivery point is.
+     * Identifies a test or delivery point.
      *
      * @param method its first slot in the page of its class
-     * @param className of the object whose method it is; empty where the declaring class is meant
+     * @param className the class of the receiver; empty for the declaring class
      */
     private record Place(int classNumber, int method, String className) {}
 
@@ -196,7 +196,7 @@ public final class InvocationCosts {
         throw new IllegalStateException("no method at slot " + place.method() + " of " + sites.className());
     }
 
-    /** Those that were left at least once, in the order of their names. */
+    /** The points that have completed at least once, sorted by name. */
     synchronized List<PointCounts> counts() {
         for (SuspendedInvocation run : finishing) {
             run.report();

@@ -4,7 +4,10 @@ import dev.postage.agent.counts.MethodName;
 import dev.postage.agent.counts.MetricCount;
 import dev.postage.agent.counts.PointCounts;
 
-/** What the runs of one delivery point have cost so far. Safe for use by several threads. */
+/**
+ * The costs of one test or delivery point: its first invocation, and the total, minimum and maximum of the later ones.
+ * Thread-safe.
+ */
 final class InvocationStatistics {
     private final String className;
     private final String sourceName;

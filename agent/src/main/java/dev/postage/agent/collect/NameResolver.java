@@ -15,10 +15,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 
-/** Turns pages of counters into counts by method and type. */
+/**
+ * Converts counter pages, which are indexed by class number and slot, into counts by method and type. It builds the
+ * counts file's tables of method and type names along the way.
+ */
 final class NameResolver {
     private final List<SiteRegistry.Entry> entries;
-    /** By the numbers of classes; several marks and threads ask for each. */
+    /** By class number; cached because every snapshot and thread needs them. */
     private final ResolvedClass[] known;
 
     private final TypeSizes sizes;
@@ -35,15 +38,15 @@ final class NameResolver {
         this.sizes = sizes;
     }
 
-    /** Names an image; only threads that match one of the patterns, or all when there are none. */
-    Snapshot snapshot(CounterSnapshot image, List<Pattern> patterns) {
+    /** Resolves the threads whose names match one of the patterns, or all threads if there are no patterns. */
+    Snapshot snapshot(CounterSnapshot copy, List<Pattern> patterns) {
         List<ThreadCounts> threads = new ArrayList<>();
-        for (ThreadSnapshot thread : image.threads()) {
+        for (ThreadSnapshot thread : copy.threads()) {
             if (matches(thread.name, patterns)) {
                 threads.add(counts(thread));
             }
         }
-        return new Snapshot(image.mark, threads, image.handovers);
+        return new Snapshot(copy.mark, threads, copy.handovers);
     }
 
     static boolean matches(String name, List<Pattern> patterns) {
@@ -117,7 +120,7 @@ final class NameResolver {
         return MetricCount.nonZero(values, 0);
     }
 
-    /** Takes what a method has allocated on one path, a type at a time; one may come twice. */
+    /** Receives what a method allocated on one path. The same type may be reported more than once. */
     interface Allocations {
         /**
          * Takes what was allocated of one type.
@@ -136,8 +139,9 @@ final class NameResolver {
     /**
      * Reads what the last method of a path has allocated on it.
      *
-     * @param counts where its slots are, from {@code place} on
-     * @param made takes it, but for what has paths of its own because only the run knows its type
+     * @param counts holds the path's slots from index {@code place} on
+     * @param made receives the allocations, except those whose type is known only at run time, which have nodes of
+     *     their own
      */
     void allocations(PostageTreeNode path, long[] counts, int place, Allocations made) {
         ResolvedClass named = named(path.classNumber);
@@ -155,12 +159,12 @@ final class NameResolver {
         }
     }
 
-    /** Whether a path is that of a type whose objects the method before it has made. */
+    /** Whether a node stands for a type that its parent allocated, rather than for a method. */
     boolean isType(PostageTreeNode path) {
         return named(path.classNumber).slots.length == 0;
     }
 
-    /** Index of the name under which a path's type stands among methods. */
+    /** The index of that type in the table of method names. */
     int allocated(PostageTreeNode path) {
         return allocated(named(path.classNumber), 0);
     }
@@ -193,7 +197,7 @@ final class NameResolver {
         return known[number];
     }
 
-    /** Classes of one name are one class in the file. */
+    /** Classes with the same name share their entries in the file. */
     private int method(ResolvedClass named, int number) {
         if (named.methods[number] < 0) {
             MethodSite method = named.sites.methods().get(number);

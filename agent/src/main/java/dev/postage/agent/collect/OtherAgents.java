@@ -13,8 +13,8 @@ import java.util.Set;
 import java.util.SortedMap;
 
 /**
- * The other agents of this JVM: those of the command line, and those written in Java that joined later. A native one that
- * joins later leaves nothing behind that could be seen.
+ * Lists the JVM's other agents for the fingerprint: those on the command line, and Java agents that attached later. A
+ * native agent that attaches later cannot be detected.
  */
 public final class OtherAgents {
     private static final String JAVA = "-javaagent:";
@@ -26,7 +26,9 @@ public final class OtherAgents {
 
     private OtherAgents() {}
 
-    /** Adds {@code other.agents}, each with its place, and their arguments where there are any. */
+    /**
+     * Adds {@code other.agents}, each with its position relative to this agent, and their arguments if there are any.
+     */
     static void describe(List<String> commandLine, Instrumentation vm, SortedMap<String, String> entries) {
         OtherAgents others = new OtherAgents();
         String place = "before";
@@ -44,7 +46,7 @@ public final class OtherAgents {
         }
     }
 
-    /** Whether the words a JVM was started with load another agent written in Java: one of them loads this one. */
+    /** Whether the command line has a Java agent besides this one. */
     public static boolean javaAgentIn(String[] commandLine) {
         int agents = 0;
         for (String argument : commandLine) {
@@ -55,7 +57,7 @@ public final class OtherAgents {
         return agents > 1;
     }
 
-    /** The same of agents in any language. */
+    /** Whether the command line has any agent besides this one, Java or native. */
     public static boolean anyIn(String[] commandLine) {
         int agents = 0;
         for (String argument : commandLine) {
@@ -72,13 +74,13 @@ public final class OtherAgents {
         return argument.startsWith(JAVA) && AgentJarDetector.is(path(argument));
     }
 
-    /** The VM starts native agents before all others, wherever they stand. */
+    /** Native agents have no position, because the JVM always starts them first. */
     private void add(String argument, String place) {
         agents.add(new File(path(argument)).getName() + (argument.startsWith(JAVA) ? " (" + place + ")" : " (native)"));
         arguments.add(argument);
     }
 
-    /** What stands between the kind of the agent and its options. */
+    /** The part of the argument between the colon and the agent's options. */
     private static String path(String argument) {
         int start = argument.indexOf(':') + 1;
         int equals = argument.indexOf('=', start);

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 
-/** Turns counters by call path into counts, one tree for all threads of a name and all marks. */
+/** Merges the call trees of all snapshots into one tree per thread name, as the counts file stores them. */
 final class PathCountsBuilder {
     static final int FIRST = 0;
     static final int LAST = 1;
@@ -22,46 +22,46 @@ final class PathCountsBuilder {
 
     private static final int MARKS = PathCounts.MARKS;
 
-    private final NameResolver naming;
+    private final NameResolver names;
     private final List<Pattern> patterns;
     private final int metrics;
 
-    /** In the place of a class, paths have the index of their method here. */
+    /** By thread name. The nodes hold a method's index in the counts file in place of a class number. */
     private final Map<String, PostageTree> trees = new LinkedHashMap<>();
 
     private final Map<PostageTree, PathMetrics> extra = new HashMap<>();
 
     /** @param metrics how many extra metrics there are */
-    PathCountsBuilder(NameResolver naming, List<Pattern> patterns, int metrics) {
+    PathCountsBuilder(NameResolver names, List<Pattern> patterns, int metrics) {
         this.metrics = metrics;
-        this.naming = naming;
+        this.names = names;
         this.patterns = patterns;
     }
 
-    /** Adds the counters of the images that were kept by path. */
-    void addAll(List<CounterSnapshot> images) {
-        for (CounterSnapshot image : images) {
-            add(image);
+    /** Adds the call trees of all snapshots that have them. */
+    void addAll(List<CounterSnapshot> copies) {
+        for (CounterSnapshot copy : copies) {
+            add(copy);
         }
     }
 
     /**
-     * The same, but what ran before the first delivery and after the last is one sum for each thread: a start has far more
-     * paths than a message. Without a delivery that has ended, all are added.
+     * Adds only the paths that ran between the first delivery and the last, because start-up has far more paths than a
+     * message. Everything else goes into one node per thread, the rest. If no delivery has ended, all paths are added.
      *
-     * @param images in their order, up to that of the exit
-     * @param snapshots the same by method
+     * @param copies in chronological order, ending with the exit
+     * @param snapshots the same snapshots, resolved by method
      */
-    void addDeliveries(List<CounterSnapshot> images, List<Snapshot> snapshots) {
-        int exit = images.size() - 1;
-        if (images.get(0).mark.kind() != Mark.Kind.FIRST_BEGIN
-                || images.get(exit - 1).mark.kind() != Mark.Kind.LAST_END) {
-            addAll(images);
+    void addDeliveries(List<CounterSnapshot> copies, List<Snapshot> snapshots) {
+        int exit = copies.size() - 1;
+        if (copies.get(0).mark.kind() != Mark.Kind.FIRST_BEGIN
+                || copies.get(exit - 1).mark.kind() != Mark.Kind.LAST_END) {
+            addAll(copies);
             return;
         }
-        IdlePaths.find(images.get(0), images.get(exit - 1));
-        add(images.get(0));
-        add(images.get(exit - 1));
+        IdlePaths.find(copies.get(0), copies.get(exit - 1));
+        add(copies.get(0));
+        add(copies.get(exit - 1));
         for (ThreadCounts thread : snapshots.get(0).threads()) {
             addToRest(thread, FIRST);
             // not taken from the last mark, so that a reader still sees whether the paths add up to the deliveries
@@ -89,7 +89,7 @@ final class PathCountsBuilder {
         }
     }
 
-    /** The paths stay as the last delivery left them, and the rest has what they do not. */
+    /** Freezes the paths at the end of the last delivery, and leaves in the rest only what they do not hold. */
     private static void subtractFromRest(PostageTree tree) {
         long[] rest = rest(tree).counts;
         for (int i = 1; i < tree.number; i++) {
@@ -116,10 +116,10 @@ final class PathCountsBuilder {
         return PostageTree.numberOf(path) - 1;
     }
 
-    private void add(CounterSnapshot image) {
-        for (ThreadSnapshot thread : image.threads()) {
+    private void add(CounterSnapshot copy) {
+        for (ThreadSnapshot thread : copy.threads()) {
             if (thread.paths.number > 0 && NameResolver.matches(thread.name, patterns)) {
-                add(thread.paths, tree(thread.name), place(image.mark.kind()));
+                add(thread.paths, tree(thread.name), place(copy.mark.kind()));
             }
         }
     }
@@ -138,33 +138,30 @@ final class PathCountsBuilder {
         return mark == Mark.Kind.FIRST_BEGIN ? FIRST : mark == Mark.Kind.LAST_END ? LAST : EXIT;
     }
 
-    private void add(CallTreeSnapshot image, PostageTree tree, int mark) {
-        PostageTreeNode[] places = new PostageTreeNode[image.number];
+    private void add(CallTreeSnapshot copy, PostageTree tree, int mark) {
+        PostageTreeNode[] places = new PostageTreeNode[copy.number];
         places[0] = tree.nodes[0];
         PathMetrics pathMetrics = extra.get(tree);
         int place = 0;
         for (int i = 1; i < places.length; i++) {
-            PostageTreeNode path = image.nodes[i];
-            if (i < image.idle.length && image.idle[i]) {
+            PostageTreeNode path = copy.nodes[i];
+            if (i < copy.idle.length && copy.idle[i]) {
                 place += path.counts.length - 1;
                 continue;
             }
             PostageTreeNode caller = places[PostageTree.numberOf(path.caller)];
             if (path.classNumber == PostageTree.LIMIT_REACHED) {
                 places[i] = tree.path(caller, PathCounts.LIMIT_REACHED, 0, PathCounts.NUMBERS);
-            } else if (naming.isType(path)) {
+            } else if (names.isType(path)) {
                 places[i] = caller;
-                add(tree, caller, naming.allocated(path), image.counts[place], image.counts[place + 1], mark);
+                add(tree, caller, names.allocated(path), copy.counts[place], copy.counts[place + 1], mark);
             } else {
-                PostageTreeNode named = tree.path(caller, naming.method(path), 0, PathCounts.NUMBERS);
-                named.counts[1 + mark] += image.counts[place];
-                naming.allocations(
-                        path,
-                        image.counts,
-                        place,
-                        (type, blocks, bytes) -> add(tree, named, type, blocks, bytes, mark));
+                PostageTreeNode named = tree.path(caller, names.method(path), 0, PathCounts.NUMBERS);
+                named.counts[1 + mark] += copy.counts[place];
+                names.allocations(
+                        path, copy.counts, place, (type, blocks, bytes) -> add(tree, named, type, blocks, bytes, mark));
                 if (metrics > 0) {
-                    pathMetrics.add(index(named), mark, naming.metrics(path, image.counts, place));
+                    pathMetrics.add(index(named), mark, names.metrics(path, copy.counts, place));
                 }
                 places[i] = named;
             }
@@ -172,7 +169,7 @@ final class PathCountsBuilder {
         }
     }
 
-    /** What a method allocates stands behind it like what it calls. */
+    /** Allocations become child nodes of the method, one per type. */
     private static void add(PostageTree tree, PostageTreeNode maker, int type, long blocks, long bytes, int mark) {
         if (blocks != 0) {
             long[] sums = tree.path(maker, type, 0, PathCounts.NUMBERS).counts;
@@ -181,7 +178,7 @@ final class PathCountsBuilder {
         }
     }
 
-    /** Everything added, in the order of names first met. */
+    /** The merged trees, in the order in which their thread names first appeared. */
     List<PathCounts> counts() {
         List<PathCounts> counts = new ArrayList<>();
         for (Map.Entry<String, PostageTree> entry : trees.entrySet()) {
@@ -190,7 +187,7 @@ final class PathCountsBuilder {
         return counts;
     }
 
-    /** Without the first path, which has no method. */
+    /** Leaves out the root, which stands for no method. */
     private PathCounts counts(String thread, PostageTree tree) {
         int size = tree.number - 1;
         int[] callers = new int[size];

@@ -3,21 +3,24 @@ package dev.postage.agent.collect;
 import java.io.IOException;
 
 /**
- * How long this process has been there. The VM tells its start only once it is ready for Java code, which a busy machine can
- * put off for seconds. Linux knows when the process was made.
+ * The age of this process. The JVM records its start only when it is ready to run Java code, which can take seconds on
+ * a busy machine, so Linux is asked where possible.
  */
 final class ProcessAge {
-    /** Linux tells these times in hundredths of a second, cut off. */
+    /** Linux reports these times in hundredths of a second, rounded down. */
     private static final long TICK_MS = 10;
-    /** Of the start, among the values behind the program's name, which is in brackets and may hold spaces. */
+    /**
+     * The index of the start time among the fields after the program's name, which is in parentheses and may hold
+     * spaces.
+     */
     private static final int START = 20;
 
     private ProcessAge() {}
 
     /**
-     * The age in milliseconds, never more than the true one.
+     * The age in milliseconds, never more than the true age.
      *
-     * @param ofVmMs what the VM tells, taken where the system tells nothing or less
+     * @param ofVmMs the age according to the JVM, used if the operating system reports none or less
      */
     static long ms(long ofVmMs) {
         try {

@@ -7,26 +7,29 @@ import dev.postage.agent.sites.MetricSite;
 import java.util.Arrays;
 import java.util.List;
 
-/** What a class counts, in arrays: lists of the JDK are woven, and much is read from them. */
+/**
+ * The slots of one class, with caches of their indexes in the counts file. It uses arrays because it is read very often
+ * and the JDK's lists are instrumented.
+ */
 final class ResolvedClass {
     final ClassSites sites;
     final int[] slots;
     final AllocationSite[] allocations;
     final MetricSite[] metrics;
 
-    /** Size of what each site allocates; -1 until it is asked for. */
+    /** The object size for each allocation site; -1 until needed. */
     final long[] blockBytes;
 
-    /** Where each of its methods is in the list of the file; -1 until it is asked for. */
+    /** Each method's index in the file's table of methods; -1 until needed. */
     final int[] methods;
 
-    /** Where what each site allocates is in the same list; -1 until it is asked for. */
+    /** For each allocation site, the index of its type in that table; -1 until needed. */
     final int[] allocated;
 
-    /** Where it is in the file's list of types; -1 until it is asked for. */
+    /** For each allocation site, the index in the file's table of types; -1 until needed. */
     final int[] types;
 
-    /** Whether only the run knows its type, by which it is counted elsewhere. */
+    /** For each allocation site, whether its type is known only at run time and is counted in that type's own page. */
     final boolean[] apart;
 
     ResolvedClass(ClassSites sites) {
@@ -67,7 +70,7 @@ final class ResolvedClass {
         return low;
     }
 
-    /** The first allocation site of a method, or of one behind it; sites stand in the order of their methods. */
+    /** The first allocation site of this method or of a later one; sites are sorted by method. */
     int firstSite(int method) {
         int low = 0;
         int high = allocations.length;

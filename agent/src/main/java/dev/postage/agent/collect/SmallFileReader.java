@@ -5,8 +5,8 @@ import java.io.RandomAccessFile;
 import java.nio.charset.StandardCharsets;
 
 /**
- * Reads small files while the agent starts. A program that is the first to load a class of the JDK uses up an identity hash
- * code by that, and most programs close a {@code FileInputStream}: here is used what few of them need.
+ * Reads small files while the agent starts. It avoids {@code FileInputStream}: most programs load the classes behind
+ * it, and if the agent loaded them first, the program's identity hash codes would shift.
  */
 final class SmallFileReader {
     private static final int LONGEST = 4096;
@@ -14,7 +14,7 @@ final class SmallFileReader {
     private SmallFileReader() {}
 
     /**
-     * The text of a file in ASCII, cut off behind 4,096 characters.
+     * The first 4,096 characters of an ASCII file.
      *
      * @throws IOException when the file is not there or cannot be read
      */

@@ -7,7 +7,7 @@ import dev.postage.agent.counts.Mark;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Takes the images of the counters that the counts file will hold. Safe for use by several threads. */
+/** Takes a snapshot of the counters at each mark and keeps those that the counts file will hold. Thread-safe. */
 public final class SnapshotRecorder {
     private final AllocatedBytes allocated;
     private final List<CounterSnapshot> kept = new ArrayList<>();
@@ -28,7 +28,7 @@ public final class SnapshotRecorder {
         this.allocated = allocated;
     }
 
-    /** Takes images and throws them away: what that loads, and the VM's work for it, is not left for the measured time. */
+    /** Takes snapshots and discards them, so that the classes involved are loaded and linked before counting begins. */
     public static void tryOut(AllocatedBytes allocated) {
         SnapshotRecorder trial = new SnapshotRecorder(allocated);
         trial.mark(Mark.Kind.FIRST_BEGIN.code(), 1);
@@ -38,7 +38,7 @@ public final class SnapshotRecorder {
     }
 
     /**
-     * Takes an image, and tells the counters after which delivery to ask for the next one.
+     * Takes a snapshot, and tells the counters after which delivery the next one is due.
      *
      * @param kind 1 before the first delivery, 2 after a delivery
      * @param delivery the delivery, from 1
@@ -61,15 +61,15 @@ public final class SnapshotRecorder {
     }
 
     private void keep(Mark mark) {
-        CounterSnapshot image = new CounterSnapshot();
-        take(image, mark);
-        kept.add(image);
+        CounterSnapshot copy = new CounterSnapshot();
+        take(copy, mark);
+        kept.add(copy);
     }
 
-    private void take(CounterSnapshot image, Mark mark) {
+    private void take(CounterSnapshot copy, Mark mark) {
         try {
             ended.hold();
-            image.take(mark, allocated, ended.sums());
+            copy.take(mark, allocated, ended.sums());
         } finally {
             ended.release();
         }
@@ -80,15 +80,15 @@ public final class SnapshotRecorder {
         ended.add(state, allocated);
     }
 
-    /** All images in order, with the last delivery's and one of this moment, the end. */
+    /** All snapshots in chronological order, ending with that of the last delivery and a new one for the exit. */
     synchronized List<CounterSnapshot> finish() {
-        List<CounterSnapshot> images = new ArrayList<>(kept);
+        List<CounterSnapshot> copies = new ArrayList<>(kept);
         if (last.mark != null) {
-            images.add(last);
+            copies.add(last);
         }
         CounterSnapshot end = new CounterSnapshot();
         take(end, new Mark(Mark.Kind.EXIT, 0));
-        images.add(end);
-        return images;
+        copies.add(end);
+        return copies;
     }
 }

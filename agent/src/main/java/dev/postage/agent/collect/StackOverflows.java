@@ -7,8 +7,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * How often the stack of a thread was too small. Frames of woven code are larger than those of the program as it is, so what
- * was counted may not be its work. The VM tells nobody of these errors but who asks for all that it knows of itself.
+ * Counts the stack overflows in this JVM. Instrumented code has larger frames, so it may overflow where the program
+ * alone would not, which makes the counts unreliable. The JVM reports the number only in the output of {@code VM.info}.
  */
 final class StackOverflows {
     private static final String COMMANDS = "com.sun.management.internal";
@@ -16,7 +16,7 @@ final class StackOverflows {
 
     private StackOverflows() {}
 
-    /** How many {@code StackOverflowError}s the VM has thrown; 0 also where it does not say. */
+    /** How many {@code StackOverflowError}s the JVM has thrown; 0 if it does not say. */
     static long thrown(Instrumentation vm) {
         try {
             // loads the native part of the next class

@@ -1,6 +1,9 @@
 package dev.postage.agent.collect;
 
-/** One run of a test or listener that is a suspend function, added up over its slices. Safe for use by several threads. */
+/**
+ * One invocation of a test or listener that is a Kotlin suspend function. Its cost is the sum of its slices, the
+ * stretches between suspensions. Thread-safe.
+ */
 final class SuspendedInvocation {
     private final InvocationStatistics point;
     private final long[] cost;

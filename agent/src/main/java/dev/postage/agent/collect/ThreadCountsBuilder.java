@@ -8,7 +8,10 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
-/** What one thread has counted, by the indexes of methods and types. In arrays: lists of the JDK are woven. */
+/**
+ * Adds up one thread's counts by method and type. It uses arrays because the JDK's collections are instrumented and
+ * slow.
+ */
 final class ThreadCountsBuilder {
     private final int width;
 
@@ -42,7 +45,7 @@ final class ThreadCountsBuilder {
         add(types[type], blocks, bytes);
     }
 
-    /** The same sums, or more of them, with one at the index. */
+    /** Returns the array, enlarged if necessary, with a row at the index. */
     private long[][] with(long[][] sums, int index) {
         long[][] all = index < sums.length ? sums : Arrays.copyOf(sums, 2 * index + 1);
         if (all[index] == null) {

@@ -6,23 +6,23 @@ import dev.postage.agent.boot.PostageTree;
 import dev.postage.agent.counts.ThreadCounts;
 import java.util.Arrays;
 
-/** A copy of one thread's counters, or the sum of several threads of one name. */
+/** A copy of one thread's counters, or the total of several ended threads with the same name. */
 final class ThreadSnapshot {
     private static final long[] NONE = new long[0];
 
     final String name;
     long[][] pages = new long[0][];
 
-    /** The same by call path, where counters are kept so and the mark wants it; else it has none. */
+    /** The counters by call path; empty unless call paths are recorded and this mark needs them. */
     final CallTreeSnapshot paths = new CallTreeSnapshot();
 
-    /** The sum of ended threads whose counters are kept by call path; else null. */
+    /** The merged call trees of ended threads; otherwise null. */
     private PostageTree tree;
 
-    /** What the VM says was allocated, less the agent's own; {@link ThreadCounts#VM_BYTES_UNKNOWN} when it does not say. */
+    /** Bytes allocated according to the JVM, less the agent's own; or {@link ThreadCounts#VM_BYTES_UNKNOWN}. */
     long allocated;
 
-    /** Whether it, or one of several of its name, has entered a delivery point. */
+    /** Whether the thread, or any of the merged threads, has entered a delivery point. */
     boolean delivers;
 
     ThreadSnapshot(String name) {
@@ -30,9 +30,9 @@ final class ThreadSnapshot {
     }
 
     /**
-     * Takes over the counters of a thread as they are now.
+     * Copies a thread's counters.
      *
-     * @param byPath whether call paths are wanted where there are any, and not only their sums
+     * @param byPath whether to copy its call tree, if it has one, rather than only the totals
      */
     void copy(PostageThread state, long allocatedBytes, boolean byPath) {
         delivers |= state.delivers;
@@ -48,7 +48,7 @@ final class ThreadSnapshot {
         }
     }
 
-    /** The same of a sum of ended threads. */
+    /** Copies a total of ended threads. */
     void copy(ThreadSnapshot ended, boolean byPath) {
         delivers |= ended.delivers;
         if (ended.tree == null) {
@@ -72,7 +72,7 @@ final class ThreadSnapshot {
         return paths.number > 0 ? paths.pages() : pages;
     }
 
-    /** Takes over the counters, reusing what arrays there are. Their thread may run, and open a page at any moment. */
+    /** Copies the pages into the existing arrays. Their thread may be running and open a page at any moment. */
     void copy(long[][] counts, long allocatedBytes) {
         allocated = allocatedBytes;
         if (pages.length < counts.length) {
@@ -100,7 +100,7 @@ final class ThreadSnapshot {
         }
     }
 
-    /** Adds what a thread had counted before it entered the delivery points that it is inside of. */
+    /** Adds what the thread had counted before it entered the delivery points that it is still in. */
     private void addSetAside(PostageThread state) {
         for (PostageExecution inside = state.execution; inside != null; inside = inside.around) {
             if (inside.before != null) {
@@ -109,7 +109,7 @@ final class ThreadSnapshot {
         }
     }
 
-    /** Adds counters: all of them, or none when memory is at its end. */
+    /** Adds the pages. If memory runs out, nothing is added. */
     void add(long[][] counts, long allocatedBytes) {
         makeRoom(counts);
         for (int i = 0; i < counts.length; i++) {

@@ -6,7 +6,7 @@ import java.lang.instrument.Instrumentation;
 import java.util.HashMap;
 import java.util.Map;
 
-/** Sizes of the types that allocation sites name, asked of the VM. */
+/** Asks the JVM for the instance sizes of the types that allocation sites name. */
 final class TypeSizes {
     private final Instrumentation vm;
     private final CoverageLog coverage;
@@ -24,7 +24,10 @@ final class TypeSizes {
         }
     }
 
-    /** Size in bytes of an instance of the type, as the woven class sees it; 0, and a failed class, when it cannot be told. */
+    /**
+     * The size in bytes of the type as the allocating class resolves it. If that is unknown, records a failure and
+     * returns 0.
+     */
     long of(SiteRegistry.Entry entry, String type) {
         Class<?> found = loaded.get(type);
         if (found == null || ambiguous.containsKey(type)) {
@@ -42,7 +45,7 @@ final class TypeSizes {
         return size;
     }
 
-    /** The same while the program runs, of a type that some object was made of just before. */
+    /** The same while the program is running, for a type that has just been instantiated. */
     static long now(Instrumentation vm, CoverageLog coverage, SiteRegistry.Entry entry, String type) {
         Class<?> found = seenBy(entry, type);
         if (found == null) {

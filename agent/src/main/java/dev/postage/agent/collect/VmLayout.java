@@ -9,14 +9,14 @@ import java.lang.ref.Reference;
 import java.lang.reflect.Array;
 import java.lang.reflect.Modifier;
 
-/** Reads from the running VM how it lays out objects, and tells the counters. */
+/** Measures how the running JVM lays out objects and arrays, so that the counters can compute their sizes. */
 public final class VmLayout {
 
     private static final int LARGE = 4096;
 
     private VmLayout() {}
 
-    /** Fills in what the counters need: every figure is the VM's answer about an object made for the question. */
+    /** Sets the layout constants of the boot classes by measuring sample objects. */
     public static void measure(Instrumentation vm) {
         PostageTypes.referenceGetIsCounted = referencesCount();
         PostageLayout.alignment = alignment(vm);
@@ -44,7 +44,7 @@ public final class VmLayout {
         }
     }
 
-    /** The step between two neighbouring sizes. */
+    /** The difference between two consecutive array sizes. */
     private static int alignment(Instrumentation vm) {
         int first = firstLarger(vm, byte.class, 0);
         int second = firstLarger(vm, byte.class, first);

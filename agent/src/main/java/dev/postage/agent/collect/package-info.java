@@ -1,7 +1,9 @@
 /**
- * What happens at a mark and at exit: counters are copied, given their names, and written to the counts file; and
- * at the start whose that file is.
+ * Takes snapshots of the counters at each mark and at exit, resolves their slots to methods, types and metrics, and
+ * writes the counts file. A mark is a point in the run at which all threads' counters are copied, such as the start of
+ * the first delivery.
  *
- * <p>Runs inside the measured program with counting muted. May import: {@code boot}, {@code sites}, {@code counts}.
+ * <p>This code runs inside the measured program with counting muted. May import: {@code boot}, {@code sites}, {@code
+ * counts}, {@code library}.
  */
 package dev.postage.agent.collect;

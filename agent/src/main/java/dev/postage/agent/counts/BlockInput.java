@@ -3,7 +3,7 @@ package dev.postage.agent.counts;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
-/** Reads one stretch of a counts file, never beyond its end; each error carries the position in the file. */
+/** Reads values from one range of a counts file, never past its end. Every error carries its offset in the file. */
 final class BlockInput {
     private final byte[] octets;
     private final int end;
@@ -28,7 +28,7 @@ final class BlockInput {
         return octets[position++] & 0xFF;
     }
 
-    /** A big-endian number of {@code length} octets, at most 4; its bits are kept, so that four may turn out negative. */
+    /** A big-endian number of up to 4 bytes; with 4 it may be negative. */
     int fixed(int length, String what) throws CountsFormatException {
         require(length, what);
         int value = 0;
@@ -58,7 +58,7 @@ final class BlockInput {
         return (value >>> 1) ^ -(value & 1);
     }
 
-    /** A number of things that take at least {@code octetsEach} octets, so that it cannot exceed what is there. */
+    /** A number of items of at least {@code octetsEach} bytes each, checked against the bytes that remain. */
     int count(String what, int octetsEach) throws CountsFormatException {
         int start = position;
         long value = number("the number of " + what);
@@ -111,7 +111,7 @@ final class BlockInput {
         return bits >= 0;
     }
 
-    /** The next {@code length} octets as a cursor of their own; this one moves behind them. */
+    /** Returns the next {@code length} bytes as a separate input, and skips them in this one. */
     BlockInput slice(int length) {
         BlockInput slice = new BlockInput(octets, position, position + length);
         position += length;

@@ -2,7 +2,7 @@ package dev.postage.agent.counts;
 
 import java.util.Arrays;
 
-/** One block's octets while they are put together; grows as needed and is used again for the next block. */
+/** A growing buffer for the payload of one block, reused for the next block. */
 final class BlockOutput {
     private byte[] octets = new byte[1 << 12];
     private int length;
@@ -25,7 +25,11 @@ final class BlockOutput {
         octets[length++] = (byte) value;
     }
 
-    /** A count or an amount; a negative one is a mistake of the caller and must not reach the file. */
+    /**
+     * Writes a count.
+     *
+     * @throws IllegalArgumentException if it is negative
+     */
     void number(long value) {
         if (value < 0) {
             throw new IllegalArgumentException("number " + value + " found, 0 or more expected in a counts file");
@@ -90,7 +94,7 @@ final class BlockOutput {
     }
 
     private void ensure(int more) {
-        // even Math is woven, and this runs for each number
+        // even Math is instrumented, and this runs for each number
         if (more > octets.length - length) {
             int needed = Math.addExact(length, more);
             // int arithmetic could turn negative beyond 1 GiB

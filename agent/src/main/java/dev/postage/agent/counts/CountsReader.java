@@ -6,7 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.zip.CRC32;
 
-/** Reads a counts file of any version there ever was. The layout stands at {@link CountsFormat}. */
+/** Reads a counts file of any released version. {@link CountsFormat} describes the layout. */
 public final class CountsReader {
     private static final int LARGEST_FILE = Integer.MAX_VALUE - 16;
 
@@ -60,7 +60,7 @@ public final class CountsReader {
         }
     }
 
-    /** Walks over the blocks without looking inside; answers where the end block begins. */
+    /** Checks the block lengths and the checksum, and returns the offset of the end block. */
     private static int checkBlocks(BlockInput cursor, byte[] octets) throws CountsFormatException {
         while (true) {
             int start = cursor.position();

@@ -3,7 +3,7 @@ package dev.postage.agent.counts;
 import java.util.List;
 
 /**
- * What the numbers cover.
+ * Which classes the counts cover.
  *
  * @param classes classes whose methods were counted, hidden ones included
  * @param methods methods of those classes

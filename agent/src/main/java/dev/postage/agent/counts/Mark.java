@@ -1,7 +1,7 @@
 package dev.postage.agent.counts;
 
 /**
- * The moment at which counters were read.
+ * A point in the run at which a snapshot of all threads' counters is taken.
  *
  * @param kind which moment
  * @param delivery the delivery it belongs to, counted from 1; 0 for {@link Kind#EXIT}
@@ -10,16 +10,16 @@ public record Mark(Kind kind, long delivery) {
 
     /** Moments at which counters are read. The ordinal is not stored; {@link #code()} is. */
     public enum Kind {
-        /** The first delivery is about to enter the delivery point. */
+        /** Just before the first delivery enters the delivery point. */
         FIRST_BEGIN(1),
         /**
-         * Delivery 1, 10, 100, 1000 and so on has left the delivery point, or the one before the last of all that are
-         * planned, or the one before the last of half as many.
+         * After an intermediate delivery: 1, 10, 100 and so on, one quarter and three quarters of those planned, and
+         * the second to last of the run and of a run half as long.
          */
         DELIVERY_END(2),
-        /** The last delivery of the run has left the delivery point. */
+        /** After the last delivery. */
         LAST_END(3),
-        /** The JVM ends. */
+        /** When the JVM shuts down. */
         EXIT(4);
 
         private final int code;
@@ -28,7 +28,7 @@ public record Mark(Kind kind, long delivery) {
             this.code = code;
         }
 
-        /** The number that stands for this kind in the counts file, 1 to 255, never given a second meaning. */
+        /** The kind's code in the counts file, 1 to 255. Codes are never reused. */
         public int code() {
             return code;
         }

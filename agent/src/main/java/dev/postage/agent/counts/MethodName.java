@@ -1,26 +1,27 @@
 package dev.postage.agent.counts;
 
 /**
- * A counted method, or a type that methods allocate, which stands on call paths behind the method that does.
+ * The name of a counted method. In call paths it can also stand for an allocated type, as a child of the allocating
+ * method.
  *
  * @param className binary name with dots; a hidden class carries its name as the VM gives it, {@code Foo$$Lambda/0x..}
  * @param name method name, {@code <init>} and {@code <clinit>} included
  * @param descriptor JVM method descriptor
  */
 public record MethodName(String className, String name, String descriptor) {
-    /** Before the name of a type, in the place of a class; neither method nor descriptor follow. */
+    /** The prefix of the class name if this stands for a type. Method name and descriptor are then empty. */
     private static final String ALLOCATED = "new ";
 
     /**
-     * What stands on call paths for objects of a type.
+     * The name that stands for objects of a type in call paths.
      *
-     * @param type its name, as the Java language writes it for arrays
+     * @param type its name, with arrays written as in Java source
      */
     public static MethodName allocated(String type) {
         return new MethodName(ALLOCATED + type, "", "");
     }
 
-    /** Whether it is a type and no method. */
+    /** Whether this stands for an allocated type rather than a method. */
     public boolean isAllocated() {
         return name.isEmpty() && className.startsWith(ALLOCATED);
     }

@@ -6,12 +6,15 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * What the threads of one name executed and allocated on each call path, up to three marks: {@link Mark.Kind#FIRST_BEGIN},
- * {@link Mark.Kind#LAST_END} and {@link Mark.Kind#EXIT}; zeros where a mark was never reached. A path stands behind the one
- * without its last method. Immutable.
+ * The call tree of all threads with one name. Each path has its counts at three marks, {@link Mark.Kind#FIRST_BEGIN},
+ * {@link Mark.Kind#LAST_END} and {@link Mark.Kind#EXIT}, with zeros for a mark that was never reached. A path comes
+ * after its caller's path. Immutable.
  */
 public final class PathCounts {
-    /** In the place of a method: below it, methods are counted that were called beyond a limit, whatever their path. */
+    /**
+     * The method of a placeholder node. Its children are the methods whose paths were not recorded, because of a size
+     * limit.
+     */
     public static final int LIMIT_REACHED = -1;
 
     /** How many numbers each path has: three counts at each of three marks. */
@@ -65,12 +68,16 @@ public final class PathCounts {
         return callers.length;
     }
 
-    /** Index of the path without its last method, -1 where threads begin. */
+    /** The index of the caller's path; -1 for a thread's first method. */
     public int caller(int path) {
         return callers[path];
     }
 
-    /** What the last method of the path itself executed and allocated on it, from the start to the mark. */
+    /**
+     * What the path's last method counted on this path up to the mark, excluding the methods it called.
+     *
+     * @throws IllegalArgumentException for {@link Mark.Kind#DELIVERY_END}, at which call paths are not recorded
+     */
     public MethodCounts at(int path, Mark.Kind mark) {
         int column = switch (mark) {
             case FIRST_BEGIN -> 0;

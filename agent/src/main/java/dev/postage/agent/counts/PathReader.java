@@ -1,6 +1,6 @@
 package dev.postage.agent.counts;
 
-/** Reads one block of call paths; an index that is not there never leaves this class. */
+/** Reads a block of call paths, and checks every index in it. */
 final class PathReader {
     /** Octets a path has at least: two indexes and its numbers. */
     private static final int SHORTEST = 2 + PathCounts.NUMBERS;

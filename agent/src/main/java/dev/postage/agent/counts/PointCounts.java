@@ -3,18 +3,20 @@ package dev.postage.agent.counts;
 import java.util.List;
 
 /**
- * What one delivery point cost with all that it called on its thread. Its first run holds what is done only once, such as
- * loading classes, so that it is kept apart.
+ * The cost of one test or delivery point, including everything it called on its thread. The first run is kept
+ * separately, because it includes one-time work such as class loading.
  *
- * @param className binary name of the class whose object ran it, which may have inherited a test; else that of the method
- * @param method the delivery point
- * @param runs how often it has ended, from 1
- * @param thrown how many of these runs an exception has ended
- * @param first the first run to end
- * @param later the sum over all other runs
- * @param lowest the lowest of each number among these
- * @param highest the highest of each number among these
- * @param sourceName its name in the source code; not the method's for Spock, Kotest and mangled Kotlin functions
+ * @param className binary name of the receiver's class, which may have inherited the test; otherwise of the declaring
+ *     class
+ * @param method the test or delivery point
+ * @param runs how many runs have ended, at least 1
+ * @param thrown how many of them ended with an exception
+ * @param first the cost of the run that ended first
+ * @param later the total of all later runs
+ * @param lowest the minimum of each metric over the later runs
+ * @param highest the maximum of each metric over the later runs
+ * @param sourceName the name in the source code, which differs from the method's for Spock, Kotest and some Kotlin
+ *     functions
  */
 public record PointCounts(
         String className,
@@ -26,7 +28,7 @@ public record PointCounts(
         Cost lowest,
         Cost highest,
         String sourceName) {
-    /** One whose source name is the name of its method. */
+    /** A point whose source name is the name of its method. */
     public PointCounts(
             String className,
             MethodName method,

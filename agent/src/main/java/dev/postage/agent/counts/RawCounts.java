@@ -5,7 +5,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Everything one run of one JVM counted, as it stands in the counts file.
+ * The contents of a counts file: everything that one JVM counted.
  *
  * @param fingerprint what the numbers depend on, by name: JDK, flags, agent; never times or paths of output files
  * @param deliveries how often the delivery point was passed; 0 without a delivery point
@@ -13,9 +13,9 @@ import java.util.TreeMap;
  * @param methods names of counted methods; {@link MethodCounts#method()} is an index into this list
  * @param types binary names of allocated types; {@link TypeCounts#type()} is an index into this list
  * @param snapshots counters at each mark in the order they were taken; the last one is always {@link Mark.Kind#EXIT}
- * @param paths the same counts by call path, for each name of a thread; empty when they were not kept so
+ * @param paths the same counts by call path, for each name of a thread; empty unless call paths were recorded
  * @param deliverers names of the threads that entered the delivery point; empty in files of older agents
- * @param points what each delivery point cost; empty where that was not told apart, and in files of older agents
+ * @param points the cost of each test and delivery point; empty with {@code apart=off} and in files of older agents
  * @param metrics the extra metrics that were requested, in that order; {@link MetricCount#metric()} is an index into this list
  */
 public record RawCounts(
@@ -55,7 +55,7 @@ public record RawCounts(
         this(fingerprint, deliveries, coverage, methods, types, snapshots, paths, deliverers, points, List.of());
     }
 
-    /** Counts in which delivery points are not told apart. */
+    /** Counts without the costs of individual tests and delivery points. */
     public RawCounts(
             SortedMap<String, String> fingerprint,
             long deliveries,
@@ -68,7 +68,7 @@ public record RawCounts(
         this(fingerprint, deliveries, coverage, methods, types, snapshots, paths, deliverers, List.of());
     }
 
-    /** Counts that were not kept by call path. */
+    /** Counts without call paths. */
     public RawCounts(
             SortedMap<String, String> fingerprint,
             long deliveries,

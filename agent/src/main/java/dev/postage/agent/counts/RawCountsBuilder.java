@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Takes the blocks of one file in their order and puts {@link RawCounts} together. */
+/** Assembles {@link RawCounts} from the blocks of a file, and checks their order. */
 final class RawCountsBuilder {
     private Optional<SortedMap<String, String>> fingerprint = Optional.empty();
     private Optional<Long> deliveries = Optional.empty();

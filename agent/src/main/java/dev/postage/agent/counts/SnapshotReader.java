@@ -3,7 +3,7 @@ package dev.postage.agent.counts;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Reads one snapshot block; an index into a list of names that is not there never leaves this class. */
+/** Reads a snapshot block, and checks every index in it. */
 final class SnapshotReader {
     private final BlockInput payload;
     private final int methodNames;

@@ -1,5 +1,6 @@
 /**
- * The counts file, the one thing the measured JVM and the reporting JVM share: its records, its writer and its reader.
+ * The counts file, through which the measured JVM passes its results to the reporting JVM: its records, writer and
+ * reader.
  *
  * <p>May import: nothing outside {@code java.base}.
  */

@@ -1,17 +1,17 @@
 package dev.postage.agent.sites;
 
 /**
- * An instruction or call that allocates.
+ * An instruction or call that allocates objects or arrays.
  *
  * @param method index into {@link ClassSites#methods()}, or {@link #ANY_METHOD}
- * @param type binary name of what it allocates; {@link #COUNTED_APART} where only the run knows
- * @param slot where its blocks are counted in the page of its class
- * @param measured whether the next slot holds the bytes; otherwise every block has the size of {@code type}
+ * @param type binary name of the allocated type, or {@link #COUNTED_APART}
+ * @param slot where the objects are counted in the page of the class
+ * @param measured whether the next slot counts their bytes; otherwise every object has the size of {@code type}
  */
 public record AllocationSite(int method, String type, int slot, boolean measured) {
-    /** Stands for all methods that make objects of the type, each of which has them in a site of its own too. */
+    /** Marks the site in a type's own page. The allocating methods count the same objects in sites of their own. */
     public static final int ANY_METHOD = -1;
 
-    /** Stands for types whose objects are in the pages of their types too. */
+    /** Stands for a type that is known only at run time. The objects are also counted in their type's own page. */
     public static final String COUNTED_APART = "";
 }

@@ -3,13 +3,13 @@ package dev.postage.agent.sites;
 import java.util.List;
 
 /**
- * What a woven class counts.
+ * The layout of an instrumented class's counter page.
  *
  * @param className binary name with dots
- * @param slots length of its page of counters
- * @param methods its counted methods
- * @param allocations its allocation sites, sorted by method
- * @param metrics its slots for extra metrics, sorted by method
+ * @param slots length of the page
+ * @param methods the counted methods, sorted by slot
+ * @param allocations the allocation sites, sorted by method
+ * @param metrics the slots for extra metrics, sorted by method
  */
 public record ClassSites(
         String className,
@@ -25,7 +25,10 @@ public record ClassSites(
         metrics = List.copyOf(metrics);
     }
 
-    /** Stands for a type instead of code: its page has its objects and their bytes, whoever made them. */
+    /**
+     * The page of a type that is known only at run time: it counts its objects and bytes, whichever method allocated
+     * them.
+     */
     public static ClassSites ofType(String type) {
         return new ClassSites(
                 type, 2, List.of(), List.of(new AllocationSite(AllocationSite.ANY_METHOD, type, 0, true)), List.of());

@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Gives woven classes their numbers. Safe for use by several threads. */
+/** Assigns numbers to instrumented classes and extra metrics. Thread-safe. */
 public final class SiteRegistry {
     private final List<Entry> entries = new ArrayList<>();
     private final List<RequestedMetric> metrics;
@@ -30,7 +30,7 @@ public final class SiteRegistry {
         return entries.size() - 1;
     }
 
-    /** The class of a number that was given. */
+    /** The class with this number. */
     public synchronized Entry entry(int number) {
         return entries.get(number);
     }
@@ -43,12 +43,12 @@ public final class SiteRegistry {
     /**
      * A numbered class.
      *
-     * @param source what it counts
-     * @param loader its defining loader, unless that is the bootstrap loader or has been collected
-     * @param hasLoader whether its loader is another than the bootstrap loader
+     * @param source the layout of its page
+     * @param loader its defining loader; empty for the bootstrap loader and after it has been collected
+     * @param hasLoader whether it was defined by a loader other than the bootstrap loader
      */
     public record Entry(SiteSource source, WeakReference<ClassLoader> loader, boolean hasLoader) {
-        /** What it counts. */
+        /** The layout of its page. */
         public ClassSites sites() {
             return source.sites();
         }

@@ -1,7 +1,7 @@
 package dev.postage.agent.sites;
 
-/** Knows what a woven class counts, and may have to read it first. */
+/** Supplies the layout of a class's counter page. For a class from the class cache it is parsed only on demand. */
 public interface SiteSource {
-    /** What the class counts. */
+    /** The layout. */
     ClassSites sites();
 }

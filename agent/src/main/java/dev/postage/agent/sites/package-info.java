@@ -1,5 +1,6 @@
 /**
- * Which number stands for what: classes, their methods and allocation sites.
+ * Maps the numbers in instrumented code back to what they count. Each class has a number and, in each thread, a page of
+ * counters; each method, allocation site and extra metric has a slot in that page.
  *
  * <p>May import: nothing outside {@code java.base}.
  */
