@@ -16,7 +16,8 @@ final class HtmlTable {
     static Html of(Table table, String name, boolean captioned) {
         Html caption = captioned ? Html.text(name).in("span").inBlock("caption") : Html.EMPTY;
         Html head = header(table.groups(), "colgroup").then(header(table.header(), "col"));
-        Html body = Html.each(table.rows(), row -> row(row, table.columns()));
+        int columns = table.columns();
+        Html body = Html.each(table.rows(), row -> row(row, columns));
         return caption.then(head.inBlock("thead"))
                 .then(body.inBlock("tbody"))
                 .in("table")

@@ -52,7 +52,7 @@ public final class Table implements Block {
         return Collections.unmodifiableList(rows);
     }
 
-    /** The width of the widest row, in columns. */
+    /** The width of the widest row, in columns. It visits every row, so do not call it once per row. */
     public int columns() {
         return Stream.concat(Stream.of(groups, header), rows.stream())
                 .mapToInt(Row::columns)

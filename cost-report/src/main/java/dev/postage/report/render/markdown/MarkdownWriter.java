@@ -40,9 +40,10 @@ record MarkdownWriter(boolean abridged) {
         }
         if (block instanceof Table table) {
             String header = header(table);
+            int columns = table.columns();
             List<Table.Row> rows =
                     table.rows().stream().filter(row -> !row.isEmpty()).toList();
-            return capped(rows, some -> header + join(some, row -> row(row, table.columns()), ""));
+            return capped(rows, some -> header + join(some, row -> row(row, columns), ""));
         }
         if (block instanceof Block.Labelled labelled) {
             return (labelled.label().isEmpty() ? "" : line(Text.of(labelled.label())) + "\n")
