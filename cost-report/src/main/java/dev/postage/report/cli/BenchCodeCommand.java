@@ -1,29 +1,13 @@
 package dev.postage.report.cli;
 
-import dev.postage.report.baseline.BaselineFile;
 import dev.postage.report.baseline.Baselines;
 import dev.postage.report.config.Configuration;
 import dev.postage.report.config.ConfigurationException;
-import dev.postage.report.config.ConfiguredScenario;
 import dev.postage.report.console.Console;
 import dev.postage.report.launch.Cleanup;
-import dev.postage.report.launch.Clock;
 import dev.postage.report.launch.LaunchException;
-import dev.postage.report.measure.Broker;
-import dev.postage.report.measure.Engine;
-import dev.postage.report.measure.PlannedScenario;
-import dev.postage.report.measure.Request;
-import dev.postage.report.measure.RunSeries;
-import dev.postage.report.measure.StoppedException;
-import dev.postage.report.output.ReportWriter;
-import dev.postage.report.runs.Fingerprint;
-import dev.postage.report.session.BaselineConditions;
-import dev.postage.report.session.Requests;
 import dev.postage.report.session.ScenarioSelection;
-import dev.postage.report.session.Session;
-import dev.postage.report.verdict.Judge;
 import dev.postage.report.verdict.Report;
-import dev.postage.report.verdict.ScopedLimit;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -95,40 +79,8 @@ final class BenchCodeCommand extends LaunchingCommand {
         Configuration configuration = source.configuration(console, example);
         ScenarioSelection selection = ScenarioSelection.all(configuration).matching(scenarios);
         Baselines baselines = Baselines.nextTo(configuration.file());
-        List<ScopedLimit> limits = reporting.limits(selection.names());
-        Optional<BaselineFile> baseline = reporting.baseline(baselines);
-        Judge judge = new Judge(baseline, limits);
-        BaselineConditions conditions = new BaselineConditions(baseline);
-        Session session = jvmOptions.session(console, cleanup);
-        RunSeries series = reporting.series(Requests.deliveries(messages.orElse(configuration.messages())), judge);
-        Request request = selection.request(
-                scenario -> planned(scenario, conditions, session.settings().clock()),
-                series,
-                jobs,
-                judge,
-                reporting.ratchet());
-        Optional<Broker> broker = selection.brokerIfNeeded(source.broker());
-        ReportWriter writer = reporting.writer(console, baselines);
-        Engine engine = session.engine(configuration.timeLimit(), broker, judge.condition(Fingerprint.MODE));
-        Report report = reportEvenIfStopped(session, engine, request);
-        writer.write(report);
-        return report;
-    }
-
-    private PlannedScenario planned(
-            ConfiguredScenario configured, BaselineConditions conditions, Optional<Clock> clock) {
-        PlannedScenario planned = configured.planned().withMetrics(reporting.metrics());
-        return new PlannedScenario(
-                planned.scenario(), conditions.in(planned.plan(), clock.or(configured::clock)), planned.limits());
-    }
-
-    /** After a signal, the scenarios that are done are written like a complete report. The signal decides the exit code. */
-    private static Report reportEvenIfStopped(Session session, Engine engine, Request request)
-            throws LaunchException, InterruptedException {
-        try {
-            return session.report(engine, request);
-        } catch (StoppedException e) {
-            return e.report();
-        }
+        return reporting
+                .gate(jvmOptions.session(console, cleanup), baselines, selection.names())
+                .measure(selection, messages, jobs, source.broker());
     }
 }

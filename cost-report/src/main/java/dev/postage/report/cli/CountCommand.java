@@ -1,6 +1,5 @@
 package dev.postage.report.cli;
 
-import dev.postage.report.baseline.BaselineFile;
 import dev.postage.report.baseline.Baselines;
 import dev.postage.report.console.Console;
 import dev.postage.report.console.UsageException;
@@ -8,20 +7,10 @@ import dev.postage.report.cost.Expectation;
 import dev.postage.report.launch.Cleanup;
 import dev.postage.report.launch.LaunchException;
 import dev.postage.report.launch.ScenarioPlan;
-import dev.postage.report.measure.Engine;
-import dev.postage.report.measure.Request;
-import dev.postage.report.output.ReportWriter;
-import dev.postage.report.runs.Fingerprint;
-import dev.postage.report.session.BaselineConditions;
-import dev.postage.report.session.Requests;
-import dev.postage.report.session.Session;
-import dev.postage.report.verdict.Judge;
 import dev.postage.report.verdict.Report;
-import dev.postage.report.verdict.ScopedLimit;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -78,34 +67,21 @@ final class CountCommand extends LaunchingCommand {
 
     /** Measures, and writes the result wherever it was asked for. */
     Report written() throws LaunchException, IOException, InterruptedException {
-        ScenarioPlan plan = program.plan(words, console).withMetrics(reporting.metrics());
+        ScenarioPlan plan = program.plan(words, console);
         if (varies && (exact || reporting.prove())) {
             throw new UsageException((exact ? "--exact" : "--prove")
                     + " cannot be combined with --varies, because numbers that vary are not exact");
         }
         Baselines baselines = new Baselines(console.directory().resolve("baselines"));
-        ReportWriter writer = reporting.writer(console, baselines);
-        List<ScopedLimit> limits = reporting.limits(List.of(plan.name()));
-        Optional<BaselineFile> baseline = reporting.baseline(baselines);
-        Judge judge = new Judge(baseline, limits);
-        BaselineConditions conditions = new BaselineConditions(baseline);
-        Session session = jvmOptions.session(console, cleanup);
-        Request request = Requests.single(
-                conditions.in(plan, session.settings().clock()),
-                expectation(),
-                reporting.series(program.at(), judge),
-                judge,
-                reporting.ratchet());
-        Engine engine = session.engine(Session.PROGRAM_TIME_LIMIT, Optional.empty(), judge.condition(Fingerprint.MODE));
-        Report report = session.report(engine, request);
-        writer.write(report);
-        return report;
+        return reporting
+                .gate(jvmOptions.session(console, cleanup), baselines, List.of(plan.name()))
+                .measure(plan, expectation(), program.at());
     }
 
     private Expectation expectation() {
         if (varies) {
             return Expectation.VARIES;
         }
-        return exact || reporting.prove() ? Expectation.EXACT : Expectation.OPEN;
+        return exact ? Expectation.EXACT : Expectation.OPEN;
     }
 }

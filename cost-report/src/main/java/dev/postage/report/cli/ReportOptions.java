@@ -2,16 +2,15 @@ package dev.postage.report.cli;
 
 import dev.postage.report.baseline.BaselineFile;
 import dev.postage.report.baseline.Baselines;
-import dev.postage.report.console.Console;
 import dev.postage.report.console.UsageException;
 import dev.postage.report.cost.MetricId;
-import dev.postage.report.measure.RunSeries;
+import dev.postage.report.output.DocumentWriter;
 import dev.postage.report.output.ReportWriter;
+import dev.postage.report.session.Gate;
 import dev.postage.report.session.Requests;
-import dev.postage.report.verdict.Judge;
+import dev.postage.report.session.Session;
 import dev.postage.report.verdict.ScopedLimit;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -94,72 +93,39 @@ final class ReportOptions {
     private boolean prove;
 
     /**
-     * The runs that the options ask for.
+     * Validates the options and reads the baseline.
      *
-     * @param deliveries the sizes of the runs that are always made
-     * @param judge may need the spread of varying numbers
+     * @param scenarios the names of the scenarios that will be measured
+     * @throws IOException if the baseline cannot be read
      */
-    RunSeries series(List<Long> deliveries, Judge judge) {
+    Gate gate(Session session, Baselines baselines, Collection<String> scenarios) throws IOException {
+        if (renewedBaseline.isPresent() && (baseline.isPresent() || savedBaseline.isPresent())) {
+            throw new UsageException("--renew-baseline and " + (baseline.isPresent() ? "--baseline" : "--save-baseline")
+                    + " cannot be combined: renewing already compares and saves");
+        }
+        List<ScopedLimit> parsed =
+                limits.stream().map(text -> limit(text, scenarios)).toList();
+        Optional<BaselineFile> compared = baseline.isEmpty()
+                ? Optional.empty()
+                : Optional.of(baselines.read(Requests.baselineName(baseline.get())));
+        Optional<String> saved = renewedBaseline.or(() -> savedBaseline).map(Requests::baselineName);
+        ReportWriter writer = new ReportWriter(
+                new DocumentWriter(session.console(), json, markdown), baselines, saved, renewedBaseline.isPresent());
+        return new Gate(session, compared, parsed, MetricId.requested(metrics), measurements(), prove, ratchet, writer);
+    }
+
+    private int measurements() {
         int least = prove ? 2 : 1;
         int measurements = repeat.orElse(least);
         if (measurements < least || measurements > MAX_REPEATS) {
             throw new UsageException("--repeat " + measurements + " is out of range: use a number from " + least
-                    + " to " + MAX_REPEATS + (prove ? ": a proof compares at least two measurements" : ""));
+                    + " to " + MAX_REPEATS + (prove ? ", because a proof compares at least two measurements" : ""));
         }
-        RunSeries series = new RunSeries(deliveries, prove, measurements);
-        return savedBaseline.isPresent() || renewedBaseline.isPresent() || judge.needsSpread()
-                ? series.withConfirmation()
-                : series;
-    }
-
-    /** The labels of the metrics that were requested without a limit. */
-    List<String> metrics() {
-        return MetricId.requested(metrics);
+        return measurements;
     }
 
     boolean prove() {
         return prove;
-    }
-
-    /** Whether improvements have an exit code of their own. */
-    boolean ratchet() {
-        return ratchet;
-    }
-
-    /**
-     * Checks the output files and returns their writer.
-     *
-     * @throws IOException if one of them cannot be written
-     */
-    ReportWriter writer(Console console, Baselines baselines) throws IOException {
-        savedBaseline.ifPresent(Requests::baselineName);
-        if (renewedBaseline.isPresent()) {
-            checkRenewed(renewedBaseline.get(), baselines);
-        }
-        Optional<String> written = renewedBaseline.or(() -> savedBaseline);
-        if (written.isPresent()) {
-            baselines.requireWritable(written.get());
-        }
-        console.requireWritable(List.of(
-                json.filter(name -> !name.equals(ReportWriter.STANDARD_OUTPUT)).map(Path::of), markdown.map(Path::of)));
-        return new ReportWriter(
-                console, baselines, new ReportWriter.Wanted(json, markdown, written, renewedBaseline.isPresent()));
-    }
-
-    /**
-     * Reads the baseline to compare with, if any.
-     *
-     * @throws IOException if it cannot be read
-     */
-    Optional<BaselineFile> baseline(Baselines baselines) throws IOException {
-        return baseline.isEmpty()
-                ? Optional.empty()
-                : Optional.of(baselines.read(Requests.baselineName(baseline.get())));
-    }
-
-    /** The limits of the command line, for scenarios with these names. */
-    List<ScopedLimit> limits(Collection<String> scenarios) {
-        return limits.stream().map(text -> limit(text, scenarios)).toList();
     }
 
     private ScopedLimit limit(String text, Collection<String> scenarios) {
@@ -169,17 +135,5 @@ final class ReportOptions {
                     "--limit " + text + " is relative to a baseline and none is given: add --baseline NAME");
         }
         return limit;
-    }
-
-    private void checkRenewed(String name, Baselines baselines) throws IOException {
-        Requests.baselineName(name);
-        if (baseline.isPresent() || savedBaseline.isPresent()) {
-            throw new UsageException("--renew-baseline and " + (baseline.isPresent() ? "--baseline" : "--save-baseline")
-                    + " cannot be combined: renewing already compares and saves");
-        }
-        if (!baselines.read(name).exists()) {
-            throw new UsageException(
-                    "no baseline '" + name + "' exists to renew: save the first with --save-baseline " + name);
-        }
     }
 }

@@ -3,6 +3,7 @@ package dev.postage.report.output;
 import dev.postage.report.baseline.BaselineFile;
 import dev.postage.report.baseline.Baselines;
 import dev.postage.report.console.Console;
+import dev.postage.report.console.UsageException;
 import dev.postage.report.cost.Cost;
 import dev.postage.report.document.ReportDocument;
 import dev.postage.report.render.terminal.TerminalReport;
@@ -16,72 +17,67 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
-/** Puts a report where it was asked for. */
-public final class ReportWriter {
+/**
+ * Writes the report of a measurement, and saves its costs as a baseline if the user asked for that.
+ *
+ * @param baseline the name to save the costs under
+ * @param renews whether that baseline must exist, and its changes are shown
+ */
+public record ReportWriter(DocumentWriter writer, Baselines baselines, Optional<String> baseline, boolean renews) {
     public static final String STANDARD_OUTPUT = "-";
 
-    private final Console console;
-    private final Baselines baselines;
-    private final Wanted wanted;
-
     /**
-     * What was asked for besides the table.
+     * Fails early, before anything is measured.
      *
-     * @param json where JSON goes
-     * @param markdown where markdown goes
-     * @param baseline the baseline to save
-     * @param renews whether what it says before and after is shown
+     * @throws UsageException if the baseline to renew does not exist
+     * @throws IOException if one of the files could not be written
      */
-    public record Wanted(Optional<String> json, Optional<String> markdown, Optional<String> baseline, boolean renews) {}
-
-    /**
-     * @param console where the table goes
-     * @param baselines where a baseline is saved
-     * @param wanted what else is written
-     */
-    public ReportWriter(Console console, Baselines baselines, Wanted wanted) {
-        this.console = console;
-        this.baselines = baselines;
-        this.wanted = wanted;
+    public void requireWritable() throws IOException {
+        if (baseline.isPresent()) {
+            String name = baseline.get();
+            if (renews && !baselines.read(name).exists()) {
+                throw new UsageException(
+                        "no baseline '" + name + "' exists to renew: save the first with --save-baseline " + name);
+            }
+            baselines.requireWritable(name);
+        }
+        writer.requireWritable();
     }
 
     /**
-     * Writes table, JSON, markdown, job summary and baseline.
+     * Prints the report and writes the files, the job summary and the baseline.
      *
-     * @return the exit code
-     * @throws IOException if a file cannot be written; what was there before is untouched
+     * @throws IOException if a file cannot be written; its old content is then unchanged
      */
-    public int write(Report report) throws IOException {
+    public void write(Report report) throws IOException {
         ReportDocument document = ReportDocument.of(report);
-        DocumentWriter writer = new DocumentWriter(console, wanted.json(), wanted.markdown());
+
         writer.print(document, false);
         PrintStream table = writer.terminal();
-        if (wanted.renews()) {
-            String name = wanted.baseline().orElseThrow();
+        if (renews) {
+            String name = baseline.orElseThrow();
             BaselineFile before = baselines.read(name);
             List<BaselineUpdate> renewed = report.judged().stream()
                     .map(judged -> BaselineUpdate.of(before, judged.cost()))
                     .toList();
-            table.print(TerminalReport.renewal(name, renewed, console.coloured(table)));
+            table.print(TerminalReport.renewal(name, renewed, writer.console().coloured(table)));
         }
         table.flush();
         writer.writeFiles(document);
-        if (wanted.baseline().isPresent()) {
-            save(report, wanted.baseline().get());
+        if (baseline.isPresent()) {
+            save(report, baseline.get());
         }
-        return report.exitCode().code();
     }
 
     private void save(Report report, String name) throws IOException {
+        Console console = writer.console();
         List<Cost> costs = report.judged().stream()
                 .filter(ReportWriter::canBeBaseline)
                 .map(Judged::cost)
                 .toList();
         if (costs.size() < report.results().size()) {
-            console.err()
-                    .println(
-                            "postage: baseline '" + name
-                                    + "' is not saved, because a scenario failed, is not exact or was not counted whole: see above");
+            console.note("baseline '" + name
+                    + "' is not saved, because a scenario failed, is not exact or was not counted whole: see above");
             return;
         }
         Path file = baselines.write(BaselineFile.of(name, costs).keeping(baselines.read(name)));

@@ -33,7 +33,7 @@ public final class ChildProcess implements AutoCloseable {
         } catch (IOException gone) {
             // it has already exited, which the exit code will show
         }
-        return new ChildProcess(command, tree, OutputPump.of(tree.process().getInputStream(), copy));
+        return new ChildProcess(command, tree, OutputPump.start(tree.process().getInputStream(), copy, () -> {}));
     }
 
     /**

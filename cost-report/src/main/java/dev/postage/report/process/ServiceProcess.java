@@ -1,6 +1,6 @@
 package dev.postage.report.process;
 
-import dev.postage.report.process.LineReader.Line;
+import dev.postage.report.process.LineQueue.Line;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
@@ -25,7 +25,8 @@ public final class ServiceProcess implements AutoCloseable {
 
     private final String name;
     private final ProcessTree tree;
-    private final LineReader lines;
+    private final LineQueue lines = new LineQueue();
+    private final OutputPump output;
     private String greeting = "";
 
     /** How many answers are outstanding, starting with {@code ready}. */
@@ -34,7 +35,7 @@ public final class ServiceProcess implements AutoCloseable {
     private ServiceProcess(String name, ProcessTree tree) {
         this.name = name;
         this.tree = tree;
-        this.lines = LineReader.of(tree.process().getInputStream());
+        this.output = OutputPump.start(tree.process().getInputStream(), lines, lines::close);
     }
 
     /**
@@ -111,7 +112,7 @@ public final class ServiceProcess implements AutoCloseable {
                 throw new ProcessException(
                         name + " did not " + purpose + " within " + TimeLimit.seconds(limit)
                                 + ": look at its last lines, or give it more time",
-                        lines.last());
+                        output.linesSoFar());
             }
             if (!(line.get() instanceof Line.Text text)) {
                 throw ended(purpose);
@@ -140,7 +141,7 @@ public final class ServiceProcess implements AutoCloseable {
         }
         String how = exited ? " ended with exit code " + process.exitValue() : " closed its output";
         return new ProcessException(
-                name + how + " while it was asked to " + purpose + ": look at its last lines", lines.lastOfAll());
+                name + how + " while it was asked to " + purpose + ": look at its last lines", output.lastLines());
     }
 
     /** Why the service has exited; empty while it runs. Waits half a second for one that is about to exit. */
@@ -151,7 +152,7 @@ public final class ServiceProcess implements AutoCloseable {
                 : Optional.of(new ProcessException(
                         name + " ended with exit code " + process.exitValue()
                                 + " in the middle of a run: look at its last lines",
-                        lines.lastOfAll()));
+                        output.lastLines()));
     }
 
     /** Asks the service to stop, and kills it and its descendants if it has not done so after 30 seconds. */

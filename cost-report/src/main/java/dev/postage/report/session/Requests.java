@@ -23,16 +23,10 @@ public final class Requests {
 
     private Requests() {}
 
-    /** A request for one program. */
-    public static Request single(
-            ScenarioPlan plan, Expectation expectation, RunSeries series, Judge judge, boolean ratchet) {
-        PlannedScenario scenario = new PlannedScenario(Scenario.of(plan.name(), expectation), plan, List.of());
-        return new Request(List.of(scenario), series, 1, Owners.standard(), judge, ratchet);
-    }
-
     /** A request for one program, without limits or a baseline. */
     public static Request unjudged(ScenarioPlan plan, RunSeries series) {
-        return single(plan, Expectation.OPEN, series, noLimits(), false);
+        PlannedScenario scenario = new PlannedScenario(Scenario.of(plan.name(), Expectation.OPEN), plan, List.of());
+        return new Request(List.of(scenario), series, 1, Owners.standard(), noLimits(), false);
     }
 
     /** A judge without limits or a baseline. */

@@ -3,8 +3,6 @@ package dev.postage.report.session;
 import dev.postage.report.config.Configuration;
 import dev.postage.report.config.ConfiguredScenario;
 import dev.postage.report.console.UsageException;
-import dev.postage.report.cost.Expectation;
-import dev.postage.report.cost.Scenario;
 import dev.postage.report.launch.Program;
 import dev.postage.report.measure.Broker;
 import dev.postage.report.measure.PlannedScenario;
@@ -119,24 +117,11 @@ public record ScenarioSelection(Configuration configuration, List<ConfiguredScen
             Judge judge,
             boolean ratchet) {
         jobs.ifPresent(wanted -> UsageException.requireRange("--jobs", wanted, 1, Configuration.MOST_JOBS));
-        List<PlannedScenario> planned = scenarios.stream()
-                .map(planner)
-                .map(each -> series.prove() ? demandingExactness(each) : each)
-                .toList();
+        List<PlannedScenario> planned = scenarios.stream().map(planner).toList();
+
         Request request =
                 new Request(planned, series, jobs.orElse(configuration.jobs()), configuration.owners(), judge, ratchet);
         return jobs.isEmpty() ? DefaultParallelism.byDefault(request, configuration) : request;
-    }
-
-    /** A proof demands exact numbers from a scenario that would otherwise be allowed to vary. */
-    private static PlannedScenario demandingExactness(PlannedScenario planned) {
-        Scenario scenario = planned.scenario();
-        return scenario.expectation() == Expectation.OPEN
-                ? new PlannedScenario(
-                        new Scenario(scenario.name(), Expectation.EXACT, scenario.placement()),
-                        planned.plan(),
-                        planned.limits())
-                : planned;
     }
 
     /** @param complaint the error message if no scenario passes the filter; the available names are appended */
