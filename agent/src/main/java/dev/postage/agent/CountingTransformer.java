@@ -102,6 +102,7 @@ final class CountingTransformer implements ClassFileTransformer {
         for (String cache : BOXES) {
             Class.forName(cache, false, null);
         }
+        ClassInstrumenter.initializeRecordSupport();
         try (InputStream in = CountingTransformer.class.getResourceAsStream("CountingTransformer.class")) {
             if (in == null) {
                 throw new IOException("CountingTransformer.class is missing from the agent's jar");

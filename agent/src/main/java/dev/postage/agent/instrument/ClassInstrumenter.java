@@ -38,6 +38,14 @@ public final class ClassInstrumenter {
     }
 
     /**
+     * Initializes the classes that ASM needs only for records. Doing that while the program runs would use up its identity hash
+     * codes, but only in a JVM that doesn't find the record in the class cache.
+     */
+    public static void initializeRecordSupport() throws ClassNotFoundException {
+        Class.forName(ClassWriter.class.getPackageName().concat(".RecordComponentWriter"));
+    }
+
+    /**
      * Instruments a class.
      *
      * @throws InstrumentationException if the class file is unreadable or would exceed a limit of the JVM
