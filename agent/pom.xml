@@ -487,6 +487,11 @@
                       <version>2.3.0</version>
                     </artifactItem>
                     <artifactItem>
+                      <groupId>org.hibernate.orm</groupId>
+                      <artifactId>hibernate-core</artifactId>
+                      <version>6.6.53.Final</version>
+                    </artifactItem>
+                    <artifactItem>
                       <groupId>org.testng</groupId>
                       <artifactId>testng</artifactId>
                       <version>7.11.0</version>

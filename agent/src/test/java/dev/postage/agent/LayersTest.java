@@ -116,7 +116,7 @@ class LayersTest {
     @Test
     void onlyTheLibraryPackageNamesALibrary() throws IOException {
         Pattern named = Pattern.compile(
-                "(?i)\"[^\"\\n]*(guava|jackson|jqwik|junit|kotest|kotlin|lucene|microprofile|netty|spock|spring|testng)");
+                "(?i)\"[^\"\\n]*(cglib|guava|hibernate|jackson|jqwik|junit|kotest|kotlin|lucene|microprofile|mockito|netty|spock|spring|testng)");
         try (Stream<Path> files = Files.walk(Path.of("src", "main", "java"))) {
             assertThat(files.filter(file ->
                             Files.isRegularFile(file) && !file.getParent().endsWith("library")))

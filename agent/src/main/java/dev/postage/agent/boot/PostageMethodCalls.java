@@ -62,7 +62,7 @@ public final class PostageMethodCalls {
     }
 
     /**
-     * Mockito intercepts a call of any method of an inline mock, before that method's own code can count it.
+     * A mocking library intercepts a call of any method of an inline mock, before that method's own code can count it.
      *
      * @param receiver null for a static method
      * @param method a {@code java.lang.reflect.Method}

@@ -5,6 +5,12 @@ public interface CoroutineRuntime {
     /** Whether a class with this superclass is a state machine; the name is null for {@code Object} itself. */
     boolean isContinuation(String superName);
 
+    /** Whether a class with this superclass is a state machine that resumes its suspend function by calling it again. */
+    boolean resumesByCalling(String superName);
+
+    /** Whether the compiler has moved the body of an overridable suspend function into the static method of this name. */
+    boolean isMovedBody(String name, String function);
+
     /** Whether this method of a state machine runs its code up to the next suspension. */
     boolean isBody(String name, String descriptor);
 

@@ -40,12 +40,27 @@ final class Kotlin implements Library, CoroutineRuntime {
         return KotlinMetadata.functionNames(classFile);
     }
 
+    @Override
+    public boolean isDefaultMethodHelper(String helper, String method) {
+        return helper.equals("access$" + method + "$jd");
+    }
+
     /** The state machines of {@code sequence} have other superclasses. Whoever iterates runs them, like any iterator. */
     @Override
     public boolean isContinuation(String superName) {
         return superName != null
                 && (superName.endsWith("kotlin/coroutines/jvm/internal/ContinuationImpl")
                         || superName.endsWith("kotlin/coroutines/jvm/internal/SuspendLambda"));
+    }
+
+    @Override
+    public boolean resumesByCalling(String superName) {
+        return superName.contains("kotlin/coroutines/jvm/internal/") && superName.endsWith("ContinuationImpl");
+    }
+
+    @Override
+    public boolean isMovedBody(String name, String function) {
+        return name.equals(function + "$suspendImpl");
     }
 
     @Override

@@ -12,6 +12,7 @@ import net.bytebuddy.jar.asm.ClassReader;
 public final class Libraries {
     private static final Kotlin KOTLIN = new Kotlin();
     private static final Kotest KOTEST = new Kotest();
+    private static final Mockito MOCKITO = new Mockito();
 
     /** The coroutines that the agent follows across suspensions. */
     public static final CoroutineRuntime COROUTINES = KOTLIN;
@@ -19,18 +20,26 @@ public final class Libraries {
     /** The framework whose tests are lambdas. */
     public static final LambdaTestEngine LAMBDA_TESTS = KOTEST;
 
+    /** The library whose mocks are rewritten in place. */
+    public static final InlineMocks INLINE_MOCKS = MOCKITO;
+
     static final List<Library> ALL = List.of(
+            new ByteBuddyProxies(),
+            new Cglib(),
             new Guava(),
+            new Hibernate(),
             new Jackson(),
             new Jqwik(),
             new JUnit(),
             new JUnitPioneer(),
             KOTEST,
+            KOTLIN,
             new Lucene(),
             new MicroProfile(),
+            MOCKITO,
             new Netty(),
+            new Scala(),
             new Spock(),
-            KOTLIN,
             new SpringBoot(),
             new SpringMessaging(),
             new TestNg());
@@ -41,6 +50,7 @@ public final class Libraries {
     private static final List<ClassPattern> TIMERS = new ArrayList<>();
     private static final List<ClassPattern> REPORTERS = new ArrayList<>();
     private static final List<ClassPattern> JAR_LOADERS = new ArrayList<>();
+    private static final List<ClassPattern> PROXIES = new ArrayList<>();
 
     static {
         for (Library library : ALL) {
@@ -49,6 +59,7 @@ public final class Libraries {
             TIMERS.addAll(library.timerClasses());
             REPORTERS.addAll(library.reporterClasses());
             JAR_LOADERS.addAll(library.jarLoaderClasses());
+            PROXIES.addAll(library.proxyClasses());
         }
     }
 
@@ -98,6 +109,21 @@ public final class Libraries {
     /** Whether the class loads classes from the program's own jar, as the JDK's loaders do. */
     public static boolean isJarLoader(String className) {
         return matchesAny(JAR_LOADERS, className);
+    }
+
+    /** Whether a library generated the class to intercept calls and pass them on. */
+    public static boolean isProxy(String className) {
+        return matchesAny(PROXIES, className);
+    }
+
+    /** Whether a compiler generated a static method named {@code helper} to call the default method {@code method}. */
+    public static boolean isDefaultMethodHelper(String helper, String method) {
+        for (Library library : ALL) {
+            if (library.isDefaultMethodHelper(helper, method)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** Returns the methods that seed a hash function from the clock. */

@@ -54,6 +54,16 @@ interface Library {
         return List.of();
     }
 
+    /** Classes that the library generates to intercept calls and pass them on to a target or to the superclass. */
+    default List<ClassPattern> proxyClasses() {
+        return List.of();
+    }
+
+    /** Whether a static method is one that the library's compiler generates to call the default method of an interface. */
+    default boolean isDefaultMethodHelper(String helper, String method) {
+        return false;
+    }
+
     /** System properties that keep the library's threads from racing with {@code main} during startup. */
     default List<StartProperty> startProperties() {
         return List.of();

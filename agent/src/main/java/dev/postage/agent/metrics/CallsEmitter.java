@@ -3,6 +3,7 @@ package dev.postage.agent.metrics;
 import dev.postage.agent.boot.PostageMethodCalls;
 import dev.postage.agent.instrument.MetricCode;
 import dev.postage.agent.instrument.MetricEmitter;
+import dev.postage.agent.library.Libraries;
 import dev.postage.agent.sites.MethodSite;
 import java.util.List;
 import net.bytebuddy.jar.asm.MethodVisitor;
@@ -28,13 +29,7 @@ final class CallsEmitter implements MetricEmitter {
         this.outline = outline;
         this.index = index;
         this.isNamedClass = named.isClass(outline.name());
-        this.isProxy = GeneratedProxies.isProxy(outline);
-    }
-
-    /** Whether the class is the state machine of a Kotlin suspend function, which calls that function again to resume it. */
-    static boolean resumesSuspendFunction(ClassOutline outline) {
-        return outline.superName().contains("kotlin/coroutines/jvm/internal/")
-                && outline.superName().endsWith("ContinuationImpl");
+        this.isProxy = Libraries.isProxy(outline.name()) || outline.superName().equals("java/lang/reflect/Proxy");
     }
 
     @Override
@@ -42,12 +37,13 @@ final class CallsEmitter implements MetricEmitter {
         if (name.equals(named.name())) {
             return !declared(descriptor).bridge();
         }
-        return isSuspendBody(name) || (name.equals("invokeSuspend") && resumesSuspendFunction(outline));
+        return isSuspendBody(name)
+                || (Libraries.COROUTINES.isBody(name, descriptor)
+                        && Libraries.COROUTINES.resumesByCalling(outline.superName()));
     }
 
-    /** Kotlin moves the body of an open suspend function into a static method. */
     private boolean isSuspendBody(String method) {
-        return method.equals(named.name() + "$suspendImpl");
+        return Libraries.COROUTINES.isMovedBody(method, named.name());
     }
 
     @Override
@@ -109,7 +105,8 @@ final class CallsEmitter implements MetricEmitter {
         }
         return (isSuperCall(call) && overrides(code.descriptor(), call.descriptor()))
                 || isDefaultMethodHelper(call)
-                || MockitoEmitter.isInterception(call);
+                // visible here only if the mocking library's agent started first
+                || Libraries.INLINE_MOCKS.callsHandler(call.owner(), call.name(), call.descriptor());
     }
 
     private boolean isSuperCall(Call call) {
@@ -118,10 +115,9 @@ final class CallsEmitter implements MetricEmitter {
                 && !call.owner().equals(outline.name());
     }
 
-    /** Scala and Kotlin reach the default method of an interface through a static method in that interface. */
+    /** Some compilers reach the default method of an interface through a static method in that interface. */
     private boolean isDefaultMethodHelper(Call call) {
-        return call.opcode() == Opcodes.INVOKESTATIC
-                && (call.name().equals(named.name() + "$") || call.name().equals("access$" + named.name() + "$jd"));
+        return call.opcode() == Opcodes.INVOKESTATIC && Libraries.isDefaultMethodHelper(call.name(), named.name());
     }
 
     /** Whether this class's method overrides the one with the other descriptor, rather than overloading it. */

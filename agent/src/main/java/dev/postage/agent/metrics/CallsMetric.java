@@ -3,6 +3,7 @@ package dev.postage.agent.metrics;
 import dev.postage.agent.instrument.ExtraMetric;
 import dev.postage.agent.instrument.MetricCode;
 import dev.postage.agent.instrument.MetricEmitter;
+import dev.postage.agent.library.Libraries;
 import java.util.Optional;
 
 /**
@@ -47,8 +48,8 @@ final class CallsMetric implements ExtraMetric {
         if (!isNamedClass && named.isInitialiser()) {
             return Optional.empty();
         }
-        if (MockitoEmitter.intercepts(className)) {
-            return Optional.of(new MockitoEmitter(metric));
+        if (Libraries.INLINE_MOCKS.isInterceptor(className)) {
+            return Optional.of(new InlineMockEmitter(metric));
         }
         if (!isNamedClass && !mentionsMethod(classFile)) {
             return Optional.empty();
@@ -59,7 +60,7 @@ final class CallsMetric implements ExtraMetric {
         }
         if (!outline.methods().isEmpty()) {
             index.add(outline);
-        } else if (!CallsEmitter.resumesSuspendFunction(outline)) {
+        } else if (!Libraries.COROUTINES.resumesByCalling(outline.superName())) {
             return Optional.empty();
         }
         return Optional.of(new CallsEmitter(metric, named, outline, index));
@@ -86,8 +87,7 @@ final class CallsMetric implements ExtraMetric {
                 ClassOutline.ForwardingScanner.class,
                 DeclaredMethod.class,
                 CallsEmitter.class,
-                GeneratedProxies.class,
-                MockitoEmitter.class,
+                InlineMockEmitter.class,
                 MetricCode.class,
                 MetricEmitter.Call.class);
         new ImplementationMatcher(named, index).register(metric);

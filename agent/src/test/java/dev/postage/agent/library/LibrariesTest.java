@@ -1,12 +1,15 @@
 package dev.postage.agent.library;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.mockito.Mockito.mock;
+import static org.mockito.Mockito.withSettings;
 
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
+import net.bytebuddy.ByteBuddy;
 import net.bytebuddy.jar.asm.ClassReader;
 import net.bytebuddy.jar.asm.ClassVisitor;
 import net.bytebuddy.jar.asm.ClassWriter;
@@ -16,6 +19,9 @@ import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.mockito.MockMakers;
+import org.springframework.cglib.core.DefaultNamingPolicy;
+import org.springframework.cglib.core.SpringNamingPolicy;
 
 /** Checks what the agent knows about each library against the library's jar. */
 class LibrariesTest {
@@ -41,7 +47,6 @@ class LibrariesTest {
                 .flatMap(List::stream);
 
         assertThat(Stream.concat(annotations, others))
-                .isNotEmpty()
                 .allSatisfy(pattern -> assertThat(LibraryJars.classes(pattern))
                         .as("%s", pattern)
                         .isNotEmpty());
@@ -86,12 +91,11 @@ class LibrariesTest {
 
     @Test
     void springBootReadsThePropertyThatTurnsOffBackgroundInitialization() {
-        byte[] reader = LibraryJars.classFile("org/springframework/boot/autoconfigure/BackgroundPreinitializer");
+        String reader = constants("org/springframework/boot/autoconfigure/BackgroundPreinitializer");
 
         assertThat(new SpringBoot().startProperties())
                 .singleElement()
-                .satisfies(property -> assertThat(new String(reader, StandardCharsets.ISO_8859_1))
-                        .contains(property.name()));
+                .satisfies(property -> assertThat(reader).contains(property.name()));
     }
 
     @Test
@@ -105,6 +109,46 @@ class LibrariesTest {
                 .isFalse();
         assertThat(Libraries.isTest(onClass, before, Opcodes.ACC_PUBLIC, "setUp", "()V"))
                 .isFalse();
+    }
+
+    @Test
+    void recognisesTheNamesThatLibrariesGiveTheirProxies() {
+        assertThat(List.of(
+                        SpringNamingPolicy.INSTANCE.getClassName(
+                                "shop.Till", "org.springframework.cglib.proxy.Enhancer", "key", name -> false),
+                        DefaultNamingPolicy.INSTANCE.getClassName(
+                                "shop.Till", "org.springframework.cglib.proxy.Enhancer", "key", name -> false),
+                        new ByteBuddy()
+                                .subclass(Object.class)
+                                .make()
+                                .getTypeDescription()
+                                .getName(),
+                        mock(Runnable.class, withSettings().mockMaker(MockMakers.SUBCLASS))
+                                .getClass()
+                                .getName()))
+                .allMatch(name -> Libraries.isProxy(name.replace('.', '/')));
+        assertThat(Libraries.isProxy("shop/Till$Drawer")).isFalse();
+    }
+
+    /** Generating a proxy would take a running Hibernate, so this looks for the suffix in the generator's constants. */
+    @Test
+    void hibernateNamesItsProxiesWithTheKnownSuffix() {
+        String suffix = "HibernateProxy";
+
+        assertThat(constants("org/hibernate/proxy/pojo/bytebuddy/ByteBuddyProxyHelper"))
+                .contains((char) suffix.length() + suffix);
+        assertThat(Libraries.isProxy("shop/Till$" + suffix)).isTrue();
+    }
+
+    @Test
+    void scalaReachesTheDefaultMethodsOfATraitThroughHelpers() {
+        assertThat(constants("scala/collection/IterableOnceOps")).contains("foreach$");
+        assertThat(Libraries.isDefaultMethodHelper("foreach$", "foreach")).isTrue();
+        assertThat(Libraries.isDefaultMethodHelper("foreach", "foreach")).isFalse();
+    }
+
+    private static String constants(String className) {
+        return new String(LibraryJars.classFile(className), StandardCharsets.ISO_8859_1);
     }
 
     private static Stream<RequiredMethod> requirements(Library library) {

@@ -4,8 +4,9 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The entries of a {@link Fingerprint} that record what a program was seen to do with dates, random numbers and tasks. Unlike
- * conditions, they may differ between the runs of one measurement: a short run may never reach the code in question.
+ * The entries of a {@link Fingerprint} that record what a program was seen to do with dates, random numbers, tasks and
+ * libraries. Unlike conditions, they may differ between the runs of one measurement: a short run may never reach the
+ * code in question.
  */
 public final class Observations {
     /**
@@ -35,7 +36,10 @@ public final class Observations {
     /** How many followed tasks had not run when the program ended. Absent if there were none. */
     public static final String PENDING_TASKS = Fingerprint.PROGRAM + "pendingTasks";
 
-    private static final Set<String> NAMES = Set.of(DATE, RANDOM, PENDING_TASKS);
+    /** The agent's warnings about library versions that it does not support, as sentences. Absent if there were none. */
+    public static final String LIBRARY_WARNINGS = Fingerprint.PROGRAM + "libraryWarnings";
+
+    private static final Set<String> NAMES = Set.of(DATE, RANDOM, PENDING_TASKS, LIBRARY_WARNINGS);
 
     private Observations() {}
 

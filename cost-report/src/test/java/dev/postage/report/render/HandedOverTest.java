@@ -57,6 +57,14 @@ final class HandedOverTest {
                         assertThat(text).contains("17 of the tasks that the largest run handed over never ran"));
     }
 
+    @Test
+    void everyFormatPassesOnWarningsAboutLibraries() throws Exception {
+        String warning = "Postage does not support this version of Kotlin.";
+        ReportDocument report = report(0, 0, Map.of(Observations.LIBRARY_WARNINGS, warning));
+        assertThat(formats(report)).allSatisfy(text -> assertThat(text).contains(warning));
+        assertThat(TestOutput.render(report)).contains(warning);
+    }
+
     private static List<String> formats(ReportDocument report) {
         return List.of(
                 TerminalReport.render(report, false),

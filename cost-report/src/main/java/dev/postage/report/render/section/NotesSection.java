@@ -9,6 +9,7 @@ import dev.postage.report.render.layout.Tone;
 import dev.postage.report.render.text.BaselineNotes;
 import dev.postage.report.render.text.ClockNotes;
 import dev.postage.report.render.text.HandoverNotes;
+import dev.postage.report.render.text.LibraryNotes;
 import dev.postage.report.render.text.LimitFormatter;
 import dev.postage.report.render.text.SpreadFormatter;
 import dev.postage.report.render.text.UncheckedLimits;
@@ -25,6 +26,7 @@ final class NotesSection {
         return new Content()
                 .items(Tone.WARNING, ofEach(report, SpreadFormatter::notes))
                 .items(Tone.WARNING, HandoverNotes.notes(report))
+                .items(Tone.WARNING, LibraryNotes.notes(report))
                 .items(Tone.FAINT, ClockNotes.dates(report))
                 .items(Tone.WARNING, ClockNotes.warnings(report))
                 .items(Tone.WARNING, ofEach(report, SpreadFormatter::coldStarts))

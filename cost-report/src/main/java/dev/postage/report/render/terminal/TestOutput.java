@@ -16,6 +16,7 @@ import dev.postage.report.render.text.ClockNotes;
 import dev.postage.report.render.text.ExactnessFormatter;
 import dev.postage.report.render.text.FormattedLimitCheck;
 import dev.postage.report.render.text.HandoverNotes;
+import dev.postage.report.render.text.LibraryNotes;
 import dev.postage.report.render.text.MetricFormatter;
 import dev.postage.report.render.text.Numbers;
 import dev.postage.report.render.text.PlainText;
@@ -48,6 +49,7 @@ public final class TestOutput {
         List<String> notes = new ArrayList<>();
         for (Measured measured : report.measured()) {
             notes.addAll(HandoverNotes.ofTest(report, measured));
+            notes.addAll(LibraryNotes.ofTest(report, measured));
             ExactnessFormatter.variesIn(measured).ifPresent(notes::add);
             ExactnessFormatter.windows(measured).ifPresent(notes::add);
         }
@@ -69,6 +71,7 @@ public final class TestOutput {
     /** Like {@link #render}, for a scenario that a command measured, with advice for the command line. */
     public static String ofScenario(ReportDocument report) {
         List<String> notes = new ArrayList<>(HandoverNotes.notes(report));
+        notes.addAll(LibraryNotes.notes(report));
         notes.addAll(ClockNotes.dates(report));
         notes.addAll(ClockNotes.warnings(report));
         ExactnessFormatter.varies(report).ifPresent(notes::add);
