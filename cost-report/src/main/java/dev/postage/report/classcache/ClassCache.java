@@ -37,8 +37,11 @@ record ClassCache(Optional<Path> folder) {
     private static final String PART = ".part";
     private static final long MAX_COPY_MS = 3_600_000;
 
-    /** The temporary folders of a command and of {@code @MessageCost}, whose random names must not be part of a key. */
-    private static final Pattern RUN_FOLDER = Pattern.compile("postage-([0-9a-f]{16}|junit[0-9]+)");
+    /**
+     * A command's temporary folder, whose random name must not be part of a key. The folder of a {@code @MessageCost} test does
+     * not match, so tests always miss the cache. They are measured in their first JVM, where a hit shifts identity hash codes.
+     */
+    private static final Pattern RUN_FOLDER = Pattern.compile("postage-[0-9a-f]{16}");
 
     private static final String OFF = "off";
     private static final String SUFFIX = ".woven";

@@ -8,16 +8,12 @@ import dev.postage.report.launch.Clock;
 import dev.postage.report.launch.HugePages;
 import dev.postage.report.launch.JavaHome;
 import dev.postage.report.launch.Mode;
-import dev.postage.report.launch.Program;
-import dev.postage.report.launch.ScenarioPlan;
-import dev.postage.report.runs.ThreadFilter;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -55,21 +51,6 @@ class ClassCacheTest {
         assertThat(cache.copy(ClassCache.Key.ofJdk(jvm(), Clock.REAL), target)).isTrue();
         assertThat(target).hasBinaryContent(whole("classes"));
         assertThat(kept()).isEqualTo(1);
-    }
-
-    @Test
-    void findsTheClassesOfATestWhateverItsTemporaryFolderIsCalled() throws IOException {
-        cache.store(program("FrameTest", "/tmp/postage-junit8154/properties"), woven);
-        assertThat(cache.copy(program("FrameTest", "/tmp/postage-junit277/properties"), target))
-                .isTrue();
-        assertThat(cache.copy(program("OtherTest", "/tmp/postage-junit277/properties"), target))
-                .isFalse();
-    }
-
-    private ClassCache.Key program(String... words) {
-        Program program = new Program(List.of(words), folder);
-        return ClassCache.Key.ofProgram(
-                jvm(), new ScenarioPlan("test", program, List.of(), List.of(), ThreadFilter.standard()));
     }
 
     private static byte[] whole(String text) {
