@@ -49,6 +49,7 @@ final class DateIT {
         assertThat(objects()).isEqualTo(2);
     }
 
+    @Tag("ci")
     @Test
     void anOlderBaselineSaysWhyItsNumbersMovedAndHowToRenewIt() throws Exception {
         Files.writeString(folder.resolve("lease.txt"), "expires=2020-01-01");

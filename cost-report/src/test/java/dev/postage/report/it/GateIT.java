@@ -179,6 +179,7 @@ final class GateIT {
         assertThat(scenario().at("/proof/measurements").asInt()).isEqualTo(3);
     }
 
+    @Tag("ci")
     @Test
     void whatVariesIsJudgedByItsLowestAndItsHighest() throws Exception {
         String[] at = {"--delivery", POINT, "--limit"};

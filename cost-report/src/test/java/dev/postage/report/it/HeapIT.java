@@ -10,12 +10,14 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A measured program has the heap that its options ask for, in whatever way they do. */
+@Tag("ci")
 final class HeapIT {
     private static final String CLASSES =
             Path.of("target", "test-classes").toAbsolutePath().toString();

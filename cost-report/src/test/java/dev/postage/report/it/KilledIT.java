@@ -11,10 +11,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The command line when it is killed and can end nothing any more. */
+@Tag("ci")
 final class KilledIT {
     private static final String CLASSES =
             Path.of("target", "test-classes").toAbsolutePath().toString();

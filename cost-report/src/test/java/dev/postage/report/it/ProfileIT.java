@@ -56,6 +56,7 @@ final class ProfileIT {
         return line.substring(0, line.lastIndexOf(' '));
     }
 
+    @Tag("ci")
     @Test
     void findsWhereTimeIsSpent() throws Exception {
         assertThat(profile("--sampled-only")).contains("Sampled, not exact: ").doesNotContain("What the JIT removed");

@@ -7,10 +7,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A baseline is saved anew when a change is wanted, in the sight of who wants it. */
+@Tag("ci")
 final class RenewalIT {
     private static final String CLASSES =
             Path.of("target", "test-classes").toAbsolutePath().toString();

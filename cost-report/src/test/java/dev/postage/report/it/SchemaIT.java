@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The same scenarios under both schemas of a configuration. */
+@Tag("ci")
 final class SchemaIT {
     private static final String SCENARIOS =
             """
@@ -58,7 +59,6 @@ final class SchemaIT {
         assertThat(found("/steady/blocks/difference")).containsExactly("10", "20");
     }
 
-    @Tag("ci")
     @Test
     void aBaselineOfTheFirstHoldsInTheSecondAndAProofIsOne() throws Exception {
         bench(1, "--scenario", "even", "--save-baseline", "main").ends(0);

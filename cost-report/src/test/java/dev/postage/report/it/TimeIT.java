@@ -23,6 +23,7 @@ final class TimeIT {
     @TempDir
     private Path folder;
 
+    @Tag("ci")
     @Test
     void timeFollowsTheWorkUnlessTheMachinesClockIsAskedFor() throws Exception {
         count(List.of("--exact", "--save-baseline", "timed"), List.of()).ends(0);

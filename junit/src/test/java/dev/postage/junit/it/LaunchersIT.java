@@ -7,10 +7,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A baseline holds under every launcher and on every machine. */
+@Tag("ci")
 class LaunchersIT {
     private static final String SAMPLE = "dev.postage.junit.samples.LauncherCosts";
     private static final String ALLOCATES = "--select-method=" + SAMPLE + "#allocates";

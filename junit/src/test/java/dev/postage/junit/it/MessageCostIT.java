@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -48,6 +49,7 @@ class MessageCostIT {
                 .contains(SAMPLES + "FrameCosts.allocate()");
     }
 
+    @Tag("ci")
     @Test
     void growthIsHeldAgainstWhatIsRecordedBesideTheTests() throws IOException, InterruptedException {
         Path recorded = project.resolve("src/test/postage/" + SAMPLES + "FrameCosts.txt");
