@@ -56,7 +56,7 @@ final class BootClasses {
         "PostageLoaders"
     };
 
-    /** Instrumented code may first call these on any thread and at any stack depth, where initializing a class can fail. */
+    /** Instrumented code may first call these on any thread and at any stack depth, where initialising a class can fail. */
     private static final String[] INITIALIZED_EARLY = {
         "PostageCounters", "PostageAllocations", "PostagePaths", "PostageJdkHooks", "PostageAttachedAgents"
     };

@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * A program that loads the commonly used JDK classes without initializing them. Postage runs it with the agent before a
+ * A program that loads the commonly used JDK classes without initialising them. Postage runs it with the agent before a
  * measurement, to fill the cache of instrumented JDK classes.
  */
 public final class JdkClassPreloader {

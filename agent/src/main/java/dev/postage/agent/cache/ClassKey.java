@@ -5,7 +5,7 @@ package dev.postage.agent.cache;
  * retransforms a class, it lists the methods in address order, which differs between runs.
  *
  * <p>{@code MessageDigest} is avoided, because the measured program would not pay for JDK classes that the agent has
- * initialized.
+ * initialised.
  */
 final class ClassKey {
     private static final long BASIS = 0xcbf29ce484222325L;

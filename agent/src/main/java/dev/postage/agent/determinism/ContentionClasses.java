@@ -3,8 +3,8 @@ package dev.postage.agent.determinism;
 import java.util.List;
 
 /**
- * Initializes the JDK classes that a thread only needs when it has to wait for another. Otherwise timing would decide
- * which thread, if any, pays for their initialization and uses up identity hash codes.
+ * Initialises the JDK classes that a thread only needs when it has to wait for another. Otherwise timing would decide
+ * which thread, if any, pays for their initialisation and uses up identity hash codes.
  */
 public final class ContentionClasses {
     static final String FINGERPRINT_NAME = "waiting";
@@ -26,7 +26,7 @@ public final class ContentionClasses {
     private ContentionClasses() {}
 
     /**
-     * Initializes the classes; to be called before counting begins. Does nothing without the
+     * Initialises the classes; to be called before counting begins. Does nothing without the
      * {@link ClassHashCodePatch}, because it would then shift the hash codes of all later classes.
      *
      * @throws ClassNotFoundException if this JDK lacks one of the classes

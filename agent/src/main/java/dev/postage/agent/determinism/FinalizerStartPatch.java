@@ -5,7 +5,7 @@ import net.bytebuddy.jar.asm.MethodVisitor;
 import net.bytebuddy.jar.asm.Opcodes;
 
 /**
- * Makes the main thread initialize {@code jdk.internal.misc.VM} before it starts the finalizer thread. Both need that
+ * Makes the main thread initialise {@code jdk.internal.misc.VM} before it starts the finalizer thread. Both need that
  * class, and the race between them would change the order of identity hash codes. This happens before counting begins.
  */
 final class FinalizerStartPatch extends ClassVisitor {

@@ -1,6 +1,6 @@
 /**
  * Removes sources of nondeterminism, so that a program has the same counts in every JVM: seeds and salts, the hash
- * codes of classes, the order of reflected methods, and races over class initialization. It is active only with
+ * codes of classes, the order of reflected methods, and races over class initialisation. It is active only with
  * {@code pin=on}, which Postage sets in the JVMs that it starts.
  *
  * <p>A seed is fixed by replacing one instruction that runs no bytecode (a static field read or a call of a native

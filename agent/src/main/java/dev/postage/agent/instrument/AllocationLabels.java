@@ -5,7 +5,7 @@ import java.util.Map;
 import net.bytebuddy.jar.asm.Label;
 
 /**
- * Labels for the {@code new} instructions of an instrumented method. Stack map frames identify an uninitialized object
+ * Labels for the {@code new} instructions of an instrumented method. Stack map frames identify an uninitialised object
  * by the label of its {@code new}, and counting code may now separate that instruction from its original label.
  */
 final class AllocationLabels {

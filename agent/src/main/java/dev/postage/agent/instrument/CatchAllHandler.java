@@ -7,7 +7,7 @@ import net.bytebuddy.jar.asm.Opcodes;
 /**
  * Adds a handler for all exceptions at the end of the exception table. It updates the counters and rethrows.
  *
- * <p>HotSpot's verifier does not allow a handler to cover the call that initializes {@code this}, so a constructor gets
+ * <p>HotSpot's verifier does not allow a handler to cover the call that initialises {@code this}, so a constructor gets
  * two ranges, one before that call and one after it.
  */
 final class CatchAllHandler {

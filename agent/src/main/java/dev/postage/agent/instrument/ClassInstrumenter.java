@@ -38,7 +38,7 @@ public final class ClassInstrumenter {
     }
 
     /**
-     * Initializes the classes that ASM needs only for records. Doing that while the program runs would use up its identity hash
+     * Initialises the classes that ASM needs only for records. Doing that while the program runs would use up its identity hash
      * codes, but only in a JVM that doesn't find the record in the class cache.
      */
     public static void initializeRecordSupport() throws ClassNotFoundException {
@@ -54,7 +54,7 @@ public final class ClassInstrumenter {
         return instrument(classFile, ClassMetrics.NONE);
     }
 
-    /** The same for a class that also counts extra metrics. */
+    /** Instruments a class that also counts extra metrics. */
     public InstrumentedClass instrument(byte[] classFile, ClassMetrics metrics) {
         ClassFileHeader.require(classFile);
         try {

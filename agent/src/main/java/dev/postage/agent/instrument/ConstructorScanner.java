@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Checks that a constructor initializes {@code this} with exactly one call, and that all code before that call in the
+ * Checks that a constructor initialises {@code this} with exactly one call, and that all code before that call in the
  * file also runs before it. Java compilers emit nothing else. Other code would need a data flow analysis, and is
  * counted without an exception handler instead.
  */
@@ -48,7 +48,7 @@ final class ConstructorScanner {
         created++;
     }
 
-    /** Notes a constructor call. It is ambiguous if it could initialize either {@code this} or a new object. */
+    /** Notes a constructor call. It is ambiguous if it could initialise either {@code this} or a new object. */
     void called(String owner) {
         if (owner.equals(thisName) || owner.equals(superName)) {
             unclear |= calls == 0 && created > 0;

@@ -212,7 +212,7 @@ final class MethodPlan {
 
     /**
      * Whether instructions are added directly to the thread's counters. That is needed if no handler can be added,
-     * because its frame would have to say whether {@code this} is initialized.
+     * because its frame would have to say whether {@code this} is initialised.
      */
     boolean direct() {
         return facts.thisUnclear;

@@ -13,7 +13,7 @@ final class UninstrumentedCallee {
     /** Returns how many instructions to add for the callee; 0 if it counts its own. */
     static int instructions(int opcode, String owner, String name, String descriptor) {
         if (opcode == Opcodes.INVOKESPECIAL && owner.equals("java/lang/Object") && name.equals("<init>")) {
-            // a single return, which runs on an uninitialized object
+            // a single return, which runs on an uninitialised object
             return 1;
         }
         return opcode == Opcodes.INVOKEVIRTUAL && owner.startsWith(EVENTS) ? ofEvent(name, descriptor) : 0;

@@ -57,7 +57,7 @@ public final class LibraryCheck {
     }
 
     /**
-     * Walks the class file by hand. A visitor would box the values of constant fields, and so initialize JDK classes that
+     * Walks the class file by hand. A visitor would box the values of constant fields, and so initialise JDK classes that
      * the program should pay for.
      */
     private static boolean declares(ClassReader reader, String method) {

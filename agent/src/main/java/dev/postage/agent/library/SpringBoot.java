@@ -2,7 +2,7 @@ package dev.postage.agent.library;
 
 import java.util.List;
 
-/** Spring Boot's loader for executable jars, and its background initialization. */
+/** Spring Boot's loader for executable jars, and its background initialisation. */
 final class SpringBoot implements Library {
 
     @Override

@@ -135,7 +135,7 @@ class InstrumentedClassCacheTest {
         return Files.readAllBytes(file);
     }
 
-    /** Its constructor is all there is to weave. */
+    /** Its constructor is all there is to instrument. */
     private static class Small {}
 
     private void assertRefused(String how) {

@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Runs a program under the shaded agent, its woven classes verified.
+ * Runs a program under the shaded agent, its instrumented classes verified.
  *
  * @param jdk which java
  * @param flags of the JVM
@@ -52,7 +52,7 @@ record ChildRun(TestJdk jdk, List<String> flags, List<String> agentOptions, Stri
                 List.of(Integer.toString(units)));
     }
 
-    /** The same with the file for woven classes. */
+    /** The same with the file for instrumented classes. */
     ChildRun keeping(Path woven) {
         return with("woven=" + woven);
     }

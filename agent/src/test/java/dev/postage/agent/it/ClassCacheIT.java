@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A damaged file of woven classes costs time: all are woven again, a sentence says so, and the numbers are the same. */
+/** A damaged class cache only costs time: the agent says so, instruments every class again, and counts the same. */
 @Tag("each-jdk")
 class ClassCacheIT {
     private static final String PROGRAM = "dev.postage.agent.programs.RegexProgram";
@@ -23,7 +23,7 @@ class ClassCacheIT {
     private Path folder;
 
     @Test
-    void damageLeadsToWeavingAnew() throws IOException {
+    void aDamagedCacheIsIgnored() throws IOException {
         Path woven = folder.resolve("woven");
         ChildRun run =
                 ChildRun.ofProgram(jdk, Mode.FIRST_COMPILER, PROGRAM, UNITS).keeping(woven);

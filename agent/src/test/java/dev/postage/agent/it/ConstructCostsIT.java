@@ -51,7 +51,7 @@ class ConstructCostsIT {
         assertThat(oracle.unsteady()).isEmpty();
     }
 
-    /** First, because it weaves the classes and keeps them, which takes the interpreter ten times as long. */
+    /** First, because it instruments the classes and keeps them, which takes the interpreter ten times as long. */
     @Order(1)
     @Test
     void equalsTheIndependentCountWhenCompiled() throws IOException {

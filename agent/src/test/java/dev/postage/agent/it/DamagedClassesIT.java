@@ -61,7 +61,7 @@ class DamagedClassesIT {
     }
 
     @Test
-    void whatLinksDamagedAlsoLinksWoven() throws IOException {
+    void aDamagedClassThatLinksAlsoLinksWhenInstrumented() throws IOException {
         BothWays run = new BothWays(
                 jdk, List.of(), List.of(PACKAGE + "DamagedProgram", DAMAGED, Integer.toString(FORMS)), folder);
         List<String> plain = run.plain().lines().toList();

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Classes of the JDK that were woven beforehand count what those count that are woven when they are loaded. */
+/** Classes of the JDK that were instrumented beforehand count what those count that are instrumented when they are loaded. */
 @Tag("each-jdk")
 class JdkClassesIT {
     private static final String PROGRAM = "dev.postage.agent.programs.CollectionsProgram";
@@ -33,7 +33,7 @@ class JdkClassesIT {
         assertThat(with.cost()).isEqualTo(without.cost());
         assertThat(with.differencesTo(without)).isEmpty();
         assertThat(counts.coverage().failed()).isEmpty();
-        // what is woven beforehand is not kept again
+        // what is instrumented beforehand is not kept again
         plain.keeping(all).counts(newFolder());
         assertThat(Files.size(record)).isPositive().isLessThan(Files.size(all) / 2);
     }

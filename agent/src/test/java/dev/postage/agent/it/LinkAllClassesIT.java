@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Every class of the JDK and of the libraries passes the verifier when it is woven, or is named as not counted. */
+/** Every class of the JDK and of the libraries passes the verifier when it is instrumented, or is named as not counted. */
 @Tag("by-hand")
 @Tag("each-jdk")
 class LinkAllClassesIT {

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Some classes of the JDK and of each of the libraries pass the verifier when they are woven; {@link LinkAllClassesIT} takes all. */
+/** Some classes of the JDK and of each of the libraries pass the verifier when they are instrumented; {@link LinkAllClassesIT} takes all. */
 @Tag("ci")
 @Tag("each-jdk")
 class LinkSomeClassesIT {
@@ -24,7 +24,7 @@ class LinkSomeClassesIT {
 
     @ParameterizedTest(name = "tree={0}")
     @ValueSource(strings = {"on", "off"})
-    void wovenClassesPassTheVerifier(String tree) throws IOException {
+    void instrumentedClassesPassTheVerifier(String tree) throws IOException {
         List<String> sources = new ArrayList<>(LinkedClasses.libraries());
         sources.add("jrt");
         LinkedClasses.Outcome outcome = new LinkedClasses(jdk, STEP, sources, folder, ",tree=" + tree).link();

@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * A loader of classes costs what it costs without the agent, and is asked for no other classes. The control is the same program
- * with the loaded class left unwoven: nothing of the agent is then asked for.
+ * with the loaded class left uninstrumented: nothing of the agent is then asked for.
  */
 @Tag("ci")
 @Tag("each-jdk")
@@ -49,7 +49,7 @@ class LoadersIT {
         compare(List.of("-Djava.security.manager=allow"), "SandboxProgram", "PERMISSIONS", "Script");
     }
 
-    /** The VM lets the module of a woven class read those in which agents may have their classes. */
+    /** The VM lets the module of an instrumented class read those in which agents may have their classes. */
     @Test
     void runScriptsInALayerOfTheirOwnAsWithoutTheAgent() throws IOException {
         compare(List.of(), "SandboxProgram", "LAYER", "Script");
@@ -98,7 +98,7 @@ class LoadersIT {
                 .isEqualTo(expected.cost().plus(ofLoaded).instructions());
     }
 
-    /** The same is printed with the loaded classes woven, with them unwoven, and without the agent. */
+    /** The same is printed with the loaded classes instrumented, with them uninstrumented, and without the agent. */
     private void printedAnywhere(Program program, String loaded) throws IOException {
         String printed = printed(program, folder.resolve(WOVEN), "tree=off");
         assertThat(printed(program, folder.resolve(UNWOVEN), "exclude=" + PROGRAMS + loaded + "*"))

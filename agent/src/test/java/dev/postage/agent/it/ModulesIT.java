@@ -44,7 +44,7 @@ class ModulesIT {
                 .containsOnlyOnce("NoClassDefFoundError: module-info is not a class because");
 
         OracleCounts oracle = OracleRun.of(jdk, SUBJECT, jars.words(), List.of(), folder);
-        // the second run takes the woven classes that the first has kept
+        // the second run takes the instrumented classes that the first has kept
         for (int run = 1; run <= 2; run++) {
             Path out = folder.resolve(run + ".counts");
             ChildJvm.Ended counted = ended(jdk, List.of(agent(jdk, out)), jars);

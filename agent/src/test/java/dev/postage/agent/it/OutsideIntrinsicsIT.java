@@ -46,7 +46,7 @@ class OutsideIntrinsicsIT {
     }
 
     @Test
-    void classesWovenForTheOtherUnitAreNotUsed() throws IOException {
+    void aCacheForTheOtherUnitIsNotUsed() throws IOException {
         List<String> flags = new ArrayList<>(Mode.FIRST_COMPILER.flags(jdk.feature()));
         flags.add(PinnedBase.flag(jdk));
         ChildRun run = new ChildRun(

@@ -26,7 +26,7 @@ final class PinnedBase {
         return "--patch-module=java.base=" + base;
     }
 
-    /** The file with classes of the JDK that are woven already. */
+    /** The file with classes of the JDK that are instrumented already. */
     static Path woven(TestJdk jdk) throws IOException {
         return woven(jdk, false, false);
     }

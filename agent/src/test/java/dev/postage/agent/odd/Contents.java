@@ -8,7 +8,7 @@ import net.bytebuddy.jar.asm.Opcodes;
 
 /** What else a class file can hold: computed constants, values in annotations, and constants that leave no room. */
 final class Contents implements Opcodes {
-    /** What woven code has in the place of the number of its class. */
+    /** What instrumented code has in the place of the number of its class. */
     private static final int CLASS_NUMBER = 0x50A7A6E5;
 
     private static final int ALMOST_ALL = 65_515;

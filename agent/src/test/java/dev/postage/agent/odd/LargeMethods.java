@@ -25,7 +25,7 @@ final class LargeMethods implements Opcodes {
                         .method("large", "(I)I", 2 + 2 * DOUBLINGS, LargeMethods::deepStack)));
     }
 
-    /** Four instructions around a method that cannot be woven. */
+    /** Four instructions around a method that cannot be instrumented. */
     private static OddClass leaving(OddWriter writer) {
         writer.call(mv -> {
             mv.visitVarInsn(ALOAD, 0);

@@ -41,7 +41,7 @@ public final class OddClass {
         return this;
     }
 
-    /** The method cannot be woven; its instructions are not counted. Without a name, it is the class that cannot. */
+    /** The method cannot be instrumented; its instructions are not counted. Without a name, it is the class that cannot. */
     OddClass leaving(String method, String reason) {
         leftOut.put(method, reason);
         if (method.isEmpty()) {
@@ -75,7 +75,7 @@ public final class OddClass {
         return blocks;
     }
 
-    /** Methods that cannot be woven, by name and descriptor, with the reason; without a name for the whole class. */
+    /** Methods that cannot be instrumented, by name and descriptor, with the reason; without a name for the whole class. */
     public Map<String, String> leftOut() {
         return Map.copyOf(leftOut);
     }

@@ -8,7 +8,7 @@ import dev.postage.codec.bytes.CodecException;
 import dev.postage.codec.bytes.OctetWriter;
 import java.util.Arrays;
 
-/** Annotations that come, in front of those that stay, and annotations that go. */
+/** The changes to a map of annotations: entries to add, which go before the existing ones, and entries to remove. */
 final class AnnotationsEdit {
     private static final int ROOM = 256;
 
@@ -55,7 +55,7 @@ final class AnnotationsEdit {
         return changes + puts.out().length();
     }
 
-    /** Writes the key; the caller writes one value behind it. */
+    /** Writes the key; the caller writes one value after it. */
     ValueWriter put(Key key) {
         remove(key);
         key.writeSymbol(puts.out());

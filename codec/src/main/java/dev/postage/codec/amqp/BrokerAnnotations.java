@@ -8,7 +8,9 @@ import dev.postage.codec.amqp.wire.ValueWriter;
 import dev.postage.codec.bytes.CodecException;
 import java.util.List;
 
-/** The annotations a broker puts before those of the client, which lose what the broker says itself. */
+/**
+ * The annotations that a broker adds. They go before the client's, and replace any of the client's with the same key.
+ */
 final class BrokerAnnotations {
     private static final Key EXCHANGE = Key.of("x-exchange");
     private static final Key ROUTING_KEY = Key.of("x-routing-key");

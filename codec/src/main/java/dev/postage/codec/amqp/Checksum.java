@@ -3,7 +3,7 @@ package dev.postage.codec.amqp;
 import java.util.zip.Adler32;
 import java.util.zip.CRC32;
 
-/** The sums over the bare message that a footer can carry. */
+/** The checksum algorithms that a footer can use for the bare message. */
 public enum Checksum {
     CRC32("crc32", "x-opt-crc-32"),
     ADLER32("adler32", "x-opt-adler-32");

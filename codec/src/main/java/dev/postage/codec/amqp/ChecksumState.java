@@ -1,6 +1,6 @@
 package dev.postage.codec.amqp;
 
-/** What became of the check of a sum. */
+/** The result of verifying a message's checksum. */
 public enum ChecksumState {
     /** The footer's sum is that of the bare message. */
     VALID,

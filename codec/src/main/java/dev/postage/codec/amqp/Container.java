@@ -9,9 +9,9 @@ import dev.postage.codec.amqp.wire.Values;
 import dev.postage.codec.bytes.CodecException;
 
 /**
- * What a broker keeps beside a message instead of its header: durable, priority, time to live. Messages without a header
- * may carry them in annotations that stand for AMQP 0-9-1 properties. Fields of another type than they should have
- * count as absent.
+ * The three values that a broker stores in place of a message's header: durable, priority and time to live. A message
+ * without a header may carry them in annotations that stand for AMQP 0-9-1 properties. A field of the wrong type is
+ * treated as absent.
  */
 public final class Container {
     private static final Key MODE = Key.of("x-basic-delivery-mode");

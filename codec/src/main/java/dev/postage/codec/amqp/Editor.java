@@ -7,9 +7,8 @@ import dev.postage.codec.bytes.CodecException;
 import dev.postage.codec.bytes.OctetWriter;
 
 /**
- * Writes a message with other header fields and other annotations; the bare message and the footer keep every octet, and
- * so do the fields and annotations that are not edited. One object serves for any number of messages and makes no
- * garbage. Not for several threads at once.
+ * Rewrites a message with changed header fields and annotations. Everything else, including the bare message and the
+ * footer, is copied byte for byte. An instance is reusable and allocates nothing per message. Not thread-safe.
  */
 public final class Editor {
     private static final int ROOM = 256;

@@ -9,8 +9,8 @@ import java.util.Arrays;
 import java.util.Objects;
 
 /**
- * The entries of one section that is a map. A key that comes twice keeps both entries, and a look-up finds the first.
- * Each method throws when the map is broken.
+ * The entries of a section that is a map. If a key occurs twice, both entries are kept and a lookup finds the first.
+ * Every method throws if the map is malformed.
  */
 public final class Entries {
     private static final int ROOM = 32;

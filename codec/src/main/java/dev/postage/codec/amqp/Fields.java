@@ -5,7 +5,7 @@ import dev.postage.codec.amqp.wire.Cursor;
 import dev.postage.codec.amqp.wire.UsualValues;
 import dev.postage.codec.bytes.CodecException;
 
-/** The places of the fields of one section that is a list, found when the first one is asked for. */
+/** The offsets of the fields of a section that is a list. They are computed when the first field is requested. */
 final class Fields {
     private final Scan scan;
     private final SectionKind kind;

@@ -8,7 +8,7 @@ import dev.postage.codec.amqp.wire.FormatCode;
 import dev.postage.codec.amqp.wire.ValueWriter;
 import dev.postage.codec.bytes.CodecException;
 
-/** Fields of the header that are to be others than they were. */
+/** The header fields to change, with their new values. */
 final class HeaderEdit {
     /** A bit for each field. */
     private static final int ALL = (1 << HeaderField.count()) - 1;

@@ -7,7 +7,7 @@ import dev.postage.codec.bytes.OctetWriter;
 import java.nio.charset.StandardCharsets;
 import java.util.Objects;
 
-/** The key of an annotation or an application property, encoded once so that each look-up only compares octets. */
+/** The key of an annotation or application property. It is encoded once, so that a lookup only compares bytes. */
 public final class Key {
     private final String text;
     private final byte[] octets;

@@ -1,11 +1,11 @@
 package dev.postage.codec.amqp;
 
 /**
- * What a message may have at most.
+ * Upper limits on a message.
  *
- * @param depth levels of lists, maps, arrays and described values within each other
- * @param sections of one message
- * @param size octets of one message
+ * @param depth the nesting depth of lists, maps, arrays and described values
+ * @param sections the number of sections
+ * @param size the size in bytes
  */
 public record Limits(int depth, int sections, int size) {
     /** 64 levels, 10,000 sections as in RabbitMQ, any size. */

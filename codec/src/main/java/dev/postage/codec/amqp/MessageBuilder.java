@@ -7,9 +7,9 @@ import dev.postage.codec.bytes.CodecException;
 import dev.postage.codec.bytes.OctetWriter;
 
 /**
- * Writes new messages, every value in its smallest encoding: header and annotations by an {@link Editor}, properties and
- * application properties in any order, then the body. One object serves for any number of messages and makes no
- * garbage. Not for several threads at once.
+ * Writes new messages, using the shortest encoding for every value. Set the header and annotations with an
+ * {@link Editor}, then the properties and application properties in any order, and then the body. An instance is
+ * reusable and allocates nothing per message. Not thread-safe.
  */
 public final class MessageBuilder {
     private static final int ROOM = 256;

@@ -4,7 +4,7 @@ import dev.postage.codec.amqp.type.SectionKind;
 import dev.postage.codec.bytes.CodecException;
 import dev.postage.codec.bytes.Octets;
 
-/** Where the sections of a message are. They are found in one pass that holds each against the grammar. */
+/** The offsets of a message's sections. One pass finds them and checks their order against the grammar. */
 final class Places {
     /** Bits of the places of bodies. */
     private static final int BODIES = 0b0_1110_0000;
@@ -23,7 +23,7 @@ final class Places {
     /** The place of the body's kind. */
     private int body = SectionKind.DATA.place();
 
-    /** How many sections the body has behind its first. */
+    /** How many sections the body has after its first. */
     private int repeated;
 
     /** Forgets all sections. */
@@ -146,7 +146,7 @@ final class Places {
         return SectionKind.ofCode(SectionKind.FIRST_CODE + place);
     }
 
-    /** What is further behind may follow, but no other body; data and sequences may follow their like. */
+    /** What is further on may follow, but no other body; data and sequences may follow their like. */
     private static int[] followers() {
         int[] followers = new int[SectionKind.count()];
         for (SectionKind kind : SectionKind.values()) {

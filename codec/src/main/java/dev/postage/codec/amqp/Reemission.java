@@ -8,9 +8,9 @@ import dev.postage.codec.bytes.CodecException;
 import java.util.List;
 
 /**
- * Writes a message as RabbitMQ sends it to a consumer: a header of five fields, the broker's annotations before the
- * client's, no delivery annotations, then bare message and footer octet by octet. One object serves for any number of
- * messages and makes no garbage. Not for several threads at once.
+ * Writes a message as RabbitMQ delivers it to a consumer: a header with five fields, the broker's annotations before
+ * the client's, no delivery annotations, and then the unchanged bare message and footer. An instance is reusable and
+ * allocates nothing per message. Not thread-safe.
  */
 public final class Reemission {
     private final Container container = new Container();

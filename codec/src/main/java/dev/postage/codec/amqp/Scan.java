@@ -6,10 +6,9 @@ import dev.postage.codec.bytes.Octets;
 import java.nio.ByteBuffer;
 
 /**
- * Finds the sections of a message in one pass and holds every one against the grammar; fields and entries are read
- * later and only when asked for, the body never. One object serves for any number of messages and makes no garbage.
- * What it found refers to the caller's octets, which must stay as they are as long as it is asked. Not for several
- * threads at once.
+ * Finds the sections of a message in one pass and checks them against the grammar below. Fields and entries are only
+ * decoded on request, and the body never is. The results refer to the caller's bytes, which must not change while they
+ * are in use. An instance is reusable and allocates nothing per message. Not thread-safe.
  *
  * <pre>
  *  header? delivery-annotations? message-annotations?                              may change on the way
@@ -155,7 +154,7 @@ public final class Scan {
         return in;
     }
 
-    /** The limits messages are held against. */
+    /** The limits messages are checked against. */
     public Limits limits() {
         return limits;
     }

@@ -6,7 +6,7 @@ import dev.postage.codec.amqp.wire.FormatCode;
 import dev.postage.codec.bytes.CodecException;
 import dev.postage.codec.bytes.Octets;
 
-/** Goes through the sections of a scanned message one by one, those of a body of several sections too. */
+/** Iterates over the sections of a scanned message, including each section of a multi-section body. */
 public final class Sections {
     private final Scan scan;
     private final SectionReader section;

@@ -7,9 +7,9 @@ import dev.postage.codec.bytes.OctetWriter;
 import dev.postage.codec.bytes.Octets;
 
 /**
- * The stored form of a message. Positions of the sections stand in front, so that loading parses nothing; the header is
- * kept as three values and delivery annotations are not kept, as in RabbitMQ. One object serves for any number of
- * messages and makes no garbage. Not for several threads at once.
+ * Writes and loads the storage format of a message. It starts with the offsets of the sections, so loading needs no
+ * parsing. As in RabbitMQ, the header is reduced to three values and delivery annotations are dropped. An instance is
+ * reusable and allocates nothing per message. Not thread-safe.
  *
  * <pre>
  *   0  50 53 "PS"
@@ -47,7 +47,7 @@ public final class Stored {
         this(Limits.DEFAULT);
     }
 
-    /** What is read from a loaded message is held against the limits. */
+    /** What is read from a loaded message is checked against the limits. */
     public Stored(Limits limits) {
         scan = new Scan(limits);
     }

@@ -9,9 +9,9 @@ import dev.postage.codec.bytes.CodecException;
 import dev.postage.codec.bytes.Octets;
 
 /**
- * Computes the sum over a bare message, checks it against the footer, and puts it there. It covers the octets from the
- * first section of the bare message to the footer, so header and annotations may change and the sum stays right. Makes
- * no garbage; not for several threads at once.
+ * Computes the checksum of a bare message, verifies it against the footer, or writes it there. The checksum covers
+ * everything from the first section of the bare message up to the footer, so the header and annotations may change.
+ * Allocates nothing per message. Not thread-safe.
  */
 public final class Summer {
     private static final int PIECE = 8192;

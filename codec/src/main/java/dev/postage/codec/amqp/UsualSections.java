@@ -6,9 +6,8 @@ import dev.postage.codec.amqp.type.SectionKind;
 import dev.postage.codec.bytes.Octets;
 
 /**
- * Finds sections in the form and the order nearly all have, in few steps: in an array, and without a search for what may
- * follow. It decides nothing: from the first octet on that is not plainly right, it leaves the message to
- * {@link SectionReader}, which knows all forms and what is wrong with the others.
+ * The fast path for scanning: finds sections that are in a byte array and have the usual encoding and order, shown
+ * below. It never reports an error. At the first byte that does not fit, it leaves the rest to {@link SectionReader}.
  *
  * <pre>
  *  00 53 70  c0 size count ..   header, at most 5 fields

@@ -1,5 +1,7 @@
 /**
- * The message: found by a scan, its bare part never changed, its sections read on demand, sent on with another header
- * and other annotations, stored, checked by a sum. May import {@code amqp.type}, {@code amqp.wire} and {@code bytes}.
+ * AMQP 1.0 messages: scanning, lazy access to fields, forwarding with a changed header and annotations, storage, and
+ * checksums. The bare message is never modified.
+ *
+ * <p>May import: {@code amqp.type}, {@code amqp.wire} and {@code bytes}.
  */
 package dev.postage.codec.amqp;

@@ -5,8 +5,8 @@ import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
 
 /**
- * Numbers in an array, the most significant octet first; there must be that many octets. Four octets are taken one by
- * one, which executes fewer instructions than a handle does.
+ * Reads and writes big-endian numbers in a byte array, which must be long enough. Four-byte values are handled byte by
+ * byte, because that takes fewer instructions than a {@code VarHandle}.
  */
 final class BigEndian {
     private static final VarHandle LONGS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);

@@ -1,8 +1,8 @@
 package dev.postage.codec.bytes;
 
 /**
- * Bytes are not what they should be: where, what was expected, and what was found. It has no stack trace: the place in
- * the bytes is what matters, and refusing a message must not be dearer than taking it.
+ * Thrown for malformed input, with the offset and what was expected and found there. It has no stack trace: the offset
+ * is what matters, and rejecting a message must not cost more than accepting it.
  */
 public final class CodecException extends Exception {
     private static final long serialVersionUID = 1L;

@@ -4,8 +4,8 @@ import java.util.Arrays;
 import java.util.Objects;
 
 /**
- * Writes octets into an array of its own that grows as needed and is kept for the next message: after the greatest
- * message was written once, writing makes no garbage. Numbers are big-endian. Not for several threads at once.
+ * Writes bytes to a growing array that is reused, so it allocates nothing once it has written its largest message.
+ * Numbers are big-endian. Not thread-safe.
  */
 public final class OctetWriter {
     private static final int GREATEST = Integer.MAX_VALUE - 8;
@@ -75,7 +75,7 @@ public final class OctetWriter {
         length += Integer.BYTES;
     }
 
-    /** Writes one octet, the lowest of a number, and four behind it. */
+    /** Writes one octet, the lowest of a number, and four after it. */
     public void i32(int first, int value) {
         room(1 + Integer.BYTES);
         array[length] = (byte) first;
@@ -90,7 +90,7 @@ public final class OctetWriter {
         length += Long.BYTES;
     }
 
-    /** Writes one octet, the lowest of a number, and eight behind it. */
+    /** Writes one octet, the lowest of a number, and eight after it. */
     public void i64(int first, long value) {
         room(1 + Long.BYTES);
         array[length] = (byte) first;
@@ -150,7 +150,7 @@ public final class OctetWriter {
         length += count;
     }
 
-    /** Writes the lowest octets of a number, 1 to 8 of them, and all of another writer behind them. */
+    /** Writes the lowest octets of a number, 1 to 8 of them, and all of another writer after them. */
     public void headed(long head, int count, OctetWriter rest) {
         room(Long.BYTES + rest.length);
         BigEndian.put64(array, length, head << (Long.SIZE - Byte.SIZE * count));

@@ -6,9 +6,9 @@ import java.util.Arrays;
 import java.util.Objects;
 
 /**
- * A window of octets to read from, on an array or on a buffer of any kind. Offsets count from the window's beginning;
- * numbers are big-endian whatever the buffer's order. The window can be moved, so that one object serves for many
- * messages; it copies nothing and never changes a buffer's position. Not for several threads at once.
+ * A read-only view of a range of an array or any {@code ByteBuffer}. Offsets are relative to the start of the range,
+ * and numbers are big-endian regardless of the buffer's order. The view can be repointed, so one instance serves many
+ * messages. It copies nothing and never changes a buffer's position. Not thread-safe.
  */
 public final class Octets {
     private static final byte[] NO_ARRAY = {};

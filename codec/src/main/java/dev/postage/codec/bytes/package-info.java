@@ -1,5 +1,6 @@
 /**
- * Reading and writing bytes within bounds, over arrays and buffers alike, and the one exception for bytes that are not
- * what they should be. Imports nothing.
+ * Bounds-checked reading and writing of bytes in arrays and buffers, and the exception for malformed input.
+ *
+ * <p>May import: the JDK.
  */
 package dev.postage.codec.bytes;

@@ -86,7 +86,7 @@ final class BodyCodec {
                 block.forEach(member -> json.put(member.name(), member.codec().toJson(value(record, member)))));
     }
 
-    /** Members behind a FENCE may be left out. */
+    /** Members after a FENCE may be left out. */
     GmqRecord fromJson(JsonObject json, Set<String> others) throws GmqJsonException {
         for (String name : json.members().keySet()) {
             if (!names.contains(name) && !others.contains(name)) {

@@ -6,8 +6,8 @@ import java.util.Arrays;
 import java.util.Objects;
 
 /**
- * The place of a BLOB or a BYTE_ARRAY in a reader that is used again: takes the bytes of one after the other into an array that
- * grows. For one thread at a time.
+ * Holds a BLOB or BYTE_ARRAY in a reusable reader. Each new value is copied into the same growing array. Not
+ * thread-safe.
  */
 public final class BytesSlot {
     private final int emptyLength;

@@ -1,6 +1,6 @@
 package dev.postage.codec.gmq;
 
-/** A JSON value is not the twin of a value of the type: where, what was found, and what was expected. */
+/** Thrown if a JSON value does not match its schema type, with its location and what was expected and found there. */
 public final class GmqJsonException extends Exception {
     private static final long serialVersionUID = 1L;
 

@@ -9,7 +9,7 @@ import java.util.Optional;
 /**
  * The members of a struct or message.
  *
- * @param members by name; of those behind a FENCE any may be missing when composing, and all are there when parsed
+ * @param members by name; of those after a FENCE any may be missing when composing, and all are there when parsed
  * @param unknown what a newer version added, when the schema was told to keep it (P9)
  */
 public record GmqRecord(Map<String, GmqValue> members, Optional<UnknownFrames> unknown) implements GmqValue {

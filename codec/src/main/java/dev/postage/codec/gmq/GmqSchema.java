@@ -8,7 +8,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/** The types of a schema, ready to compose and parse. For any number of threads. */
+/** The types of a schema, ready for encoding and decoding. Thread-safe. */
 public final class GmqSchema {
     private final Schema schema;
     private final CodecBuilder codecs;
@@ -23,7 +23,7 @@ public final class GmqSchema {
         return new GmqSchema(schema, false);
     }
 
-    /** Types that keep what newer versions added, and write it again behind the members they know (P9). */
+    /** Types that keep what newer versions added, and write it again after the members they know (P9). */
     public static GmqSchema keepingUnknown(Schema schema) {
         return new GmqSchema(schema, true);
     }

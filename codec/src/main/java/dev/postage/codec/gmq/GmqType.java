@@ -5,7 +5,7 @@ import dev.postage.codec.gmq.frame.Composer;
 import dev.postage.codec.gmq.frame.Parser;
 import dev.postage.codec.json.JsonValue;
 
-/** A type whose values are composed, parsed, and turned into JSON and back. For any number of threads. */
+/** A schema type whose values can be encoded, decoded, and converted to and from JSON. Thread-safe. */
 public final class GmqType {
     private final String name;
     private final ValueCodec codec;
@@ -59,7 +59,7 @@ public final class GmqType {
     }
 
     /**
-     * The value of a JSON twin; members behind a FENCE may be left out.
+     * The value of a JSON twin; members after a FENCE may be left out.
      *
      * @throws GmqJsonException if it is none of this type
      */

@@ -5,7 +5,10 @@ import dev.postage.codec.gmq.frame.Composer;
 import dev.postage.codec.gmq.frame.Parser;
 import java.nio.charset.StandardCharsets;
 
-/** What generated and schema-driven code calls to keep values within the ranges of the IDL: they are neither written nor read outside. */
+/**
+ * Range checks that generated and schema-driven code call, so that a value outside its IDL range is neither written nor
+ * read.
+ */
 public final class Limits {
     private Limits() {}
 
@@ -94,7 +97,7 @@ public final class Limits {
         return text.length() <= maxLength / 3 || text.getBytes(StandardCharsets.UTF_8).length <= maxLength;
     }
 
-    /** Refuses elements without bytes in the bare profile: no reader could hold their count against its input (P7). */
+    /** Refuses elements without bytes in the bare profile: no reader could check their count against its input (P7). */
     public static void countable(int count, Composer out) {
         if (count > 0 && out.isBare()) {
             throw new IllegalArgumentException(

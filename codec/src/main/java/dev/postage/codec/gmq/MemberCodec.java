@@ -7,7 +7,7 @@ import java.util.Optional;
  *
  * @param name its own
  * @param codec of its type
- * @param defaultValue when it stands behind a FENCE
+ * @param defaultValue when it stands after a FENCE
  */
 record MemberCodec(String name, ValueCodec codec, Optional<GmqValue> defaultValue) {
     /** What the member is in the value EMPTY of its struct. */

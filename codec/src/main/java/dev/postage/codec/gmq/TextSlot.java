@@ -7,8 +7,8 @@ import java.util.Arrays;
 import java.util.Objects;
 
 /**
- * The place of a CHARACTER-STRING in a reader that is used again: takes one text after the other into an array that grows, and
- * makes a {@link String} only for whoever asks. For one thread at a time.
+ * Holds a CHARACTER-STRING in a reusable reader. Each new value is copied into the same growing array, and a
+ * {@link String} is only created on request. Not thread-safe.
  */
 public final class TextSlot {
     private final byte[] absent;
@@ -69,7 +69,7 @@ public final class TextSlot {
         System.arraycopy(bytes, 0, target, at, length);
     }
 
-    /** The text, made anew by each call. */
+    /** The text, made again by each call. */
     @Override
     public String toString() {
         return new String(bytes, 0, length, StandardCharsets.UTF_8);

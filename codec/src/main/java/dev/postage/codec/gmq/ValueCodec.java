@@ -7,7 +7,7 @@ import dev.postage.codec.json.JsonReal;
 import dev.postage.codec.json.JsonValue;
 import java.math.BigInteger;
 
-/** Knows one type: its bytes, its JSON twin, and what it is when it is not there. */
+/** Encodes and decodes one type, converts it to and from JSON, and supplies the value to use if it is absent. */
 abstract class ValueCodec {
     /**
      * Writes a value.
@@ -21,7 +21,7 @@ abstract class ValueCodec {
     /** How many bytes a value takes at least, in frames and in the bare profile (P7). */
     abstract int leastBytes();
 
-    /** Whether no value has bytes in the bare profile, so that a count of them cannot be held against the input (P7). */
+    /** Whether no value has bytes in the bare profile, so that a count of them cannot be checked against the input (P7). */
     boolean isEmptyWhenBare() {
         return false;
     }

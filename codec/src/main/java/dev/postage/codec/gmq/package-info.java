@@ -1,7 +1,7 @@
 /**
- * Messages: composing and parsing values by a schema, and their JSON twins. A value is a {@link
- * dev.postage.codec.gmq.GmqValue}; whoever wants Java types has them generated.
+ * Encodes and decodes GMQ messages by a schema, and converts them to and from JSON. Values are
+ * {@link dev.postage.codec.gmq.GmqValue}s; for typed access, generate Java classes instead.
  *
- * <p>Imports {@code bytes}, {@code json}, {@code gmq.frame} and {@code gmq.idl}.
+ * <p>May import: {@code bytes}, {@code json}, {@code gmq.frame} and {@code gmq.idl}.
  */
 package dev.postage.codec.gmq;

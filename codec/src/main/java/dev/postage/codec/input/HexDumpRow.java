@@ -36,7 +36,7 @@ final class HexDumpRow {
     /**
      * What a line is as a row of a dump, or nothing.
      *
-     * @param begins whether no row stands before it; then an offset without a mark behind it has to be 0
+     * @param begins whether no row stands before it; then an offset without a mark after it has to be 0
      */
     static Optional<HexDumpRow> of(String line, boolean begins) {
         Matcher row = ROW.matcher(line);

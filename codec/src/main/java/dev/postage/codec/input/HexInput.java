@@ -7,10 +7,10 @@ import java.util.regex.Pattern;
 
 /**
  * Octets in hex as people copy them: one message on a line, in any form that {@link HexDigits} reads, or over several lines as an
- * array of C or as a dump of xxd, hexdump, Wireshark and their like. Blank lines and comments are passed by.
+ * array of C or as a dump of xxd, hexdump, Wireshark and their like. Blank lines and comments are skipped.
  */
 public final class HexInput {
-    /** Comments, what Netty and PowerShell write above a dump, and what xxd writes behind an array. */
+    /** Comments, what Netty and PowerShell write above a dump, and what xxd writes after an array. */
     private static final Pattern NOTHING = Pattern.compile("[\\s+|-]*|\\s*(#|//|Path:|Label:|Offset Bytes).*"
             + "|[\\s|]*0+\\s+0*1\\s+0*2\\s+0*3\\s+0*4\\s.*|unsigned int \\w+ = \\d+;");
 
@@ -28,9 +28,9 @@ public final class HexInput {
     }
 
     /**
-     * The octets of the next message, or nothing behind the last one.
+     * The octets of the next message, or nothing after the last one.
      *
-     * @throws CodecException if they are not in hex; the message behind them can be read all the same
+     * @throws CodecException if they are not in hex; the message after them can be read all the same
      */
     public Optional<byte[]> next() throws IOException, CodecException {
         Optional<String> line = line();
@@ -54,7 +54,7 @@ public final class HexInput {
         return Optional.of(dump.octets());
     }
 
-    /** Whether lines were passed by: who finds no message among them has not been given what was meant. */
+    /** Whether lines were skipped: who finds no message among them has not been given what was meant. */
     public boolean passed() {
         return passed;
     }

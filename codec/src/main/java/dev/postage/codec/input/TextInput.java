@@ -71,9 +71,9 @@ public final class TextInput implements Closeable {
     }
 
     /**
-     * The next line without its end, or nothing behind the last one.
+     * The next line without its end, or nothing after the last one.
      *
-     * @throws CodecException if it is not UTF-8, with the offset in the line; the line behind it can be read all the same
+     * @throws CodecException if it is not UTF-8, with the offset in the line; the line after it can be read all the same
      */
     public Optional<String> line() throws IOException, CodecException {
         String line = lines.readLine();

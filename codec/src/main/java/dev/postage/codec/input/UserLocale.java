@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * By the locale of its environment the JVM reads words and names of files. One that knows ASCII alone, as in many containers,
- * loses all other letters.
+ * Detects the effects of the user's locale, by which the JVM decodes arguments and file names. An ASCII-only locale, as
+ * in many containers, loses all other characters.
  */
 public final class UserLocale {
     private static final char LOST = '\ufffd';

@@ -1,6 +1,6 @@
 package dev.postage.codec.json;
 
-/** A text is not the JSON it should be: where, what was found, and what was expected. */
+/** Thrown for invalid JSON, with the position and what was expected and found there. */
 public final class JsonException extends Exception {
     private static final long serialVersionUID = 1L;
 

@@ -1,6 +1,6 @@
 package dev.postage.codec.json;
 
-/** The text and the place that is read next. */
+/** The text being parsed and the current position in it. */
 final class JsonInput {
     private final String text;
     private int position;

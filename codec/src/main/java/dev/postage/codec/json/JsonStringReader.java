@@ -8,7 +8,7 @@ final class JsonStringReader {
         this.in = in;
     }
 
-    /** The value of a string, from its first quote to behind its last. */
+    /** The value of a string, from its first quote to after its last. */
     String read() throws JsonException {
         StringBuilder value = new StringBuilder();
         int begin = in.position();

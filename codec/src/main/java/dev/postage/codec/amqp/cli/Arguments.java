@@ -12,7 +12,7 @@ final class Arguments {
     private String file = "";
 
     /**
-     * Takes the words behind the name of a command.
+     * Takes the words after the name of a command.
      *
      * @param flags options without a value
      * @param valued options with a value as the next word

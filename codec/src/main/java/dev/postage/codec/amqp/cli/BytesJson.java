@@ -14,7 +14,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 
-/** How octets stand in JSON: as text where they are text, otherwise as "hex:" and digits; payloads always as digits. */
+/**
+ * Represents bytes in JSON: as text if they are valid text, and otherwise as "hex:" followed by digits. Payloads are
+ * always hex digits.
+ */
 final class BytesJson {
     private static final String HEX = "hex:";
 

@@ -17,7 +17,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Puts a sum over the bare message into each message's footer, or checks the sums that are there. */
+/** Adds a checksum of the bare message to each message's footer, or verifies the existing checksums. */
 final class ChecksumCommand implements Command {
     private final Scan scan = new Scan();
     private final ValueWriter writer = new ValueWriter(new OctetWriter(1024));

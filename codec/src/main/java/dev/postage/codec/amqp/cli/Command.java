@@ -4,7 +4,7 @@ import dev.postage.codec.bytes.CodecException;
 import dev.postage.codec.json.JsonException;
 import dev.postage.codec.json.JsonObject;
 
-/** What is done with each message. */
+/** The operation that a subcommand applies to each message. */
 interface Command {
     /** The answer to one input: octets, or the text of a line where {@link #readsText}. */
     JsonObject answer(byte[] input) throws CodecException, JsonException;

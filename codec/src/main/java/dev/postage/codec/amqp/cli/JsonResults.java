@@ -10,7 +10,7 @@ import dev.postage.codec.json.JsonValue;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** The objects that answer. */
+/** Builds the JSON objects that the commands print. */
 final class JsonResults {
     private JsonResults() {}
 

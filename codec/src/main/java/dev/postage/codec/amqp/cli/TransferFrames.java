@@ -89,7 +89,7 @@ final class TransferFrames {
         return at + WORD * in.u8(at + WORD);
     }
 
-    /** Takes the payload of a frame; tells whether the message goes on behind it. */
+    /** Takes the payload of a frame; tells whether the message goes on after it. */
     private boolean transfer(int at, int end) throws CodecException {
         int performative = performative(at);
         cursor.at(performative, end);

@@ -7,7 +7,10 @@ import dev.postage.codec.json.JsonValue;
 import java.util.Map;
 import java.util.Optional;
 
-/** The answer of inspect as an indented text: one line for each field or entry, with its type where it may have several. */
+/**
+ * Prints the result of {@code inspect} as indented text, with one line per field or entry. The type is shown if more
+ * than one is possible.
+ */
 final class TreePrinter {
     private static final int STEP = 2;
 

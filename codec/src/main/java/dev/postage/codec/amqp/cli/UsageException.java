@@ -1,6 +1,6 @@
 package dev.postage.codec.amqp.cli;
 
-/** The command line is not one that can be followed; the message says what to write instead. */
+/** Thrown for an invalid command line. The message says how to correct it. */
 final class UsageException extends Exception {
     private static final long serialVersionUID = 1L;
 

@@ -1,5 +1,6 @@
 /**
- * The command line for AMQP 1.0 messages: {@code ./postage amqp}. Used by nobody; may import everything of the AMQP
- * codec, and {@code json}.
+ * The command line for AMQP 1.0 messages, {@code postage amqp}.
+ *
+ * <p>May import: all AMQP packages, {@code bytes}, {@code input} and {@code json}.
  */
 package dev.postage.codec.amqp.cli;

@@ -6,12 +6,12 @@ import dev.postage.codec.amqp.type.SectionKind;
 import dev.postage.codec.bytes.CodecException;
 import java.nio.ByteBuffer;
 
-/** What a body is for the other protocols. */
+/** Converts an AMQP 1.0 body to the payload of the other protocols. */
 final class Content {
     private Content() {}
 
     /**
-     * The octets of one data section, where they are; of several, one behind the other; any other body as it is encoded,
+     * The octets of one data section, where they are; of several, one after another; any other body as it is encoded,
      * with the footer.
      */
     static ByteBuffer of(Scan scan) throws CodecException {

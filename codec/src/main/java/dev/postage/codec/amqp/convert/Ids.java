@@ -8,7 +8,7 @@ import dev.postage.codec.amqp.wire.Values;
 import dev.postage.codec.bytes.CodecException;
 import java.util.Optional;
 
-/** Properties of a scanned message as octets; a property of a type it must not have counts as absent. */
+/** Reads properties of a scanned message as bytes. A property of a disallowed type is treated as absent. */
 final class Ids {
     private Ids() {}
 

@@ -11,8 +11,8 @@ import java.util.Optional;
 import java.util.OptionalInt;
 
 /**
- * The form in which RabbitMQ 3.13 and older stored messages of AMQP 1.0: an AMQP 0-9-1 content whose headers hold whole
- * encoded sections. It will be readable for ever; nothing writes it any more.
+ * Reads the format in which RabbitMQ 3.13 and older stored AMQP 1.0 messages: an AMQP 0-9-1 content whose headers hold
+ * whole encoded sections. Nothing writes it any more, but it has to stay readable.
  */
 final class LegacyStoredMessage {
     static final String PROPERTIES = "x-amqp-1.0-properties";

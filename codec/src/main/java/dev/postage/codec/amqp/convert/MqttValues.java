@@ -8,7 +8,7 @@ import java.math.MathContext;
 import java.math.RoundingMode;
 import java.util.Optional;
 
-/** Values as text of a user property; nothing for those that have none. */
+/** Formats values as the text of an MQTT user property. Types without a text form give no result. */
 final class MqttValues {
     private static final int MS = 1000;
     private static final int DIGITS = 21;
@@ -42,7 +42,7 @@ final class MqttValues {
         return Optional.of(OctetString.of(text));
     }
 
-    /** Twenty digits behind the point and an exponent of two or more, as Erlang writes a float. */
+    /** Twenty digits after the point and an exponent of two or more, as Erlang writes a float. */
     private static Optional<OctetString> real(double value) {
         if (!Double.isFinite(value)) {
             return Optional.empty();

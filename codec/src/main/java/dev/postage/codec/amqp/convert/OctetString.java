@@ -5,7 +5,10 @@ import dev.postage.codec.bytes.Utf8;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
-/** Octets that are text most of the time: names and properties of the other protocols. Ordered as unsigned octets. */
+/**
+ * A byte string that is usually text, used for the names and properties of the other protocols. Compares bytes as
+ * unsigned.
+ */
 public final class OctetString implements Comparable<OctetString> {
     private final byte[] octets;
 

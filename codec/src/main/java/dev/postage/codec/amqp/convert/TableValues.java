@@ -10,7 +10,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** AMQP 1.0 values as values of a header table; nothing for types that have no counterpart, inside others too. */
+/**
+ * Converts AMQP 1.0 values to header table values. A type without a counterpart gives no result, even if it is nested.
+ */
 final class TableValues {
     private static final int MS = 1000;
 

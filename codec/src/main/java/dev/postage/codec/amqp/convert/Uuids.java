@@ -12,7 +12,7 @@ final class Uuids {
 
     private Uuids() {}
 
-    /** Whether a text is the urn of a uuid; anything else behind the prefix stays a text. */
+    /** Whether a text is the urn of a uuid; anything else after the prefix stays a text. */
     static boolean isUrn(OctetString text) {
         return text.isAscii() && FORM.matcher(text.toString()).matches();
     }

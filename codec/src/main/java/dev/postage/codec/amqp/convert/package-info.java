@@ -1,6 +1,7 @@
 /**
- * Messages to and from AMQP 0-9-1 basic contents and MQTT 5 publishes, by RabbitMQ's tables. Here are objects, for a
- * conversion makes a message of another kind; bodies are not parsed. May import {@code amqp}, {@code amqp.type},
- * {@code amqp.wire} and {@code bytes}.
+ * Converts messages to and from AMQP 0-9-1 and MQTT 5, following RabbitMQ's conversion tables. Unlike the rest of the
+ * codec, it allocates objects, since it builds a new kind of message. Bodies are not parsed.
+ *
+ * <p>May import: {@code amqp}, {@code amqp.type}, {@code amqp.wire} and {@code bytes}.
  */
 package dev.postage.codec.amqp.convert;

@@ -4,7 +4,7 @@ import dev.postage.codec.bytes.CodecException;
 import dev.postage.codec.bytes.Octets;
 
 /**
- * What stands before the elements of an array: their number, and the one constructor they have, which may be described.
+ * The header of an array: the number of elements and their shared constructor, which may be described.
  *
  * <pre>
  *  size  count  (00 descriptor)*  format code  data of the elements

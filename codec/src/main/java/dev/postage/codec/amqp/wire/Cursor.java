@@ -6,12 +6,12 @@ import dev.postage.codec.bytes.Octets;
 import java.util.Objects;
 
 /**
- * Moves over values and into them without making objects. {@link #next()} stands the cursor on a value, and the values
- * of a list, map, array or described value are reached by {@link #enter()}. Each value is held against what surrounds
- * it; a list or map that has left-over octets is refused when its end is reached.
+ * Iterates over encoded values without allocating. {@link #next()} moves to the next value, and {@link #enter()}
+ * descends into a list, map, array or described value. Each value is checked against the bounds of its parent, and a
+ * list or map with trailing bytes is rejected when its end is reached.
  *
- * <p>A described value has two elements, its descriptor and its value. The elements of an array whose constructor is
- * described are the values inside; {@link #elementsDescribedAt()} tells where the descriptors are.
+ * <p>A described value has two elements, its descriptor and its value. If an array's constructor is described, its
+ * elements are the inner values, and {@link #elementsDescribedAt()} gives the offset of the descriptors.
  */
 public final class Cursor {
     /** Stands for the format code of elements that have each their own. */
@@ -174,7 +174,7 @@ public final class Cursor {
         descriptors = descriptorsAt;
     }
 
-    /** Leaves a level, whatever is left on it; the next value is the one behind it. */
+    /** Leaves a level, whatever is left on it; the next value is the one after it. */
     public void leave() {
         next = to;
         depth--;

@@ -5,8 +5,8 @@ import dev.postage.codec.bytes.CodecException;
 import dev.postage.codec.bytes.Octets;
 
 /**
- * Where a value ends, told from its constructor and its size alone: what is inside a list, map or array is not looked
- * at. Sizes and counts are unsigned, and each is held against the octets that are left before it is used.
+ * Finds the end of a value from its constructor and size alone, without looking inside a list, map or array. Sizes and
+ * counts are unsigned, and are checked against the remaining bytes before use.
  */
 public final class Extent {
     private Extent() {}
@@ -48,7 +48,7 @@ public final class Extent {
         return code;
     }
 
-    /** The end of the data behind a format code that is not described. */
+    /** The end of the data after a format code that is not described. */
     static int dataEnd(Octets in, FormatCode code, int from, int to) throws CodecException {
         int width = code.width;
         if (width > to - from) {

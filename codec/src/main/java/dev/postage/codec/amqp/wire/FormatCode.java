@@ -2,7 +2,7 @@ package dev.postage.codec.amqp.wire;
 
 import dev.postage.codec.amqp.type.AmqpType;
 
-/** All format codes: the octet, its type, how the data behind it is laid out, and how wide the data or its size is. */
+/** All format codes: the octet, its type, how the data after it is laid out, and how wide the data or its size is. */
 public enum FormatCode {
     DESCRIBED(0x00, AmqpType.DESCRIBED, Layout.DESCRIBED, 0),
     NULL(0x40, AmqpType.NULL, Layout.FIXED, 0),
@@ -47,7 +47,7 @@ public enum FormatCode {
     /** Stands for every octet that is no format code. */
     UNASSIGNED(-1, AmqpType.NULL, Layout.NONE, 0);
 
-    /** How the data behind a format code is laid out. */
+    /** How the data after a format code is laid out. */
     public enum Layout {
         /** As many octets as the width says. */
         FIXED,

@@ -4,9 +4,9 @@ import dev.postage.codec.amqp.type.AmqpType;
 import dev.postage.codec.bytes.CodecException;
 
 /**
- * Writes the value a cursor stands on anew, each part in its smallest encoding, as RabbitMQ does with annotations that
- * it has read. Elements of arrays get the wide constructor; arrays of a kind RabbitMQ cannot read keep their octets.
- * Calls itself once for each level, and the cursor limits the levels.
+ * Re-encodes the value at a cursor in its shortest form, as RabbitMQ does with the annotations it has read. Array
+ * elements get the wide constructor, and arrays that RabbitMQ can't read are copied unchanged. Recursion is bounded by
+ * the cursor's depth limit.
  */
 public final class Reencoder {
     private Reencoder() {}

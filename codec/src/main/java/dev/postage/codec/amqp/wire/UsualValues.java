@@ -3,9 +3,8 @@ package dev.postage.codec.amqp.wire;
 import dev.postage.codec.bytes.Octets;
 
 /**
- * Finds the ends of values in the forms nearly all have, in few steps: in an array, with one look-up for each. It decides
- * nothing: what has another form or is not plainly right it leaves to {@link Cursor}, which knows all forms and what is
- * wrong with the others.
+ * The fast path for finding the ends of values: one table lookup each, for the usual encodings in a byte array. It
+ * never reports an error, and leaves anything else to {@link Cursor}.
  */
 public final class UsualValues {
     /** Format code, size and count of a list or map. */
@@ -25,7 +24,7 @@ public final class UsualValues {
 
     private UsualValues() {}
 
-    /** The end of the value that begins before an index; it may be behind that, and then the value does not fit. */
+    /** The end of the value that begins before an index; it may be after that, and then the value does not fit. */
     static int end(byte[] octets, int at, int to) {
         int size = SHAPES[octets[at] & 0xff];
         // asked first: the processor foresees the answer, and goes on to the next value before it has the table's

@@ -5,8 +5,8 @@ import dev.postage.codec.bytes.Octets;
 import dev.postage.codec.bytes.Utf8;
 
 /**
- * Writes values in their smallest encoding, without garbage. A list or map is begun and ended; its size is set when it
- * ends, and it becomes a wide one only when it must.
+ * Writes values in their shortest encoding without allocating. The size of a list or map is filled in when it ends, and
+ * the wide encoding is used only if necessary.
  */
 public final class ValueWriter {
     private static final int GREATEST8 = 0xff;
@@ -20,7 +20,7 @@ public final class ValueWriter {
 
     private final OctetWriter out;
 
-    /** A writer behind what is written already. */
+    /** A writer after what is written already. */
     public ValueWriter(OctetWriter out) {
         this.out = out;
     }

@@ -5,7 +5,7 @@ import dev.postage.codec.bytes.CodecException;
 import dev.postage.codec.bytes.Octets;
 import dev.postage.codec.bytes.Utf8;
 
-/** The value a cursor stands on, as a Java value. Each throws when the value has another type. */
+/** Decodes the value at a cursor to a Java value. Each method throws if the value has a different type. */
 public final class Values {
     private Values() {}
 

@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** A message in hexadecimal per line in, its JSON twin per line out; {"error","offset"} for one that is malformed. */
+/** Reads one hex-encoded message per line and prints it as JSON, or as {"error","offset"} if it is malformed. */
 final class DecodeCommand implements Command {
     private static final String LINES = "--hex-lines";
 

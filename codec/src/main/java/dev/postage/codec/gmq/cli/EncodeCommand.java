@@ -15,7 +15,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 
-/** A JSON value per line in, its bytes in hexadecimal per line out; {"error"} for a line that is no value of the type. */
+/** Reads one JSON value per line and prints its encoding in hex, or {"error"} if it does not match the type. */
 final class EncodeCommand implements Command {
     private static final String LINES = "--json-lines";
 

@@ -51,7 +51,7 @@ final class GenerateCommand implements Command {
         }
     }
 
-    /** A file that would not change keeps its time, so that a build does not compile it anew. */
+    /** A file that would not change keeps its time, so that a build does not compile it again. */
     private static void write(Path file, String text) throws IOException {
         if (!Files.exists(file) || !Files.readString(file).equals(text)) {
             Files.writeString(file, text);

@@ -14,7 +14,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** {@code postage gmq SUB-COMMAND ...}: finds the sub-command by its name. Exit codes: 0 well, 1 bad bytes or values, 2 bad call. */
+/**
+ * The entry point of {@code postage gmq}, which dispatches to a subcommand. Exits with 0 on success, 1 for invalid
+ * input and 2 for a usage error.
+ */
 public final class GmqMain {
     static final int OK = 0;
     static final int MALFORMED = 1;

@@ -1,6 +1,6 @@
 package dev.postage.codec.gmq.cli;
 
-/** The arguments make no sense; the message says what was found and what was expected. */
+/** Thrown for an invalid command line. The message says what is wrong with it. */
 final class UsageException extends Exception {
     private static final long serialVersionUID = 1L;
 

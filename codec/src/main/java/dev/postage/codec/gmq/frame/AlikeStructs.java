@@ -1,9 +1,9 @@
 package dev.postage.codec.gmq.frame;
 
 /**
- * Passes by nested structs in small frames. Structs that follow one another mostly have the same shape, those of a vector above
- * all: so where the headers of a struct stand again behind it, at the same distances, the next struct is passed by as a whole,
- * eight bytes at a time, whatever its payloads are. One for all messages of a parser.
+ * The fast path for skipping nested structs in small frames. Consecutive structs, especially in a vector, usually have
+ * the same shape. If the next struct has the same headers at the same distances, it is skipped as a whole by comparing
+ * eight bytes at a time. A parser reuses one instance for all messages.
  */
 final class AlikeStructs {
     /** So many bytes there must be for a call to be worth it. */
@@ -11,12 +11,12 @@ final class AlikeStructs {
 
     private static final byte[] NONE = {};
     private static final int WINDOW = 4096;
-    /** One step looks at a small frame and a long behind it. */
+    /** One step looks at a small frame and a long after it. */
     private static final int STEP = 1 + FrameHeaderLayout.SMALL_LIMIT + Long.BYTES;
 
     private static final int FLAGS = FrameHeaderLayout.FIRST | FrameHeaderLayout.LAST;
 
-    /** For each byte since the begin of the call, whether it is a header: 0xff, else 0. */
+    /** For each byte since the start of the call, whether it is a header: 0xff, else 0. */
     private byte[] headers = NONE;
     /** Where the structs began that are open. */
     private final int[] begins = new int[64];
@@ -29,11 +29,11 @@ final class AlikeStructs {
     }
 
     /**
-     * Passes by the struct that begins at an index, and those like it behind it. Stops before what is not a small frame, or too deep.
+     * Skips the struct that begins at an index, and those like it after it. Stops before what is not a small frame, or too deep.
      *
      * @param to the end of the input, at least {@link #LEAST} bytes further on
      * @param room how many more structs may be open
-     * @return the index behind what was passed by
+     * @return the index after what was skipped
      */
     int skip(byte[] input, int from, int to, int room) {
         if (headers.length == 0) {
@@ -70,7 +70,7 @@ final class AlikeStructs {
         }
     }
 
-    /** Passes by structs with the headers of the one between two indexes, which they follow. */
+    /** Skips structs with the headers of the one between two indexes, which they follow. */
     private int skipAlike(byte[] input, int from, int begin, int behind, int end) {
         int length = behind - begin;
         int at = behind;

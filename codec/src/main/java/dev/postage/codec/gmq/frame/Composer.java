@@ -24,7 +24,7 @@ import java.util.Objects;
  * next call, because only that one tells whether its frame is the last: the array or buffer with it must not change until then.
  *
  * <p>A target that fails with an {@link java.io.IOException} makes the call fail with {@link java.io.UncheckedIOException}. After
- * any exception a target must be chosen anew. For one thread at a time.
+ * any exception a target must be chosen again. Not thread-safe.
  */
 public final class Composer extends FlatWriter {
     private Composer(FrameHeaderLayout layout, boolean framed, int maxDepth) {

@@ -1,12 +1,13 @@
 package dev.postage.codec.gmq.frame;
 
 /**
- * The short way for generated code to write a flat struct: an extensible one of nothing but numbers. Its longest form is known, so
- * room is looked for once, and the place to write at stays in a variable of the caller. The bytes are those of the long way.
+ * The fast path for generated code to write a flat struct, which is an extensible struct that contains only numbers.
+ * Its maximum size is known, so space is checked once and the write position stays in a local variable of the caller.
+ * The output is the same as that of the general methods.
  *
- * <p>Between {@link #beginFlat} and {@link #endFlat} only methods of this class may be called. Each takes the index to write at and
- * gives the one behind; none checks its arguments. The caller chooses by the size of a number, so that a compiler learns which
- * sizes each member has.
+ * <p>Between {@link #beginFlat} and {@link #endFlat}, only methods of this class may be called. Each takes the index to
+ * write at and returns the next one; none checks its arguments. The caller branches on a number's size, so that the JIT
+ * compiler profiles each member separately.
  */
 abstract sealed class FlatWriter extends NumberWriter permits Composer {
     private final boolean takesFlat;
@@ -33,7 +34,7 @@ abstract sealed class FlatWriter extends NumberWriter permits Composer {
     }
 
     /**
-     * For generated code, behind {@link #beginFlat}: how many such structs may be written before {@link #endFlat}, each where the last
+     * For generated code, after {@link #beginFlat}: how many such structs may be written before {@link #endFlat}, each where the last
      * has ended.
      *
      * @param longest as it was given there
@@ -96,7 +97,7 @@ abstract sealed class FlatWriter extends NumberWriter permits Composer {
         return to + size;
     }
 
-    /** For generated code: ends the struct, behind its last frame. */
+    /** For generated code: ends the struct, after its last frame. */
     public final void endFlat(int at) {
         openBehind(at);
     }

@@ -63,7 +63,7 @@ public enum FrameHeaderLayout {
     /**
      * Writes the shortest header of a field frame (H3, H5).
      *
-     * @return the index behind it
+     * @return the index after it
      */
     int putField(byte[] to, int at, int flags, int size) {
         int groups = fieldHeaderLength(size) - 1;
@@ -75,7 +75,7 @@ public enum FrameHeaderLayout {
         return at + 1 + groups;
     }
 
-    /** 2 to 5 bytes: the byte behind the first is always there (H3). */
+    /** 2 to 5 bytes: the byte after the first is always there (H3). */
     int fieldHeaderLength(int size) {
         int groups = 1;
         while ((long) size >>> (fieldBits + GROUP_BITS * groups) != 0) {

@@ -8,8 +8,8 @@ import java.util.Arrays;
 import java.util.Objects;
 
 /**
- * Where the bytes of a parser come from: the caller's array, or an array of this parser, into which they are read one frame at a
- * time, never a byte beyond the frame that is needed.
+ * A parser's input buffer: either the caller's array, or its own array that is filled one frame at a time without
+ * reading ahead.
  */
 abstract sealed class FrameInput permits FrameHeaderReader {
     private static final byte[] NONE = {};
@@ -22,7 +22,7 @@ abstract sealed class FrameInput permits FrameHeaderReader {
     byte[] bytes = NONE;
     /** The index of the next byte. */
     int pos;
-    /** The index behind what is known of the input. */
+    /** The index after what is known of the input. */
     int inputEnd;
 
     private final FrameSource.FromBuffer fromBuffer = new FrameSource.FromBuffer();
@@ -60,7 +60,7 @@ abstract sealed class FrameInput permits FrameHeaderReader {
     }
 
     /**
-     * Takes the bytes between a buffer's position and limit; {@link FrameReader#endMessage} moves the position behind the message.
+     * Takes the bytes between a buffer's position and limit; {@link FrameReader#endMessage} moves the position after the message.
      */
     public final void over(ByteBuffer input) {
         if (input.hasArray()) {

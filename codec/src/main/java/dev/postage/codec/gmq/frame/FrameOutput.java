@@ -6,8 +6,8 @@ import java.util.Arrays;
 import java.util.Objects;
 
 /**
- * Where a composer's bytes lie and where they go. With a sink the array holds one open frame at a time (C7), otherwise it is the
- * target itself, one that grows, or a chunk in which whole frames wait for a sink.
+ * A composer's output buffer. With a sink it holds one open frame at a time (C7). Otherwise it is the target array
+ * itself, a growing array, or a chunk in which complete frames are collected for a sink.
  */
 abstract sealed class FrameOutput permits FrameHeaderWriter {
     private static final ByteBuffer NO_BUFFER = ByteBuffer.allocate(0);
@@ -26,11 +26,11 @@ abstract sealed class FrameOutput permits FrameHeaderWriter {
     byte[] bytes;
     /** Where it begins; with a sink, where it begins if its header is the longest. */
     int frameStart;
-    /** The index of its first byte behind the room for the header. */
+    /** The index of its first byte after the room for the header. */
     int payload;
-    /** The index behind its last byte. */
+    /** The index after its last byte. */
     int pos;
-    /** No value may end behind this index without a look at the frame's and the array's end; 0 while a large value waits. */
+    /** No value may end after this index without a look at the frame's and the array's end; 0 while a large value waits. */
     int limit;
 
     private final FrameSink.ToBuffer toBuffer = new FrameSink.ToBuffer();
@@ -84,7 +84,7 @@ abstract sealed class FrameOutput permits FrameHeaderWriter {
     }
 
     /**
-     * Composes into a buffer between its position and limit; {@link FrameWriter#finish} moves the position behind the message. A message
+     * Composes into a buffer between its position and limit; {@link FrameWriter#finish} moves the position after the message. A message
      * that does not fit fails with {@link BufferOverflowException}.
      */
     public final void to(ByteBuffer target) {
@@ -130,7 +130,7 @@ abstract sealed class FrameOutput permits FrameHeaderWriter {
     }
 
     /**
-     * The index behind the last finished message in the array, which is also where the next one begins.
+     * The index after the last finished message in the array, which is also where the next one begins.
      *
      * @throws IllegalStateException if the target is not an array
      */
@@ -176,7 +176,7 @@ abstract sealed class FrameOutput permits FrameHeaderWriter {
     }
 
     /**
-     * How much room to leave for a header. To a sink a frame may go from its second byte on. In an array a payload behind the wrong
+     * How much room to leave for a header. To a sink a frame may go from its second byte on. In an array a payload after the wrong
      * room has to be moved, and the next frame is likely to be of the kind the last one was.
      */
     private int headerRoom(int from) {
@@ -184,7 +184,7 @@ abstract sealed class FrameOutput permits FrameHeaderWriter {
         return longest ? longestHeader : shortestHeader;
     }
 
-    /** How many bytes behind the payload are left for a longer header. */
+    /** How many bytes after the payload are left for a longer header. */
     private int spare() {
         return longestHeader - (payload - frameStart);
     }
@@ -196,7 +196,7 @@ abstract sealed class FrameOutput permits FrameHeaderWriter {
         limit = Math.min(payload + openLimit, end - spare());
     }
 
-    /** Begins the next frame behind what is complete; that goes to the sink, if there is one. */
+    /** Begins the next frame after what is complete; that goes to the sink, if there is one. */
     final void send(int start, int complete) {
         if (sinking) {
             sink.write(bytes, start, complete - start);
@@ -209,7 +209,7 @@ abstract sealed class FrameOutput permits FrameHeaderWriter {
         }
     }
 
-    /** Whether frames of so many bytes can be put one behind the other, from where the open one begins. */
+    /** Whether frames of so many bytes can be put one after another, from where the open one begins. */
     final boolean hasRoomFor(int length) {
         return !sinking && end - frameStart >= length;
     }
@@ -219,7 +219,7 @@ abstract sealed class FrameOutput permits FrameHeaderWriter {
         return (chunking ? CHUNK - 1 + length : end) - frameStart;
     }
 
-    /** Begins the next frame behind those in the array. */
+    /** Begins the next frame after those in the array. */
     final void openBehind(int complete) {
         if (chunking && complete >= CHUNK) {
             sendChunk(complete);

@@ -4,8 +4,8 @@ import dev.postage.codec.bytes.CodecException;
 import java.util.Arrays;
 
 /**
- * The frames of a parser. Which struct a frame belongs to follows from P1: the innermost one that is open; so a count of open
- * structs is all that is kept.
+ * Reads frames for a parser. A frame belongs to the innermost open struct (P1), so the only state needed is the number
+ * of open structs.
  */
 abstract sealed class FrameReader extends FrameSkipper permits NumberReader {
     private static final int FIRST = FrameHeaderLayout.FIRST;
@@ -72,7 +72,7 @@ abstract sealed class FrameReader extends FrameSkipper permits NumberReader {
     /**
      * Passes a FENCE (P2).
      *
-     * @return whether the members behind it are there; if not, the struct is over, and this and all later members have their
+     * @return whether the members after it are there; if not, the struct is over, and this and all later members have their
      *     defaults
      * @throws CodecException if the frame before the FENCE has more bytes, or the next header is malformed
      */

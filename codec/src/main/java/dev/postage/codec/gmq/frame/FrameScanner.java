@@ -2,7 +2,7 @@ package dev.postage.codec.gmq.frame;
 
 import dev.postage.codec.bytes.CodecException;
 
-/** Goes from header to header, with no idea of the values in between; shows also what a parser passes by. */
+/** Iterates over frame headers without interpreting the payloads. It also shows the frames that a parser would skip. */
 public final class FrameScanner extends FrameHeaderReader {
     public FrameScanner(FrameHeaderLayout layout, ParserLimits limits) {
         super(layout, true, limits);

@@ -3,7 +3,7 @@ package dev.postage.codec.gmq.frame;
 import dev.postage.codec.bytes.CodecException;
 import java.io.ByteArrayOutputStream;
 
-/** Passes frames by, with a count instead of recursion (P5). What headers show to be malformed is so here as well (P6). */
+/** Skips frames, using a depth counter instead of recursion (P5). Malformed headers are still rejected (P6). */
 abstract sealed class FrameSkipper extends FrameHeaderReader permits FrameReader {
     private static final byte[] NONE = {};
     private static final int BEGIN = FrameHeaderLayout.FIRST | FrameHeaderLayout.SMALL;
@@ -13,7 +13,7 @@ abstract sealed class FrameSkipper extends FrameHeaderReader permits FrameReader
 
     /** A value may begin before this index: the frame's end, or the second byte of a field frame, which has one value. */
     int more;
-    /** The index behind the current frame; the position when there is none. */
+    /** The index after the current frame; the position when there is none. */
     int frameEnd;
     /** How many structs are open, those without frames included. */
     int depth;
@@ -24,7 +24,7 @@ abstract sealed class FrameSkipper extends FrameHeaderReader permits FrameReader
         super(layout, framed, limits);
     }
 
-    /** Reads the next header, unless that was done, and passes by empty frames without flags (P6). */
+    /** Reads the next header, unless that was done, and skips empty frames without flags (P6). */
     final void readHeader() throws CodecException {
         if (peeked) {
             peeked = false;
@@ -61,7 +61,7 @@ abstract sealed class FrameSkipper extends FrameHeaderReader permits FrameReader
     }
 
     /**
-     * Passes by small frames that lie in the array, in local variables alone, as most skipped frames are of this kind. Stops before
+     * Skips small frames that lie in the array, in local variables alone, as most skipped frames are of this kind. Stops before
      * whatever else comes, and before anything malformed (P6).
      */
     private int skipSmallFrames(int openedBefore) {
@@ -90,7 +90,7 @@ abstract sealed class FrameSkipper extends FrameHeaderReader permits FrameReader
     }
 
     /**
-     * The index behind a small frame. The frequent sizes have a branch each, so that the processor guesses where the next header
+     * The index after a small frame. The frequent sizes have a branch each, so that the processor guesses where the next header
      * is and reads it, instead of waiting for this one.
      */
     private static int behindSmall(int at, int size) {

@@ -1,7 +1,8 @@
 package dev.postage.codec.gmq.frame;
 
 /**
- * The frames of a composer. The payload of the open one lies behind room for its header. A frame stays open until a value does not fit or a boundary ends it (C6).
+ * Writes frames for a composer. The open frame's payload follows the space reserved for its header. A frame stays open
+ * until a value does not fit or a boundary ends it (C6).
  */
 abstract sealed class FrameWriter extends FrameHeaderWriter permits NumberWriter {
     private static final int FIRST = FrameHeaderLayout.FIRST;

@@ -3,8 +3,8 @@ package dev.postage.codec.gmq.frame;
 import java.nio.ByteBuffer;
 
 /**
- * A value longer than an open frame, between the call that brings it and the next one: only then is known whether its frame
- * carries LAST (C5). Holds the caller's object, not a copy (C7). One for all values of a composer.
+ * Holds a value that is too long for an open frame until the composer's next call, which decides whether its frame is
+ * marked LAST (C5). It refers to the caller's object instead of copying it (C7). A composer reuses one instance.
  */
 final class LargeValue {
     private static final byte[] NONE = {};
@@ -68,7 +68,7 @@ final class LargeValue {
     /**
      * Writes the value's own length, if it has one.
      *
-     * @return the index behind it
+     * @return the index after it
      */
     int putPrefix(byte[] to, int at) {
         return prefix == 0 ? at : Vlq.put(to, at, content);

@@ -2,7 +2,7 @@ package dev.postage.codec.gmq.frame;
 
 import dev.postage.codec.bytes.CodecException;
 
-/** Reads the values that are numbers, or tell how many others follow. */
+/** Reads numbers and element counts for a parser. */
 abstract sealed class NumberReader extends FrameReader permits Parser {
     private static final byte LEADING_ZERO = (byte) 0x80;
 

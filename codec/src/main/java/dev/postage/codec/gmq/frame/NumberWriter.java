@@ -2,7 +2,7 @@ package dev.postage.codec.gmq.frame;
 
 import java.util.List;
 
-/** The numbers of a composer. */
+/** Writes numbers for a composer. */
 abstract sealed class NumberWriter extends FrameWriter permits FlatWriter {
     NumberWriter(FrameHeaderLayout layout, boolean framed, int maxDepth) {
         super(layout, framed, maxDepth);

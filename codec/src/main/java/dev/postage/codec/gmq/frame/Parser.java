@@ -20,8 +20,8 @@ import java.nio.charset.StandardCharsets;
  * nothing else, but should be put between {@link #enter} and {@link #leave} so that it counts as nesting.
  *
  * <p>Scalars, counts and skips allocate nothing. Whatever the bytes are, the outcome is values or a {@link CodecException} with
- * the offset in the input; after one, an input must be chosen anew. An input stream that fails makes the call fail with {@link
- * java.io.UncheckedIOException}. For one thread at a time.
+ * the offset in the input; after one, an input must be chosen again. An input stream that fails makes the call fail with {@link
+ * java.io.UncheckedIOException}. Not thread-safe.
  */
 public final class Parser extends NumberReader {
     private int valueStart;

@@ -3,8 +3,8 @@ package dev.postage.codec.gmq.frame;
 import java.util.Arrays;
 
 /**
- * What a parser skipped in one extensible struct: members of a newer version, kept to be written again unchanged (P9). Only
- * valid behind the members it was read behind.
+ * The frames that a parser skipped in one extensible struct. They hold members of a newer version, and are kept so that
+ * they can be written back unchanged (P9). They are only valid after the same members that preceded them in the input.
  */
 public final class UnknownFrames {
     /** Nothing was skipped. */
@@ -25,7 +25,7 @@ public final class UnknownFrames {
         return layout;
     }
 
-    /** The bytes behind the last known value in its frame; empty unless a union's case is unknown (P10). */
+    /** The bytes after the last known value in its frame; empty unless a union's case is unknown (P10). */
     public byte[] rest() {
         return rest.clone();
     }

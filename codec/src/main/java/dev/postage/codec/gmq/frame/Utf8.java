@@ -54,7 +54,7 @@ final class Utf8 {
     /**
      * Writes a byte for each character; there must be room.
      *
-     * @return whether all are ASCII; if not, the text has to be written anew, which takes more bytes than these
+     * @return whether all are ASCII; if not, the text has to be written again, which takes more bytes than these
      */
     static boolean putAscii(byte[] to, int at, String text) {
         int chars = text.length();
@@ -70,7 +70,7 @@ final class Utf8 {
     /**
      * Writes the character at an index, and the next one when the two are a pair; there must be room for four bytes.
      *
-     * @return the index behind it in {@code to}
+     * @return the index after it in {@code to}
      */
     static int put(byte[] to, int at, String text, int i) {
         char c = text.charAt(i);

@@ -19,7 +19,7 @@ final class Vlq {
     /**
      * Writes the unsigned value; there must be room.
      *
-     * @return the index behind it
+     * @return the index after it
      */
     static int put(byte[] to, int at, long value) {
         if (value >>> 14 == 0) {
@@ -28,7 +28,7 @@ final class Vlq {
         return value >>> 28 == 0 ? putMedium(to, at, (int) value) : putLarge(to, at, value);
     }
 
-    /** The same of one below 2^28, without a branch. It spoils up to {@link #SPOILT} bytes behind, which others have to follow. */
+    /** The same of one below 2^28, without a branch. It spoils up to {@link #SPOILT} following bytes, which others have to follow. */
     static int putAmongOthers(byte[] to, int at, int value) {
         int unused = ((Integer.numberOfLeadingZeros(value | 1) - 4) * 37) >>> 8;
         int halves = (value & 0x3fff) | ((value & 0xfffc000) << 2);

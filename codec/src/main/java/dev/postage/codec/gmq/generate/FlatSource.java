@@ -7,7 +7,7 @@ import dev.postage.codec.gmq.idl.RealType;
 import dev.postage.codec.gmq.idl.StructType;
 import java.util.List;
 
-/** Statements that write a struct of nothing but numbers by the composer's short way. */
+/** Generates the statements that write a struct of numbers through the composer's fast path. */
 final class FlatSource {
     /** HotSpot compiles no method of more than 8,000 bytes, and a member takes up to a hundred. */
     private static final int MOST_MEMBERS = 64;

@@ -66,7 +66,7 @@ public final class JavaGenerator {
     }
 
     /**
-     * As {@link #generate}, but of classes that keep what newer versions added, and write it again behind the members they know
+     * As {@link #generate}, but of classes that keep what newer versions added, and write it again after the members they know
      * (P9): each record of an extensible struct or case has it as its last component.
      */
     public static Map<String, String> generateKeepingUnknown(Schema schema, String packageName) {

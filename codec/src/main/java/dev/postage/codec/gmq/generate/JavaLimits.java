@@ -5,8 +5,9 @@ import dev.postage.codec.gmq.idl.EnumType;
 import dev.postage.codec.gmq.idl.UnionType;
 
 /**
- * How much the compiler takes: a method has 255 words of parameters with {@code this}, and 65,535 bytes of code. What would be
- * beyond is refused with an {@link IllegalArgumentException}, for it would be written and not compile.
+ * Checks the JVM's limits of 255 parameter slots, including {@code this}, and 65,535 bytes of code per method. A schema
+ * that would exceed them is rejected with an {@link IllegalArgumentException}, rather than generating code that does
+ * not compile.
  */
 final class JavaLimits {
     private static final int WORDS = 254;

@@ -3,8 +3,8 @@ package dev.postage.codec.gmq.generate;
 import dev.postage.codec.gmq.idl.StructType;
 
 /**
- * The reader of a struct: an object that takes one message after the other, and allocates nothing once its arrays have grown and
- * its places are filled.
+ * Generates the reader of a struct. It is reusable, and allocates nothing once its arrays have grown and its slots
+ * exist.
  */
 final class ReaderSource {
     private ReaderSource() {}

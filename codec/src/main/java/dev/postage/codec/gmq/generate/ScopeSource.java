@@ -5,7 +5,10 @@ import dev.postage.codec.gmq.idl.Schema;
 import dev.postage.codec.gmq.idl.StructUse;
 import java.util.List;
 
-/** The messages of a scope: who handles them, which of them arrived, and how each is written. */
+/**
+ * Generates the class for a scope: a handler interface, a dispatcher for incoming messages, and a write method for each
+ * message.
+ */
 final class ScopeSource {
     private ScopeSource() {}
 

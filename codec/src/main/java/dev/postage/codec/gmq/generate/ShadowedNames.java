@@ -12,8 +12,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * A variable hides a package or class of its name: where a member is called {@code org}, {@code org.shop.Order.empty()} does not
- * compile.
+ * Finds names that a variable would shadow. If a member is called {@code org}, for example,
+ * {@code org.shop.Order.empty()} does not compile.
  */
 final class ShadowedNames {
     /** Variables of generated methods. */

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** The members of a struct or case in a class that reads one after the other. */
+/** Generates the code for the members of a struct or union case in a reusable reader. */
 final class SlotBody {
     private final TypeCode types;
     private final SlotCode slots;

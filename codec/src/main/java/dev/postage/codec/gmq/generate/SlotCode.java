@@ -11,8 +11,8 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * The place of a value in a reader that is used again: a number or an enum itself, else an object that takes one value after the
- * other. A collection has a class of its own, collected here.
+ * Generates the slot that holds a value in a reusable reader: a plain field for a number or enum, and a reusable object
+ * otherwise. Each collection needs a class of its own, and these are collected here.
  */
 final class SlotCode {
     private final TypeCode types;

@@ -19,7 +19,7 @@ import dev.postage.codec.gmq.idl.UnsignedType;
 import dev.postage.codec.gmq.idl.VectorType;
 import java.util.List;
 
-/** What a type is in Java, and its empty and default values. */
+/** Maps an IDL type to its Java type and to the expressions for its empty and default values. */
 final class TypeCode {
     private final Schema schema;
     private final String packageName;

@@ -11,7 +11,10 @@ import dev.postage.codec.gmq.idl.TextType;
 import dev.postage.codec.gmq.idl.UnsignedType;
 import dev.postage.codec.gmq.idl.VectorType;
 
-/** How a value is written in one class, and a plain one read; a collection takes a method of its own, collected here. */
+/**
+ * Generates the code that writes a value, or reads a simple one. Each collection needs a method of its own, and these
+ * are collected here.
+ */
 final class ValueCode {
     private final TypeCode types;
     private final SourceWriter helpers = new SourceWriter();

@@ -5,7 +5,7 @@ import java.util.List;
 /**
  * The members of a struct, message or case.
  *
- * @param blocks the members before the first FENCE, then those behind each FENCE; at least one block, and only the first
+ * @param blocks the members before the first FENCE, then those after each FENCE; at least one block, and only the first
  *     may be empty
  */
 public record Body(List<List<Member>> blocks) {

@@ -8,7 +8,7 @@ import java.util.stream.Collectors;
 
 /**
  * Whether a schema is a compatible extension of an older one: everything old is unchanged, and additions to a struct,
- * message or case stand behind new FENCEs. New types, new messages, and new cases of an extensible union are additions.
+ * message or case stand after new FENCEs. New types, new messages, and new cases of an extensible union are additions.
  */
 public final class Compatibility {
     private final Schema old;

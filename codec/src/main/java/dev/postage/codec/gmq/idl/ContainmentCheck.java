@@ -9,8 +9,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Which type holds which by value, and how much that is. A few lines of a schema can ask for any number of values, by doubling
- * them in each struct: whoever reads with it then needs as many for a message of two bytes.
+ * Checks which types contain which by value, and how large that makes them. If each struct holds two of the previous
+ * one, a short schema could otherwise make a reader allocate any number of values for a two-byte message.
  */
 final class ContainmentCheck {
     private static final int MAX_DEPTH = 500;

@@ -2,7 +2,10 @@ package dev.postage.codec.gmq.idl;
 
 import java.util.List;
 
-/** Refuses members that have no bytes where something must be on the wire, and defaults that are larger than a schema's worth. */
+/**
+ * Rejects members that take no bytes where the format needs at least one, and default values that are unreasonably
+ * large.
+ */
 final class EmptyValueCheck {
     private static final int MAX_DEFAULT = 1 << 20;
 

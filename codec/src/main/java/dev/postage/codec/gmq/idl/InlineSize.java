@@ -13,7 +13,7 @@ record InlineSize(int depth, long values, long arrayBytes, boolean onWire) {
     /** Of a name that is nowhere declared, which is refused for that alone. */
     static final InlineSize UNKNOWN = new InlineSize(0, 0, 0, true);
 
-    /** Both, one behind the other. */
+    /** Both, one after another. */
     InlineSize plus(InlineSize other) {
         return new InlineSize(
                 Math.max(depth, other.depth),

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** What can be checked only when the whole file is read. */
+/** The checks that need the whole schema to be parsed first. */
 final class SchemaChecks {
     private final Schema schema;
     private final Problems problems;

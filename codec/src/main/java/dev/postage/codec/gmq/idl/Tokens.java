@@ -4,7 +4,7 @@ import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.util.Set;
 
-/** The tokens of a file, the next one in sight. */
+/** A stream of tokens with one token of lookahead. */
 final class Tokens {
     private static final Set<String> KEYWORDS = Set.of(
             "SCOPE",
