@@ -81,7 +81,7 @@ final class Postage implements Runnable {
                 .addSubcommand(new UpgradeCommand(console, cleanup))
                 .addSubcommand(new MergeCommand(console))
                 .addSubcommand(new ListScenariosCommand(console))
-                .addSubcommand(new TestMethod(console, cleanup, System.in));
+                .addSubcommand(new TestMethodCommand(console, cleanup, System.in));
         for (DelegatedCommand command : DelegatedCommand.values()) {
             line.addSubcommand(command.word(), command.listed());
         }

@@ -70,7 +70,7 @@ final class ProjectUpgradeIT {
                 main: com.acme.Notes
                 arguments: ["{n}"]
                 delivery: com.acme.Notes#write
-                limits: ["blocks<=+0%"]
+                limits: ["blocks<=+0%", "calls(com.acme.Notes#write)<=+0%"]
             """;
 
     @TempDir
@@ -118,6 +118,7 @@ final class ProjectUpgradeIT {
                 .startsWith("  snakeyaml 2.2 -> 2.3\n")
                 .contains("objects<=+0%")
                 .contains("app, postage.yaml:8")
+                .containsPattern("calls\\(com.acme.Notes#write\\) +1\\.0 +1\\.0 +none")
                 .contains("Against baseline HEAD");
         assertThat(folder.resolve("comparison.md")).content().contains("**`snakeyaml 2.2 -> 2.3`**");
         assertThat(folder.resolve("comparison.html")).content().contains("Jars that differ");
@@ -132,7 +133,7 @@ final class ProjectUpgradeIT {
     }
 
     @Test
-    void aGradleProjectGetsItsBill() throws Exception {
+    void comparesAGradleProjectToo() throws Exception {
         git("rm", "--quiet", "pom.xml", "text/pom.xml", "app/pom.xml");
         write("settings.gradle", "include 'text', 'app'");
         write("gradle.properties", "org.gradle.jvmargs=-XX:TieredStopAtLevel=1 -XX:+UseSerialGC");
@@ -146,6 +147,7 @@ final class ProjectUpgradeIT {
                         .out())
                 .startsWith("  snakeyaml 2.2 -> 2.3\n")
                 .contains("app, postage.yaml:8")
+                .containsPattern("calls\\(com.acme.Notes#write\\) +1\\.0 +1\\.0 +none")
                 .contains("Against baseline HEAD");
     }
 

@@ -61,8 +61,13 @@ final class UpgradeIT {
 
     @Test
     void findsTheReleaseThatDidIt() throws Exception {
-        CommandLineRun run = upgrade("org.yaml:snakeyaml", "2.0..2.2").ends(0);
-        assertThat(run.err()).contains("\n2.1: ").contains("org.yaml:snakeyaml 2.1 did it.\n");
+        // the limit has these calls counted, and no other metric changes as much
+        String calls = "calls(java.util.regex.Pattern#matcher)";
+        CommandLineRun run = upgrade("--limit", "*:" + calls + "<=+0%", "org.yaml:snakeyaml", "2.0..2.2")
+                .ends(0);
+        assertThat(run.err())
+                .contains("2.0: 7.0 " + calls + " per message\n", "\n2.1: 5.0 " + calls + " per message\n")
+                .contains("org.yaml:snakeyaml 2.1 did it.\n");
     }
 
     @Test

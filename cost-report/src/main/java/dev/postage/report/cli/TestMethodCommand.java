@@ -31,7 +31,7 @@ import picocli.CommandLine.Command;
  * standard input, and writes the test's message to standard output.
  */
 @Command(name = "test-method", hidden = true, description = "Measures a test with @MessageCost, which calls this.")
-final class TestMethod implements Callable<Integer> {
+final class TestMethodCommand implements Callable<Integer> {
     /** The exit code after SIGTERM. */
     private static final int ENDED = 128 + 15;
 
@@ -40,7 +40,7 @@ final class TestMethod implements Callable<Integer> {
     private final InputStream in;
 
     /** @param in holds a {@link TestRequest} */
-    TestMethod(Console console, Cleanup cleanup, InputStream in) {
+    TestMethodCommand(Console console, Cleanup cleanup, InputStream in) {
         this.console = console;
         this.cleanup = cleanup;
         this.in = in;
@@ -48,7 +48,7 @@ final class TestMethod implements Callable<Integer> {
 
     @Override
     public Integer call() throws LaunchException, IOException, InterruptedException {
-        ProcessHandle.current().parent().ifPresent(TestMethod::endWith);
+        ProcessHandle.current().parent().ifPresent(TestMethodCommand::endWith);
         TestRequest asked = TestRequest.read(in);
         return asked.removals().isEmpty() ? check(asked) : remove(asked);
     }
