@@ -5,7 +5,6 @@ import dev.postage.report.console.UsageException;
 import dev.postage.report.document.DocumentException;
 import dev.postage.report.document.ReportDocument;
 import dev.postage.report.document.ReportFiles;
-import dev.postage.report.files.OutputFile;
 import dev.postage.report.output.DocumentWriter;
 import dev.postage.report.render.chart.CostChart;
 import dev.postage.report.render.ci.BenchmarkJson;
@@ -18,7 +17,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
-import java.util.function.Supplier;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -86,23 +84,19 @@ final class MergeCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
-        for (Optional<Path> file : List.of(page, json, markdown, junitXml, benchmarkJson, chart)) {
-            if (file.isPresent()) {
-                OutputFile.require(console.directory().resolve(file.get()));
-            }
-        }
+        console.requireWritable(List.of(page, json, markdown, junitXml, benchmarkJson, chart));
         Map<String, ReportDocument> reports = read();
         ReportDocument report = ReportDocument.merged(reports);
         DocumentWriter writer = new DocumentWriter(console, Optional.empty(), markdown.map(Path::toString));
         if (!quiet) {
             writer.print(report, false);
         }
-        write(page, () -> HtmlReport.render(report, List.of()));
-        write(json, report::json);
+        console.write(page, () -> HtmlReport.render(report, List.of()));
+        console.write(json, report::json);
         writer.writeFiles(report);
-        write(chart, () -> CostChart.svg("What one message costs, in instructions", reports));
-        write(junitXml, () -> JUnitXml.render(report));
-        write(benchmarkJson, () -> BenchmarkJson.render(report));
+        console.write(chart, () -> CostChart.svg("What one message costs, in instructions", reports));
+        console.write(junitXml, () -> JUnitXml.render(report));
+        console.write(benchmarkJson, () -> BenchmarkJson.render(report));
         return report.exitCode();
     }
 
@@ -111,12 +105,6 @@ final class MergeCommand implements Callable<Integer> {
             return new ReportFiles(console.directory()).readLabelled(files);
         } catch (DocumentException e) {
             throw new UsageException(e.getMessage());
-        }
-    }
-
-    private void write(Optional<Path> file, Supplier<String> text) throws IOException {
-        if (file.isPresent()) {
-            OutputFile.write(console.directory().resolve(file.get()), text.get());
         }
     }
 }

@@ -1,6 +1,5 @@
 package dev.postage.report.cli;
 
-import dev.postage.report.baseline.Baselines;
 import dev.postage.report.console.Console;
 import dev.postage.report.console.UsageException;
 import dev.postage.report.cost.Metric;
@@ -10,6 +9,7 @@ import dev.postage.report.document.ReportDocument;
 import dev.postage.report.output.DocumentWriter;
 import dev.postage.report.output.SuiteFlame;
 import dev.postage.report.render.section.ReportSections;
+import dev.postage.report.session.Requests;
 import dev.postage.report.suite.SuiteGate;
 import dev.postage.report.suite.SuiteReader;
 import dev.postage.report.verdict.JudgedSuite;
@@ -125,7 +125,11 @@ final class ReadCommand implements Callable<Integer> {
                 : Optional.empty();
         DocumentWriter writer = new DocumentWriter(console, json, markdown);
         writer.requireWritable();
-        SuiteGate gate = new SuiteGate(console.directory(), limits, checked(baseline), checked(savedBaseline));
+        SuiteGate gate = new SuiteGate(
+                console.directory(),
+                limits,
+                baseline.map(Requests::baselineName),
+                savedBaseline.map(Requests::baselineName));
         gate.requireWritable();
 
         SuiteCost suite = SuiteReader.read(console.directory(), files);
@@ -153,22 +157,11 @@ final class ReadCommand implements Callable<Integer> {
         try {
             JudgedSuite judged = gate.judge(suite);
             if (baseline.isPresent() && judged.baseline().isEmpty()) {
-                console.err()
-                        .println("postage: growth was NOT CHECKED, because baseline " + baseline.get()
-                                + " does not exist yet");
+                console.note("growth was NOT CHECKED, because baseline " + baseline.get() + " does not exist yet");
             }
             return judged;
         } catch (LimitException e) {
             throw new UsageException(e.getMessage());
         }
-    }
-
-    private static Optional<String> checked(Optional<String> baselineName) {
-        if (baselineName.isPresent() && !Baselines.isName(baselineName.get())) {
-            throw new UsageException(
-                    "'" + baselineName.get() + "' cannot be the name of a baseline. Start with a letter or"
-                            + " digit, and use only letters, digits, dots, dashes and underscores");
-        }
-        return baselineName;
     }
 }

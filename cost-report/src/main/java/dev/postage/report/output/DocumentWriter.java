@@ -53,8 +53,10 @@ public record DocumentWriter(Console console, Optional<String> json, Optional<St
      * @throws IOException if a file cannot be written; its old content is then unchanged
      */
     public void writeFiles(ReportDocument document) throws IOException {
-        String comment = MarkdownReport.render(document);
-        new JobSummary(console).add(comment);
+        JobSummary summary = new JobSummary(console);
+        // rendering takes seconds for a suite of thousands of tests
+        String comment = summary.exists() || markdown.isPresent() ? MarkdownReport.render(document) : "";
+        summary.add(comment);
         if (isJsonOnStandardOutput()) {
             console.out().print(document.json());
             console.out().flush();

@@ -21,12 +21,17 @@ public final class JobSummary {
         this.console = console;
     }
 
+    /** Whether this job has a summary. */
+    boolean exists() {
+        return !console.environment().getOrDefault(VARIABLE, "").isEmpty();
+    }
+
     /** Appends markdown if there is a job summary. A failure to write it is only a warning. */
     public void add(String markdown) {
-        String name = console.environment().getOrDefault(VARIABLE, "");
-        if (name.isEmpty()) {
+        if (!exists()) {
             return;
         }
+        String name = console.environment().get(VARIABLE);
         try {
             add(console.directory().resolve(name), ("\n" + markdown).getBytes(StandardCharsets.UTF_8));
         } catch (IOException | InvalidPathException e) {

@@ -120,7 +120,8 @@ final class ReadIT {
                 .isEqualTo(2);
         assertThat(read(3, "--limit", "*.dear:blocks<=99").out())
                 .contains("Broken limits", "Shop.dear")
-                .containsOnlyOnce("Shop.cheap");
+                .containsPattern("<=99' +\\S+Shop.dear")
+                .doesNotContainPattern("<=99' +\\S+Shop.cheap");
         assertThat(read(0, "--limit", "*.dear:blocks<=100").out()).contains("within limits (exit code 0)");
     }
 
