@@ -26,6 +26,7 @@ record EntryUpdate(Recorded earlier, Recorded now) {
         Figures after = now.figures();
         if (before.messages() != after.messages()
                 || !sameConditions()
+                || earlier.fingerprint().entries().containsKey(Fingerprint.SAVED_BY)
                 || earlier.declaredToVary() != now.declaredToVary()) {
             return now;
         }

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -46,6 +47,9 @@ public record Fingerprint(SortedMap<String, String> entries) {
 
     /** Name of the entry for the agent's version. Which agent counted is no condition: all count the same. */
     public static final String AGENT_VERSION = "agent.version";
+
+    /** Name of the entry that marks a scenario that was converted from an older version of the baseline format. */
+    public static final String SAVED_BY = PROGRAM + "savedBy";
 
     /** Name of the entry for how bytecode was run: {@code xint}, {@code fast}, or {@code jit} for anything else. */
     public static final String MODE = "mode";
@@ -93,6 +97,12 @@ public record Fingerprint(SortedMap<String, String> entries) {
     /** The other agents of the JVM, each with its place; empty when there was none. */
     public Optional<String> otherAgents() {
         return Optional.ofNullable(entries.get(OTHER_AGENTS)).filter(agents -> !agents.isEmpty());
+    }
+
+    /** Whether this fingerprint, which is a baseline's, comes from another release of Postage than a new measurement's. */
+    public boolean isFromOtherRelease(Fingerprint now) {
+        return entries.containsKey(SAVED_BY)
+                || !Objects.equals(entries.get(AGENT_VERSION), now.entries.get(AGENT_VERSION));
     }
 
     /** Every entry that is not the same here and there, sorted by name. */

@@ -48,7 +48,8 @@ final class LimitChecker {
             // a change in Postage may have moved these
             return unchecked(limit, cost, comparable.get());
         }
-        Allowance allowed = Allowance.of(growth, comparable.get().highest(measure));
+        Allowance allowed = Allowance.of(growth, comparable.get().highest(measure))
+                .wider(releaseDrift(measure, comparable.get(), cost));
         Outcome outcome;
         if (cost.scenario().expectation() == Expectation.VARIES && limit.origin() instanceof Origin.BuiltIn) {
             // the user has accepted that the numbers vary, so only growth beyond their spread fails and nothing is
@@ -66,6 +67,16 @@ final class LimitChecker {
         return known
                 ? new LimitCheck(limit, actual, before, Optional.of(allowed), outcome)
                 : new LimitCheck(limit, actual, before, Optional.empty(), Outcome.UNCHECKED);
+    }
+
+    /**
+     * How much of a whole run's growth may be due to Postage. Another agent changes the order in which the JVM loads the
+     * program's classes, which moves start-up by a few hundredths of a percent and leaves the steady cost alone.
+     */
+    private static long releaseDrift(Measure measure, Recorded baseline, Cost cost) {
+        boolean drifts = measure.phase() != Phase.STEADY
+                && baseline.fingerprint().isFromOtherRelease(cost.runs().fingerprint());
+        return drifts ? measure.id().of(baseline.figures().cold()) / 100 : 0;
     }
 
     /**

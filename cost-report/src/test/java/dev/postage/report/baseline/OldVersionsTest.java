@@ -20,6 +20,7 @@ import dev.postage.report.runs.ThreadFilter;
 import dev.postage.report.sample.SampleProgram;
 import dev.postage.report.sample.Samples;
 import dev.postage.report.verdict.Judge;
+import dev.postage.report.verdict.ScopedLimit;
 import dev.postage.report.verdict.Verdict;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -116,6 +117,34 @@ final class OldVersionsTest {
         assertThat(saved.remove("new").defaultLimits()).isEqualTo(stricter.defaultLimits());
         assertThat(saved).isEqualTo(old.scenarios());
         assertOldVerdicts(new BaselineFile(name, true, saved));
+    }
+
+    @Test
+    void theColdStartOfAnEarlierReleaseGetsAMarginUntilItIsSavedAgain() throws Exception {
+        Cost cost = Samples.cost("raw", Samples.consumer(13_630, 52, 2_528));
+        long cold = cost.cold().instructions();
+        Baselines baselines = new Baselines(folder);
+        Path file = baselines.write(BaselineFile.of("main", List.of(cost)));
+        assertThat(coldVerdict(baselines, 1)).isInstanceOf(Verdict.Breach.class);
+
+        Files.writeString(
+                file,
+                Files.readString(file)
+                        .replace("baseline-version 4", "baseline-version 3")
+                        .replaceAll("(?m)^(columns|  limits) .*\n", ""));
+        assertThat(coldVerdict(baselines, cold / 100)).isInstanceOf(Verdict.Pass.class);
+        assertThat(coldVerdict(baselines, cold / 100 + 1)).isInstanceOf(Verdict.Breach.class);
+
+        baselines.write(BaselineFile.of("main", List.of(cost)).keeping(baselines.read("main")));
+        assertThat(coldVerdict(baselines, 1)).isInstanceOf(Verdict.Breach.class);
+    }
+
+    private static Verdict coldVerdict(Baselines baselines, long moreAtStart) throws Exception {
+        SampleProgram program = Samples.consumer(13_630, 52, 2_528)
+                .method("a.B", "<clinit>", "()V", Samples.counts(moreAtStart, 0, 0), Samples.counts(0, 0, 0));
+        return new Judge(Optional.of(baselines.read("main")), List.of(ScopedLimit.parse("*:cold.instructions<=+0%")))
+                .judge(Samples.cost("raw", program), List.of())
+                .verdict();
     }
 
     private static void assertOldVerdicts(BaselineFile file) throws RunException {

@@ -43,7 +43,8 @@ public final class LegacyBaselines {
                 version.with("baseline-version 4"),
                 version.with(COLUMNS),
                 version.with("all scenarios"),
-                version.with("  limits " + String.join(" ", DEFAULT_LIMITS))));
+                version.with("  limits " + String.join(" ", DEFAULT_LIMITS)),
+                version.with("  condition program.savedBy an earlier release")));
         lines.addAll(body);
         return lines;
     }
