@@ -64,7 +64,10 @@ class LayersTest {
 
     @Test
     void everyPackageHasARule() {
-        assertThat(MAIN.stream().map(JavaClass::getPackageName).distinct())
+        assertThat(MAIN.stream()
+                        .filter(type -> !type.getSimpleName().equals("package-info"))
+                        .map(JavaClass::getPackageName)
+                        .distinct())
                 .containsExactlyInAnyOrderElementsOf(
                         packages().map(LayersTest::qualified).toList());
     }
