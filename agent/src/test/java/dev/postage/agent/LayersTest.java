@@ -53,7 +53,7 @@ class LayersTest {
             entry(".flags", List.of(JDK, ".library")),
             entry(".instrument", List.of(JDK, ASM, ".contact", ".library", ".sites")),
             entry(".library", List.of(JDK, ASM)),
-            entry(".metrics", List.of(JDK, UNSAFE, ASM, ".boot", ".instrument", ".library", ".sites")),
+            entry(".metrics", List.of(JDK, UNSAFE, ASM, ".boot", ".counts", ".instrument", ".library", ".sites")),
             entry(".sites", List.of(JDK)));
 
     private static final JavaClasses MAIN =

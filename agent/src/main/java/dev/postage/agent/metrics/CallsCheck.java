@@ -1,5 +1,6 @@
 package dev.postage.agent.metrics;
 
+import dev.postage.agent.counts.CountedMetric;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
 import java.util.List;
@@ -50,7 +51,7 @@ final class CallsCheck {
                 similar.add(type.getName());
             }
         }
-        return "The program has no class " + named.className() + ". "
+        return CountedMetric.NO_SUCH_CLASS + named.className() + ". "
                 + SimilarNames.question(similar, "Check the spelling, and include the package.");
     }
 

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
  * @param paths the cost by call path, starting at each test; empty unless the agent ran with {@code tree=on}
  * @param failedClasses classes that could not be counted
  * @param unfinishedFiles the names of counts files that a JVM reserved but never wrote
- * @param metricProblems by label, why some of the JVMs could not count a metric that others did count
+ * @param metricProblems by label, a note on each metric whose class only some of the JVMs have
  */
 public record SuiteCost(
         int jvms,

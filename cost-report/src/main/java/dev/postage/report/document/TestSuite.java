@@ -36,7 +36,7 @@ import java.util.Optional;
  * @param baseline the baseline that the costs were to be compared with
  * @param failedClasses classes that could not be counted, which makes the numbers lower bounds
  * @param unfinishedFiles the names of counts files that a JVM reserved but never wrote
- * @param metricProblems by label, why some of the JVMs could not count a metric that others did count
+ * @param metricProblems by label, a note on each metric whose class only some of the JVMs have
  */
 public record TestSuite(
         @JsonInclude(Include.NON_ABSENT) Optional<String> label,

@@ -19,6 +19,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /**
  * Checks a suite against the limits and the baseline that the user asked for, and saves it as a baseline.
@@ -101,7 +102,10 @@ public record SuiteGate(
         if (!suite.metrics().contains(metric)) {
             throw new LimitException(
                     metric.label(),
-                    "needs a metric that the counts files do not have. Run the tests again"
+                    "needs a metric that the counts files do not have (they have "
+                            + suite.metrics().stream()
+                                    .map(MetricId::displayName)
+                                    .collect(Collectors.joining(", ")) + "). Run the tests again"
                             + " with the agent option metrics=" + metric.label());
         }
     }

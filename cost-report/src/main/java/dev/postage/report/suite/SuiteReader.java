@@ -54,7 +54,7 @@ public final class SuiteReader {
      * @param directory what the names are relative to
      * @param names files, folders and patterns; if empty, the folders that the manual suggests
      * @throws IOException if a file is missing or damaged, the files were counted under different conditions, no test ran, or
-     *     no JVM could count one of the metrics. The message tells the user what to do
+     *     one of the metrics could not be counted. The message tells the user what to do
      */
     public static SuiteCost read(Path directory, List<String> names) throws IOException {
         List<Path> files = List.copyOf(new CountsFiles(directory).find(names));
@@ -95,7 +95,7 @@ public final class SuiteReader {
                         + "', so their numbers cannot be added. Delete the outdated file, or read them one by one");
     }
 
-    private void add(RawCounts counts) {
+    private void add(RawCounts counts) throws IOException {
         CountsDecoder decoder = new CountsDecoder(counts);
         for (PointCounts test : counts.points()) {
             MethodKey method = MethodKey.normalised(
@@ -107,8 +107,10 @@ public final class SuiteReader {
         for (CountedMetric metric : counts.metrics()) {
             if (metric.problem().isEmpty()) {
                 countedMetrics.add(metric.label());
-            } else {
+            } else if (metric.lacksClass()) {
                 metricProblems.putIfAbsent(metric.label(), metric.problem());
+            } else {
+                throw uncountable(metric.label(), metric.problem());
             }
         }
         counts.coverage().failed().forEach(each -> failed.add(new Coverage.Uncounted(each.className(), each.reason())));
@@ -151,8 +153,7 @@ public final class SuiteReader {
         }
         for (String label : metrics) {
             if (!countedMetrics.contains(label)) {
-                throw new IOException("cannot count " + label + ": " + metricProblems.get(label)
-                        + " Correct the agent option metrics= and run the tests again");
+                throw uncountable(label, metricProblems.get(label));
             }
             if (MetricId.parse(label).isEmpty()) {
                 throw new IOException(firstFile + " has the metric " + label
@@ -170,6 +171,11 @@ public final class SuiteReader {
                         .toList(),
                 CountsFiles.unfinished(files),
                 metricProblems);
+    }
+
+    private static IOException uncountable(String label, String problem) {
+        return new IOException("cannot count " + label + ": " + problem
+                + " Correct the agent option metrics= and run the tests again");
     }
 
     private static SortedSet<String> labels(RawCounts counts) {

@@ -344,6 +344,10 @@ final class ReadCommandTest {
 
         writeCalls("two.counts", "", 4);
         assertThat(read(0).out()).contains("Some JVMs could not count " + LOOK_UP + ": The program has no class");
+
+        // this JVM made calls that were not counted, and the others cannot make up for that
+        writeCalls("three.counts", "vendor.Remote is excluded.", 0);
+        assertThat(read(1).err()).contains("cannot count " + LOOK_UP + ": vendor.Remote is excluded.");
     }
 
     private void writeCalls(String file, String problem, long calls) throws IOException {

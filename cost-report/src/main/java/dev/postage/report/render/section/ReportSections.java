@@ -15,9 +15,9 @@ public final class ReportSections {
 
     private ReportSections() {}
 
-    /** The report without links to flame graphs. */
+    /** The report without links to flame graphs, and with all tests of a suite in one table. */
     public static Page page(ReportDocument report) {
-        return page(report, scenario -> List.of(), MAX_TESTS);
+        return page(report, scenario -> List.of(), Integer.MAX_VALUE);
     }
 
     /**

@@ -74,7 +74,7 @@ final class SuiteTables {
             MetricId metric = metrics.get(0);
             row.numbers(before.filter(known -> known.has(metric))
                     .map(known -> change(runs.mean(metric), known.of(metric)))
-                    .orElse("new"));
+                    .orElse(before.isPresent() ? "-" : "new"));
         }
         return row.numbers(Numbers.whole(runs.runs()));
     }
