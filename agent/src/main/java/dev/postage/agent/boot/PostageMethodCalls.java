@@ -32,6 +32,9 @@ public final class PostageMethodCalls {
     /** The depth of the proxy that has been counted and has not reached its target yet; 0 if there is none. */
     private int waitingProxy;
 
+    /** One bit for each of the 64 innermost active methods of that name, innermost lowest: set once it has called super. */
+    private long calledSuper;
+
     private PostageMethodCalls(int metric, PostageMethodCalls next) {
         this.metric = metric;
         this.next = next;
@@ -94,6 +97,31 @@ public final class PostageMethodCalls {
                 calls.waitingProxy = 0;
             }
             calls.proxyDepth--;
+        }
+    }
+
+    /** An instance method with the metric's name starts; {@link #closeFrame} must follow. */
+    public static void openFrame(int metric) {
+        PostageMethodCalls calls = current(metric);
+        if (calls != null) {
+            calls.calledSuper <<= 1;
+        }
+    }
+
+    /** That method calls the one it overrides. Only the first time is the same call; a retry is a new one. */
+    public static void callSuper(int metric) {
+        PostageMethodCalls calls = current(metric);
+        if (calls != null) {
+            calls.continued = (calls.calledSuper & 1) == 0;
+            calls.calledSuper |= 1;
+        }
+    }
+
+    /** That method returns or throws. */
+    public static void closeFrame(int metric) {
+        PostageMethodCalls calls = current(metric);
+        if (calls != null) {
+            calls.calledSuper >>>= 1;
         }
     }
 

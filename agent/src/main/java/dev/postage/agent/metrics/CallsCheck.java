@@ -80,8 +80,7 @@ final class CallsCheck {
         }
         names.removeAll(List.of(named.name()));
         return named.className() + " has no method " + named.name() + ". "
-                + SimilarNames.question(
-                        SimilarNames.among(names, named.name()), "Give the method's name without its parameters.");
+                + SimilarNames.question(SimilarNames.among(names, named.name()), "Check the spelling of its name.");
     }
 
     private List<ClassOutline> withSupertypes(ClassOutline namedClass) {

@@ -68,6 +68,9 @@ final class CallsEmitter implements MetricEmitter {
         code.push(kind(method)); // receiver, descriptor, metric, kind
         call(mv, "enter", "(Ljava/lang/Object;Ljava/lang/String;II)J"); // 0 or 1
         code.add(); // (empty)
+        if (method.isVirtual()) {
+            report(code, "openFrame", metric);
+        }
     }
 
     private int kind(DeclaredMethod method) {
@@ -79,7 +82,9 @@ final class CallsEmitter implements MetricEmitter {
 
     @Override
     public void beforeCall(MetricCode code, Call call) {
-        if (continuesCall(code, call)) {
+        if (callsOverridden(code, call)) {
+            report(code, "callSuper", metric);
+        } else if (continuesCall(code, call)) {
             setContinued(code, true);
         }
     }
@@ -103,10 +108,17 @@ final class CallsEmitter implements MetricEmitter {
             // a state machine resumes its function, through an accessor if that is private
             return call.name().equals(named.name()) || call.name().equals("access$" + named.name());
         }
-        return (isSuperCall(call) && overrides(code.descriptor(), call.descriptor()))
-                || isDefaultMethodHelper(call)
+        return isDefaultMethodHelper(call)
                 // visible here only if the mocking library's agent started first
                 || Libraries.INLINE_MOCKS.callsHandler(call.owner(), call.name(), call.descriptor());
+    }
+
+    private boolean callsOverridden(MetricCode code, Call call) {
+        return isVirtualNamedMethod(code) && isSuperCall(call) && overrides(code.descriptor(), call.descriptor());
+    }
+
+    private boolean isVirtualNamedMethod(MetricCode code) {
+        return code.name().equals(named.name()) && declared(code.descriptor()).isVirtual();
     }
 
     private boolean isSuperCall(Call call) {
@@ -137,6 +149,9 @@ final class CallsEmitter implements MetricEmitter {
         if (thrown) {
             setContinued(code, false);
         }
+        if (isVirtualNamedMethod(code)) {
+            report(code, "closeFrame", metric);
+        }
         if (code.name().equals(named.name()) && kind(declared(code.descriptor())) == PostageMethodCalls.PROXY) {
             leaveProxy(code, metric);
         }
@@ -163,8 +178,12 @@ final class CallsEmitter implements MetricEmitter {
     }
 
     static void leaveProxy(MetricCode code, int metric) {
+        report(code, "leaveProxy", metric);
+    }
+
+    private static void report(MetricCode code, String event, int metric) {
         code.push(metric); // metric
-        call(code.visitor(), "leaveProxy", "(I)V"); // (empty)
+        call(code.visitor(), event, "(I)V"); // (empty)
     }
 
     static void call(MethodVisitor mv, String name, String descriptor) {

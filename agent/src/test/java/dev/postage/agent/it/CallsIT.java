@@ -135,11 +135,11 @@ class CallsIT {
                 .isEqualTo(Map.of("OfText#handle", 6L, "NoHandler#handle", 3L));
     }
 
-    /** The parent's method counts when it is called on another object, and when {@code load} calls it through super. */
+    /** The parent's method counts on another object, on a second super call, and when {@code load} calls it through super. */
     @Test
-    void countsAnOverrideAndItsSuperCallOnce() {
-        assertThat(totals.byMethod(nested("Parent#save"), EXIT)).isEqualTo(Map.of("Child#save", 3L, "Parent#save", 6L));
-        assertThat(totals.byMethod(nested("Child#save"), EXIT)).isEqualTo(Map.of("Child#save", 3L, "Parent#save", 3L));
+    void countsAnOverrideAndItsFirstSuperCallOnce() {
+        assertThat(totals.byMethod(nested("Parent#save"), EXIT)).isEqualTo(Map.of("Child#save", 3L, "Parent#save", 9L));
+        assertThat(totals.byMethod(nested("Child#save"), EXIT)).isEqualTo(Map.of("Child#save", 3L, "Parent#save", 6L));
     }
 
     @Test

@@ -216,8 +216,9 @@ public final class CallsProgram {
     static final class Child extends Parent {
         @Override
         void save() {
-            super.save();
             new Parent().save();
+            super.save();
+            super.save();
         }
 
         @Override

@@ -9,11 +9,14 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** Reads the format that {@link BaselineWriter} describes. Files of earlier versions are converted first. */
 final class BaselineReader {
+    private static final Set<String> SHARED_KINDS = Set.of("metrics", "limits", "condition", "place");
+
     private final SortedMap<String, Section> scenarios = new TreeMap<>();
     private final Section shared = new Section(new Line(1, BaselineWriter.SHARED));
     private Section current = shared;
@@ -59,6 +62,9 @@ final class BaselineReader {
     private void add(Line line) {
         Fields fields = line.fields();
         if (line.text().startsWith(" ")) {
+            if (current.equals(shared) && !SHARED_KINDS.contains(fields.word())) {
+                throw line.damaged(Line.quote(line.text().strip()) + " belongs below a line 'scenario NAME'");
+            }
             current.add(line);
         } else if (line.text().equals(BaselineWriter.SHARED)) {
             current = shared;

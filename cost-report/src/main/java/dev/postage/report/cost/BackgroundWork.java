@@ -34,10 +34,16 @@ final class BackgroundWork {
         others.replaceAll((pool, none) -> {
             Counts later = inWholeRuns(runs, pool);
             Counts meanwhile = inTheMiddle(runs, pool);
-            return later.instructions() > chosen.instructions() / MUCH
+            Counts work = later.instructions() > chosen.instructions() / MUCH
                             && later.instructions() > meanwhile.instructions()
                     ? later
                     : meanwhile;
+            // one call may matter however few instructions it takes, so extra metrics need not be large
+            return new Counts(
+                    work.instructions(),
+                    work.blocks(),
+                    work.bytes(),
+                    later.combine(meanwhile, Math::max).extra());
         });
         others.values().removeIf(Counts.ZERO::equals);
         return Collections.unmodifiableSortedMap(others);

@@ -1,6 +1,7 @@
 package dev.postage.report.cost;
 
 import dev.postage.report.runs.Counts;
+import dev.postage.report.runs.MetricLabels;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -26,7 +27,7 @@ public sealed interface MetricId permits Metric, ExtraMetric {
                 .or(() -> Stream.of(MetricType.values())
                         .filter(type -> type.matches(text))
                         .findFirst()
-                        .map(type -> new ExtraMetric(type, text)));
+                        .map(type -> new ExtraMetric(type, MetricLabels.canonical(text))));
     }
 
     /**

@@ -80,7 +80,7 @@ public final class Segments {
     }
 
     private boolean hasMarks(long... deliveries) {
-        return Arrays.stream(deliveries).allMatch(run.beginnings()::containsKey);
+        return Arrays.stream(deliveries).allMatch(delivery -> run.beginnings().containsKey(delivery));
     }
 
     /** Without its last delivery, after which there is no mark. */

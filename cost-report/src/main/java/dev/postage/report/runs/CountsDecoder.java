@@ -14,10 +14,14 @@ import java.util.TreeMap;
 /** Converts the records of one counts file, which refer to extra metrics by index, into {@link Counts}. Immutable. */
 public final class CountsDecoder {
     private final List<CountedMetric> metrics;
+    private final List<String> labels;
 
     /** A decoder for the records of this file. */
     public CountsDecoder(RawCounts file) {
         this.metrics = file.metrics();
+        this.labels = metrics.stream()
+                .map(metric -> MetricLabels.canonical(metric.label()))
+                .toList();
     }
 
     /** What one method cost by itself. */
@@ -53,7 +57,7 @@ public final class CountsDecoder {
                         "cannot count " + metric.label() + ": " + metric.problem());
             }
         }
-        return metrics.stream().map(CountedMetric::label).toList();
+        return labels.stream().distinct().toList();
     }
 
     private SortedMap<String, Long> labelled(List<MetricCount> extra) {
@@ -61,7 +65,13 @@ public final class CountsDecoder {
             return Collections.emptySortedMap();
         }
         TreeMap<String, Long> labelled = new TreeMap<>();
-        extra.forEach(count -> labelled.merge(metrics.get(count.metric()).label(), count.value(), Math::addExact));
+        for (MetricCount count : extra) {
+            String label = labels.get(count.metric());
+            // a metric that was requested in two spellings has been counted twice
+            if (labels.indexOf(label) == count.metric()) {
+                labelled.merge(label, count.value(), Math::addExact);
+            }
+        }
         return labelled;
     }
 }

@@ -14,6 +14,7 @@ import dev.postage.report.runs.CountsDecoder;
 import dev.postage.report.runs.Coverage;
 import dev.postage.report.runs.Fingerprint;
 import dev.postage.report.runs.MethodKey;
+import dev.postage.report.runs.MetricLabels;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Comparator;
@@ -106,9 +107,9 @@ public final class SuiteReader {
         }
         for (CountedMetric metric : counts.metrics()) {
             if (metric.problem().isEmpty()) {
-                countedMetrics.add(metric.label());
+                countedMetrics.add(MetricLabels.canonical(metric.label()));
             } else if (metric.lacksClass()) {
-                metricProblems.putIfAbsent(metric.label(), metric.problem());
+                metricProblems.putIfAbsent(MetricLabels.canonical(metric.label()), metric.problem());
             } else {
                 throw uncountable(metric.label(), metric.problem());
             }
@@ -179,6 +180,9 @@ public final class SuiteReader {
     }
 
     private static SortedSet<String> labels(RawCounts counts) {
-        return counts.metrics().stream().map(CountedMetric::label).collect(Collectors.toCollection(TreeSet::new));
+        return counts.metrics().stream()
+                .map(CountedMetric::label)
+                .map(MetricLabels::canonical)
+                .collect(Collectors.toCollection(TreeSet::new));
     }
 }

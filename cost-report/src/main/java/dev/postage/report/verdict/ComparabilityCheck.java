@@ -95,9 +95,13 @@ final class ComparabilityCheck {
     }
 
     private static boolean isMuch(Counts others, Figures figures) {
-        return others.instructions() > 0
+        boolean standard = others.instructions() > 0
                 && (others.instructions() >= figures.steady().instructions() / 100
                         || others.blocks() >= Math.max(2, figures.messages() / 2));
+        return standard
+                || others.extra().entrySet().stream()
+                        .anyMatch(extra -> extra.getValue()
+                                >= Math.max(figures.steady().extra(extra.getKey()), figures.messages()) / 100);
     }
 
     private static void addDifferences(Recorded before, Cost cost, List<Verdict.Obstacle> obstacles) {

@@ -48,12 +48,14 @@ public final class Judge {
                 .anyMatch(Recorded::declaredToVary);
     }
 
-    /** The labels of the metrics that the agent must be asked to count for the command line's limits on a scenario. */
+    /** The labels of the metrics that the agent must be asked to count for the limits of the command line and the baseline. */
     public List<String> requestedMetrics(String scenario) {
-        return Limit.requestedMetrics(commandLine.stream()
+        Stream<Limit> given = commandLine.stream()
                 .filter(scoped -> scoped.scenarios().matches(scenario))
-                .map(ScopedLimit::limit)
-                .toList());
+                .map(ScopedLimit::limit);
+        Stream<Limit> saved = baseline.flatMap(file -> recorded(file.scenario(scenario))).stream()
+                .flatMap(entry -> Limit.of(entry.defaultLimits()).stream());
+        return Limit.requestedMetrics(Stream.concat(given, saved).toList());
     }
 
     /**

@@ -31,7 +31,7 @@ import net.jqwik.api.constraints.IntRange;
 final class BaselineRoundTripTest {
     private static final long HIGHEST = 999_999_999_999_999_999L;
 
-    private static final List<MetricId> EXTRA = Stream.of("calls(a.B$C#<init>)", "calls(a.B#c)")
+    private static final List<MetricId> EXTRA = Stream.of("calls(a.B.C#<init>)", "calls(a.B#c)")
             .map(label -> MetricId.parse(label).orElseThrow())
             .toList();
 

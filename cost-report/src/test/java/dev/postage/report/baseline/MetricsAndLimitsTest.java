@@ -3,6 +3,7 @@ package dev.postage.report.baseline;
 import static dev.postage.report.sample.Samples.consumer;
 import static dev.postage.report.sample.Samples.cost;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import dev.postage.report.cost.MetricId;
 import dev.postage.report.runs.Counts;
@@ -20,23 +21,23 @@ import org.junit.jupiter.api.io.TempDir;
 /** A baseline states which metrics were measured and which default limits apply. */
 final class MetricsAndLimitsTest {
     private static final String TODAY = "limits instructions<=+5% objects<=+0%";
-    private static final String CALLS = "calls(a.B$C#<init>)";
+    private static final String CALLS = "calls(a.B.C#<init>)";
     private static final String ENTRIES = """
             baseline-version 4
             columns instructions blocks bytes
 
             scenario called
               messages 10
-              steady 7 1 16 calls(a.B$C#<init>)=1.5
+              steady 7 1 16 calls(a.B.C#<init>)=1.5
               method a.B d ()V 3 0 0
-              method a.B$C <init> ()V 4 1 16 calls(a.B$C#<init>)=1.5
-              metrics calls(a.B$C#<init>)
-              limits calls(a.B$C#<init>)<=+0%+0.5
+              method a.B$C <init> ()V 4 1 16 calls(a.B.C#<init>)=1.5
+              metrics calls(a.B.C#<init>)
+              limits calls(a.B.C#<init>)<=+0%+0.5
 
             scenario never called
               messages 10
               steady 3 0 0
-              metrics calls(a.B$C#<init>)
+              metrics calls(a.B.C#<init>)
 
             scenario not measured
               messages 10
@@ -57,6 +58,20 @@ final class MetricsAndLimitsTest {
         assertThat(entries.get("never called").figures().metrics()).isEqualTo(MetricId.standardAnd(List.of(CALLS)));
         assertThat(entries.get("not measured").figures().metrics()).isEqualTo(MetricId.standard());
         assertThat(BaselineWriter.text(entries)).endsWith(ENTRIES);
+    }
+
+    @Test
+    void numbersWhoseHeadingWasLostAreAnError() {
+        assertThatExceptionOfType(BaselineFormatException.class)
+                .isThrownBy(() -> BaselineReader.read("main.txt", ENTRIES.replace("scenario called\n", "")))
+                .withMessageContainingAll("4", "belongs below a line 'scenario NAME'");
+    }
+
+    @Test
+    void aMetricThatTheBaselineLimitsIsRequested() throws Exception {
+        BaselineFile file = new BaselineFile("main", true, BaselineReader.read("main.txt", ENTRIES));
+        assertThat(new Judge(Optional.of(file), List.of()).requestedMetrics("called"))
+                .containsExactly(CALLS);
     }
 
     @Test

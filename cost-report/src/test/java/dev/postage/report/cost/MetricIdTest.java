@@ -26,7 +26,9 @@ final class MetricIdTest {
     @ValueSource(
             strings = {
                 "calls(Till#add)",
-                "calls(com.acme.objects.Cache$Entry#<init>)",
+                "calls(com.acme.objects.Cache.Entry#<init>)",
+                "calls(com.acme.Main$1#run$Body)",
+                "calls(com.acme.Prices$#lookUp)",
                 "calls(cold.run.Größe#wiegen)",
                 "calls(com.acme.PricesKt#lookUp-impl)"
             })
@@ -52,6 +54,11 @@ final class MetricIdTest {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> MetricId.standardAnd(List.of(label)))
                 .withMessageContainingAll(label, "calls(package.Class#method)");
+    }
+
+    @Test
+    void bothSpellingsOfANestedClassNameTheSameMetric() {
+        assertThat(MetricId.parse("calls(a.B$C$D#e)").map(MetricId::label)).contains("calls(a.B.C.D#e)");
     }
 
     @Test

@@ -16,8 +16,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** The first extra metric on its whole way, from a limit to the agent and back into baselines, reports and flame graphs. */
 final class CallsMetricIT {
     private static final String TILL = Till.class.getName();
-    private static final String LOOK_UP = "calls(" + TILL + "$Prices#lookUp)";
-    private static final String DISCOUNT = "calls(" + TILL + "$Prices#discount)";
+    private static final String LOOK_UP = "calls(" + TILL + ".Prices#lookUp)";
+    private static final String DISCOUNT = "calls(" + TILL + ".Prices#discount)";
 
     @TempDir
     private Path folder;
@@ -32,7 +32,7 @@ final class CallsMetricIT {
         CommandLineRun grown = run(
                         "bench-code",
                         "--baseline=main",
-                        "--limit=*:" + LOOK_UP + "<=+0%",
+                        "--limit=*:calls(" + TILL + "$Prices#lookUp)<=+0%",
                         "--json=cost.json",
                         "--markdown=cost.md")
                 .ends(3);
@@ -42,7 +42,8 @@ final class CallsMetricIT {
         assertThat(till.steady().of(metric(LOOK_UP))).isEqualTo(new Amount(30, 10));
         assertThat(till.before().orElseThrow().of(metric(LOOK_UP))).isEqualTo(new Amount(20, 10));
         assertThat(till.steady().of(metric(DISCOUNT))).isEqualTo(new Amount(0, 10));
-        assertThat(grown.out()).contains(LOOK_UP + "<=2", LOOK_UP + "<=+0%", "ListPrices.lookUp");
+        assertThat(grown.out())
+                .contains(LOOK_UP + "<=2", LOOK_UP + "<=+0%", "ListPrices.lookUp", "--metric '" + LOOK_UP + "'");
         assertThat(folder.resolve("cost.md")).content().contains("Prices#lookUp)", "Prices#discount)");
 
         run("flame", "till", "--metric", LOOK_UP, "-o", "calls.collapsed").ends(0);
@@ -56,9 +57,9 @@ final class CallsMetricIT {
     @Test
     void aMisspeltMethodIsAnErrorAndNotZero() throws Exception {
         configure(2);
-        CommandLineRun failed = run("bench-code", "--limit=*:calls(" + TILL + "$Prices#lookup)<=0")
+        CommandLineRun failed = run("bench-code", "--limit=*:calls(" + TILL + ".Prices#lookup)<=0")
                 .ends(1);
-        assertThat(failed.out() + failed.err()).contains("cannot count calls(" + TILL + "$Prices#lookup)", "lookUp");
+        assertThat(failed.out() + failed.err()).contains("cannot count calls(" + TILL + ".Prices#lookup)", "lookUp");
     }
 
     private void configure(int articles) throws IOException {

@@ -34,6 +34,7 @@ public final class SampleProgram {
     private long hidden = 64;
     private String helper = "";
     private long helperInstructions;
+    private boolean helperCountsMetrics;
     private long tail;
     private long later;
 
@@ -96,6 +97,12 @@ public final class SampleProgram {
     public SampleProgram helper(String name, long instructionsPerDelivery) {
         helper = name;
         helperInstructions = instructionsPerDelivery;
+        return this;
+    }
+
+    /** Has that thread count the extra metrics of the last method too. */
+    public SampleProgram helperCountsMetrics() {
+        helperCountsMetrics = true;
         return this;
     }
 
@@ -196,7 +203,15 @@ public final class SampleProgram {
         threads.addAll(otherThreads);
         if (!helper.isEmpty()) {
             long work = handled * helperInstructions;
-            threads.add(new ThreadCounts(helper, work, 0, 0, 0, List.of(new MethodCounts(0, work, 0, 0)), List.of()));
+            threads.add(new ThreadCounts(
+                    helper,
+                    work,
+                    0,
+                    0,
+                    0,
+                    List.of(new MethodCounts(
+                            0, work, 0, 0, helperCountsMetrics ? extra(names.size() - 1, handled) : List.of())),
+                    List.of()));
         }
         return new Snapshot(mark, threads);
     }

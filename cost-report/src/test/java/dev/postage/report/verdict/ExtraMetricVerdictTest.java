@@ -12,7 +12,11 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import dev.postage.report.cost.Cost;
 import dev.postage.report.cost.MetricId;
+import dev.postage.report.runs.Fingerprint;
 import dev.postage.report.runs.RunException;
+import dev.postage.report.runs.ThreadFilter;
+import dev.postage.report.sample.SampleProgram;
+import dev.postage.report.sample.Samples;
 import dev.postage.report.verdict.Verdict.Obstacle.UnmeasuredMetric;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -70,6 +74,27 @@ final class ExtraMetricVerdictTest {
     void aLimitOnAMetricThatWasNotCountedDoesNotPass() throws Exception {
         assertThat(judge(List.of()).judge(uncounted(), limits(CALLS + "<=5")).verdict())
                 .isEqualTo(new Verdict.NotComparable(List.of(new UnmeasuredMetric(CALLS, false))));
+    }
+
+    @Test
+    void callsOnAnUncountedThreadAreReportedHoweverCheapTheyAre() throws Exception {
+        SampleProgram program = consumer(13_630, 52, 2_528)
+                .metric(CALLS, 1)
+                .helper("sender", 1)
+                .fingerprint(Fingerprint.THREADS, Fingerprint.DELIVERING);
+        assertThat(delivering(program)).isEqualTo(new Verdict.Pass());
+        assertThat(((Verdict.NotComparable) delivering(program.helperCountsMetrics())).obstacles())
+                .singleElement()
+                .isInstanceOfSatisfying(
+                        Verdict.Obstacle.OtherThreads.class,
+                        others -> assertThat(others.pools().get("sender").extra(CALLS))
+                                .isEqualTo(1_000));
+    }
+
+    private static Verdict delivering(SampleProgram program) throws Exception {
+        Cost cost = Judging.costOf(Samples.runs(program, ThreadFilter.delivering(), 1, 1_000, 2_000)
+                .runs());
+        return judge(List.of()).judge(cost, limits(CALLS + "<=1")).verdict();
     }
 
     @Test

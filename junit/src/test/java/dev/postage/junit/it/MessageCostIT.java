@@ -84,7 +84,7 @@ class MessageCostIT {
     @Test
     void callsAreLimitedAndKeptInTheBaseline() throws IOException, InterruptedException {
         String selected = "--select-class=" + SAMPLES + "CallCosts";
-        String prices = "calls(" + SAMPLES + "CallCosts$Prices#";
+        String prices = "calls(" + SAMPLES + "CallCosts.Prices#";
 
         Console.Ended recording = run(List.of(), selected);
         assertThat(recording.exitCode()).as(recording.out()).isZero();

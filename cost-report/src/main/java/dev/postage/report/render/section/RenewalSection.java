@@ -18,6 +18,7 @@ import dev.postage.report.verdict.BaselineUpdate;
 import dev.postage.report.verdict.Changes;
 import java.util.List;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** The numbers of a baseline before and after it is saved again, for whoever has to approve the change. */
 public final class RenewalSection {
@@ -43,7 +44,9 @@ public final class RenewalSection {
                 .numbers("before", "now")
                 .add(Cell.number("change").spanning(2));
         for (Phase phase : List.of(Phase.STEADY, Phase.COLD)) {
-            now.metrics().forEach(metric -> addRow(table, new Measure(phase, metric), before.figures(), now));
+            Stream.concat(now.metrics().stream(), before.figures().metrics().stream())
+                    .distinct()
+                    .forEach(metric -> addRow(table, new Measure(phase, metric), before.figures(), now));
         }
         Content content = new Content()
                 .items(
@@ -62,6 +65,11 @@ public final class RenewalSection {
         Function<Amount, String> format = steady ? Numbers::perMessage : total -> Numbers.whole(total.difference());
         Amount later = now.amount(measure);
         Table.Row row = table.row().text(measure.displayName());
+        if (!now.metrics().contains(measure.id())) {
+            row.numbers(format.apply(before.amount(measure)), "-")
+                    .add(Cell.text("dropped: not measured").spanning(2));
+            return;
+        }
         if (!before.metrics().contains(measure.id())) {
             row.numbers("-", format.apply(later));
             return;

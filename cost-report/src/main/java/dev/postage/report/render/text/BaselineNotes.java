@@ -121,11 +121,17 @@ public final class BaselineNotes {
             // only the command line knows the exact command, and prints it itself
             return "A flame graph of the change shows who calls the methods that grew.";
         }
+        String metric = measured.judgement().limits(LimitCheck.Outcome.BROKEN).stream()
+                .map(check -> check.limit().measure().id())
+                .filter(id -> !MetricId.standard().contains(id))
+                .findFirst()
+                .map(id -> " --metric '" + id.label() + "'")
+                .orElse("");
         if (measured.before().isEmpty()) {
-            return "To see who calls what: postage flame, with the same scenario or program.";
+            return "To see who calls what: postage flame" + metric + ", with the same scenario or program.";
         }
         String baseline = measured.judgement().baselineName();
-        return "To see who calls what grew: postage flame ... --save-baseline " + baseline
-                + " on the earlier code, then postage flame ... --baseline " + baseline + " on this.";
+        return "To see who calls what grew: postage flame ..." + metric + " --save-baseline " + baseline
+                + " on the earlier code, then postage flame ..." + metric + " --baseline " + baseline + " on this.";
     }
 }

@@ -2,6 +2,7 @@ package dev.postage.report.render.text;
 
 import dev.postage.report.cost.Amount;
 import dev.postage.report.cost.Metric;
+import dev.postage.report.cost.MetricId;
 import dev.postage.report.runs.Fingerprint;
 import dev.postage.report.runs.Unit;
 import dev.postage.report.verdict.Verdict.Obstacle;
@@ -107,7 +108,9 @@ public final class IncomparabilityFormatter {
         others.pools()
                 .forEach((pool, work) -> pools.add((pool.isEmpty() ? "(threads without a name)" : pool) + ": "
                         + MetricFormatter.list(
-                                List.of(Metric.INSTRUCTIONS, Metric.BLOCKS),
+                                MetricId.standardAnd(work.extra().keySet()).stream()
+                                        .filter(metric -> metric != Metric.BYTES)
+                                        .toList(),
                                 metric -> Numbers.perMessage(new Amount(metric.of(work), others.messages())))
                         + " a message"));
         String delivering = threadOptions(others.delivering().stream());
