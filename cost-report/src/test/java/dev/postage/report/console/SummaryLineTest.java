@@ -15,10 +15,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 final class SummaryLineTest {
     @Test
+    @EnabledOnOs(OS.LINUX) // for a file that can be opened but not written
     void namesTheExitCodeOfAWriteThatFailsAfterTheTable(@TempDir Path folder) throws Exception {
         Judged passed = new Judge(Optional.empty(), List.of()).judge(cost("raw", consumer(1, 1, 16)), List.of());
         Files.writeString(
@@ -26,8 +29,7 @@ final class SummaryLineTest {
                 ReportDocument.of(new Report(List.of(passed), false)).json());
         TestConsole console = new TestConsole(folder, Map.of());
 
-        assertThat(console.execute("merge", "a.json", "--chart", "a.json/chart.svg"))
-                .isEqualTo(1);
+        assertThat(console.execute("merge", "a.json", "--chart", "/dev/full")).isEqualTo(1);
         assertThat(console.out()).endsWith("\n\n1 scenario: 1 within limits (exit code 1)\n");
     }
 }

@@ -34,6 +34,6 @@ final class FlameFormatTest {
     void refusesNumbersOfNoMessages() {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> FlameGraph.of(CAPTION, Metric.BYTES, 0, CallTree.EMPTY))
-                .withMessage("found 0 messages, expected at least 1");
+                .withMessage("a flame graph needs at least 1 message, not 0");
     }
 }
