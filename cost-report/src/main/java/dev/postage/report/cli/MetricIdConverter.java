@@ -1,11 +1,19 @@
 package dev.postage.report.cli;
 
 import dev.postage.report.cost.MetricId;
+import dev.postage.report.cost.MetricType;
+import java.util.Iterator;
+import java.util.stream.Stream;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
-/** Parses the name of a metric on the command line. */
-final class MetricIdConverter implements ITypeConverter<MetricId> {
+/** Parses the name of a metric on the command line, and lists all metrics for the help text. */
+final class MetricIdConverter implements ITypeConverter<MetricId>, Iterable<String> {
+    @Override
+    public Iterator<String> iterator() {
+        return Stream.of(MetricType.values()).map(MetricType::syntax).iterator();
+    }
+
     @Override
     public MetricId convert(String text) {
         return MetricId.parse(text).orElseThrow(() -> new TypeConversionException(MetricId.unknown(text)));

@@ -26,9 +26,10 @@ final class ReportOptions {
     @Option(
             names = "--limit",
             paramLabel = "GLOB:METRIC<=VALUE",
+            completionCandidates = MetricIdConverter.class,
             description = {
                 "A limit on scenarios whose name fits the pattern; may be given several times.",
-                "METRIC: instructions, objects, bytes or calls(package.Class#method), per message. With cold. in front it is the total of the"
+                "METRIC: one of ${COMPLETION-CANDIDATES}, per message. With cold. in front it is the total of the"
                         + " one-message run, with run. that of the largest run. VALUE: a number, +P%% over the baseline, or +P%%+F to"
                         + " allow at least F more."
             })
@@ -38,7 +39,7 @@ final class ReportOptions {
             names = "--metric",
             paramLabel = "METRIC",
             converter = MetricIdConverter.class,
-            description = "Also count calls(package.Class#method), without limiting it; may be given several times.")
+            description = "Also count this METRIC, without limiting it; may be given several times.")
     private List<MetricId> metrics = new ArrayList<>();
 
     @Option(

@@ -11,8 +11,8 @@ final class TreeOptions {
             names = "--metric",
             paramLabel = "METRIC",
             converter = MetricIdConverter.class,
-            description =
-                    "What the widths show: instructions, objects, bytes or calls(package.Class#method). Default: instructions.")
+            completionCandidates = MetricIdConverter.class,
+            description = "What the widths show: one of ${COMPLETION-CANDIDATES}. Default: instructions.")
     private MetricId metric = Metric.INSTRUCTIONS;
 
     @Option(

@@ -62,8 +62,9 @@ final class UpgradeCommand extends LaunchingCommand {
             names = "--bisect",
             paramLabel = "METRIC",
             converter = MetricIdConverter.class,
-            description = "Find the release between two that changed this most: instructions, objects, bytes or"
-                    + " calls(package.Class#method). Default: what has changed most.")
+            completionCandidates = MetricIdConverter.class,
+            description = "Find the release between two that changed this most: one of"
+                    + " ${COMPLETION-CANDIDATES}. Default: what has changed most.")
     private Optional<MetricId> bisected = Optional.empty();
 
     @Option(

@@ -75,7 +75,7 @@ final class ProveIT {
                 .contains(
                         "  Not linear: messages 11 to 20 cost 1,850 instructions, 10 objects, 160 bytes; messages 21 to"
                                 + " 30 cost 2,850 instructions, 10 objects, 160 bytes\n")
-                .contains("  1,600 -> 2,600       0      0  growth with N  " + PROGRAM + ".walk()\n")
+                .contains("  1,600 -> 2,600        0      0  growth with N  " + PROGRAM + ".walk()\n")
                 .contains("1 scenario: 1 not exact (exit code 4)");
         assertThat(run.err()).contains("baseline 'main' is not saved");
         assertThat(folder.resolve("baselines/main.txt")).doesNotExist();
