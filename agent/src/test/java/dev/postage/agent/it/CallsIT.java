@@ -231,7 +231,13 @@ class CallsIT {
 
         for (Run other : List.of(warm, without)) {
             assertThat(other.printed()).isEqualTo(counted.printed());
-            for (Mark.Kind mark : List.of(FIRST_BEGIN, DELIVERY_END, LAST_END, EXIT)) {
+            assertThat(afterFirstDelivery(other.totals())).containsExactlyEntriesOf(afterFirstDelivery(totals));
+            // On JDK 25 the cost of linking this program's first delivery depends on the class cache, with or without
+            // metrics.
+            List<Mark.Kind> marks = TestJdk.tested().feature() < 25
+                    ? List.of(FIRST_BEGIN, DELIVERY_END, LAST_END, EXIT)
+                    : List.of(FIRST_BEGIN);
+            for (Mark.Kind mark : marks) {
                 assertThat(standardCounts(other.totals(), mark)).containsExactlyEntriesOf(standardCounts(totals, mark));
             }
         }
@@ -302,6 +308,16 @@ class CallsIT {
     }
 
     /** Instructions, objects and bytes of the main thread by method. */
+    private static Map<String, List<Long>> afterFirstDelivery(MetricTotals totals) {
+        Map<String, List<Long>> first = standardCounts(totals, DELIVERY_END);
+        Map<String, List<Long>> counts = standardCounts(totals, EXIT);
+        counts.replaceAll((method, all) -> {
+            List<Long> before = first.getOrDefault(method, List.of(0L, 0L, 0L));
+            return List.of(all.get(0) - before.get(0), all.get(1) - before.get(1), all.get(2) - before.get(2));
+        });
+        return counts;
+    }
+
     private static Map<String, List<Long>> standardCounts(MetricTotals totals, Mark.Kind mark) {
         Map<String, List<Long>> counts = new TreeMap<>();
         totals.snapshot(mark).threads().stream()
