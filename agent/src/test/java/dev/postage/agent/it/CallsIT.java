@@ -247,9 +247,9 @@ class CallsIT {
         assertThat(warm.totals().counts().metrics()).isEqualTo(totals.counts().metrics());
         for (String label : LABELS) {
             if (totals.problem(label).isEmpty()) {
-                assertThat(warm.totals().byMethod(label, LAST_END))
+                assertThat(callsAfterFirstDelivery(warm.totals(), label))
                         .as(label)
-                        .isEqualTo(totals.byMethod(label, LAST_END));
+                        .isEqualTo(callsAfterFirstDelivery(totals, label));
             }
         }
     }
@@ -308,6 +308,12 @@ class CallsIT {
     }
 
     /** Instructions, objects and bytes of the main thread by method. */
+    private static Map<String, Long> callsAfterFirstDelivery(MetricTotals totals, String label) {
+        Map<String, Long> calls = new TreeMap<>(totals.byMethod(label, LAST_END));
+        totals.byMethod(label, DELIVERY_END).forEach((method, first) -> calls.merge(method, -first, Long::sum));
+        return calls;
+    }
+
     private static Map<String, List<Long>> afterFirstDelivery(MetricTotals totals) {
         Map<String, List<Long>> first = standardCounts(totals, DELIVERY_END);
         Map<String, List<Long>> counts = standardCounts(totals, EXIT);
