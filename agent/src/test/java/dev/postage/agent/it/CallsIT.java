@@ -332,6 +332,10 @@ class CallsIT {
                 .forEach(method -> counts.put(
                         totals.counts().methods().get(method.method()).toString(),
                         List.of(method.instructions(), method.blocks(), method.bytes())));
+        // what join executes depends on whether the worker has already ended
+        counts.keySet()
+                .removeIf(method ->
+                        method.matches(".*=java\\.lang\\.(Thread, name=(join|isAlive|alive)|Object, name=wait),.*"));
         return counts;
     }
 
