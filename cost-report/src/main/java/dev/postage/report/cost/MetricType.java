@@ -8,23 +8,21 @@ import java.util.Optional;
  */
 public enum MetricType {
     /** Bytecode instructions executed. */
-    INSTRUCTIONS("instructions", "instruction", "instructions", Argument.NONE, "+5%"),
+    INSTRUCTIONS("instructions", "instructions", Argument.NONE, "+5%"),
     /** Objects and arrays allocated. Files and JSON call them blocks. */
-    OBJECTS("blocks", "object", "objects", Argument.NONE, "+0%"),
+    OBJECTS("blocks", "objects", Argument.NONE, "+0%"),
     /** The size of the allocated objects. */
-    BYTES("bytes", "byte", "bytes", Argument.NONE, ""),
+    BYTES("bytes", "bytes", Argument.NONE, ""),
     /** Calls of one method, or of any implementation of it. */
-    CALLS("calls", "call", "calls", Argument.METHOD, "");
+    CALLS("calls", "calls", Argument.METHOD, "");
 
     private final String key;
-    private final String singular;
     private final String plural;
     private final Argument argument;
     private final String defaultLimit;
 
-    MetricType(String key, String singular, String plural, Argument argument, String defaultLimit) {
+    MetricType(String key, String plural, Argument argument, String defaultLimit) {
         this.key = key;
-        this.singular = singular;
         this.plural = plural;
         this.argument = argument;
         this.defaultLimit = defaultLimit;
@@ -51,12 +49,7 @@ public enum MetricType {
         return key;
     }
 
-    /** The unit for a value of one, such as {@code object}. */
-    public String singular() {
-        return singular;
-    }
-
-    /** The unit for any other value, such as {@code objects}. */
+    /** The unit, such as {@code objects}. */
     public String plural() {
         return plural;
     }

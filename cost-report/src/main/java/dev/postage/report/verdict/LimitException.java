@@ -7,21 +7,13 @@ public final class LimitException extends Exception {
     @Serial
     private static final long serialVersionUID = 1L;
 
-    private final int position;
-
+    /** @param position of the character that does not belong there, from 0 */
     LimitException(String text, int position, String message) {
         super("limit '" + text + "', character " + (position + 1) + ": " + message);
-        this.position = position;
     }
 
     /** For a limit that is well-formed but cannot apply. The problem continues the sentence "limit 'TEXT' ...". */
     public LimitException(String text, String problem) {
         super("limit '" + text + "' " + problem);
-        this.position = 0;
-    }
-
-    /** Position of the character that does not belong there, from 0. */
-    public int position() {
-        return position;
     }
 }

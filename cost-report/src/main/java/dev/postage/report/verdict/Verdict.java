@@ -46,11 +46,6 @@ public sealed interface Verdict {
             grown = List.copyOf(grown);
             types = List.copyOf(types);
         }
-
-        /** A breach of which no types are known. */
-        public Breach(List<LimitCheck> broken, List<MethodGrowth> grown) {
-            this(broken, grown, List.of());
-        }
     }
 
     /**

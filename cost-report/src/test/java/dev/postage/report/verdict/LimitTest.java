@@ -67,8 +67,7 @@ final class LimitTest {
         assertThatExceptionOfType(LimitException.class)
                 .isThrownBy(() -> Limit.parse(text, ORIGIN))
                 .withMessageStartingWith("limit '" + text + "', character " + character + ": ")
-                .withMessageContaining(part)
-                .satisfies(e -> assertThat(e.position()).isEqualTo(character - 1));
+                .withMessageContaining(part);
     }
 
     @ParameterizedTest
@@ -83,7 +82,7 @@ final class LimitTest {
     void saysWhatIsWrongOnTheCommandLine(String text, int character, String part) {
         assertThatExceptionOfType(LimitException.class)
                 .isThrownBy(() -> ScopedLimit.parse(text))
-                .withMessageContaining(part)
-                .satisfies(e -> assertThat(e.position()).isEqualTo(character - 1));
+                .withMessageStartingWith("limit '" + text + "', character " + character + ": ")
+                .withMessageContaining(part);
     }
 }

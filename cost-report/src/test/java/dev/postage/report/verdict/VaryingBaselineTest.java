@@ -83,7 +83,7 @@ final class VaryingBaselineTest {
     void aScenarioThatTheBaseCommitLacksIsNotCalledAPass() throws Exception {
         Judged judged = judge(List.of()).judge(withObjects(14), Limit.withDefaults(limits("blocks<=+1%")));
 
-        assertThat(TerminalReport.render(new Report(List.of(judged), false), false))
+        assertThat(TerminalReport.render(ReportDocument.of(new Report(List.of(judged), false)), false))
                 .contains("raw was NOT CHECKED against 1 limit and 1 default limit on growth")
                 .endsWith("1 scenario: 1 not checked (exit code 0)\n");
     }
@@ -92,7 +92,7 @@ final class VaryingBaselineTest {
     void aLimitOnGrowthWithoutABaselineIsNotCalledAPass() throws Exception {
         Judged judged = judge(List.of()).judge(withObjects(14), limits("blocks<=+0%"));
 
-        assertThat(TerminalReport.render(new Report(List.of(judged), false), false))
+        assertThat(TerminalReport.render(ReportDocument.of(new Report(List.of(judged), false)), false))
                 .contains("raw was NOT CHECKED against 1 limit on growth, because there is no baseline")
                 .endsWith("1 scenario: 1 not checked (exit code 0)\n");
     }

@@ -17,8 +17,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Writes speedscope's file format: a sampled profile with one sample for each call path. The earlier measurement and each
- * separate thread get a profile of their own.
+ * Writes speedscope's file format: a sampled profile with one sample for each call path. The earlier
+ * measurement gets a profile of its own.
  *
  * @see <a href="https://www.speedscope.app/file-format-schema.json">the format's schema</a>
  */
@@ -72,7 +72,6 @@ final class SpeedscopeFlame {
         profiles.add(new Profile(all, graph.tree()));
         graph.comparison()
                 .ifPresent(comparison -> profiles.add(new Profile(comparison.before(), comparison.earlier())));
-        graph.threads().forEach((thread, tree) -> profiles.add(new Profile("thread " + thread, tree)));
         return profiles;
     }
 

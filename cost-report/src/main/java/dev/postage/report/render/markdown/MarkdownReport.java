@@ -9,7 +9,6 @@ import dev.postage.report.render.layout.Tone;
 import dev.postage.report.render.section.HistorySection;
 import dev.postage.report.render.section.ReportSections;
 import dev.postage.report.render.text.PlainText;
-import dev.postage.report.verdict.Report;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -35,11 +34,6 @@ public final class MarkdownReport {
         return bytes(complete) <= MOST_BYTES
                 ? complete
                 : write(page, new MarkdownWriter(true), MOST_BYTES - RESERVED_BYTES);
-    }
-
-    /** The same for results that are not a document yet. */
-    public static String render(Report report) {
-        return render(ReportDocument.of(report));
     }
 
     /** A table with one row for each release of a library; the releases are the scenarios of the document. */

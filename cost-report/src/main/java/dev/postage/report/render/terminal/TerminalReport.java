@@ -7,7 +7,6 @@ import dev.postage.report.render.section.HistorySection;
 import dev.postage.report.render.section.RenewalSection;
 import dev.postage.report.render.section.ReportSections;
 import dev.postage.report.verdict.BaselineUpdate;
-import dev.postage.report.verdict.Report;
 import java.util.List;
 
 /**
@@ -31,11 +30,6 @@ public final class TerminalReport {
                 .write(page.sections())
                 .write(new Content().gap().items(page.tone(), List.of(summary)))
                 .text();
-    }
-
-    /** The same for results that are not a document yet. */
-    public static String render(Report report, boolean coloured) {
-        return render(ReportDocument.of(report), coloured);
     }
 
     /** One row for each release of a library; the releases are the scenarios of the document. */

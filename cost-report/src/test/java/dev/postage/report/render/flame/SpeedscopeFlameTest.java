@@ -9,8 +9,6 @@ import com.networknt.schema.SpecVersion;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Map;
-import java.util.TreeMap;
 import java.util.stream.StreamSupport;
 import org.junit.jupiter.api.Test;
 
@@ -21,14 +19,13 @@ final class SpeedscopeFlameTest {
     void followsTheFormatsRules() throws IOException {
         FlameGraph graph = FlameSamples.comparison();
 
-        JsonNode file = read(graph.dividedInto(new TreeMap<>(Map.of("main", graph.tree()))));
+        JsonNode file = read(graph);
 
         assertThat(JsonSchemaFactory.getInstance(SpecVersion.VersionFlag.V7)
                         .getSchema(Files.readString(SCHEMA))
                         .validate(file))
                 .isEmpty();
-        assertThat(file.path("profiles").findValuesAsText("name"))
-                .containsExactly("version 2", "version 1", "thread main");
+        assertThat(file.path("profiles").findValuesAsText("name")).containsExactly("version 2", "version 1");
         for (JsonNode profile : file.path("profiles")) {
             assertThat(profile.path("samples")).hasSameSizeAs(profile.path("weights"));
             assertThat(sum(profile)).isEqualTo(profile.path("endValue").asLong());

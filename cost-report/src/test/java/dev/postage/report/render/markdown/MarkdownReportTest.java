@@ -51,7 +51,7 @@ final class MarkdownReportTest {
         for (int i = 1; i <= 32; i++) {
             results.add(judge.judge(cost("s" + i, consumer(1, 1, 16)), List.of()));
         }
-        assertThat(MarkdownReport.render(new Report(results, false)))
+        assertThat(MarkdownReport.render(ReportDocument.of(new Report(results, false))))
                 .containsSubsequence(
                         "| `s30` | 42,346.0", "<details><summary>and 2 more</summary>", "| `s32` | 42,346.0");
     }

@@ -44,7 +44,7 @@ final class TerminalReportTest {
 
     @Test
     void showsHowFarNumbersAreApartAndWhatToDo() throws Exception {
-        Golden.matches("table-open.txt", TerminalReport.render(SampleReports.open(), false));
+        Golden.matches("table-open.txt", TerminalReport.render(ReportDocument.of(SampleReports.open()), false));
     }
 
     /** The larger of two runs may have less to do by chance. */
@@ -57,7 +57,7 @@ final class TerminalReportTest {
         Scenario scenario = Scenario.of("noise", Expectation.VARIES);
         Judged judged = new Judge(Optional.empty(), List.of())
                 .judge(Cost.of(scenario, List.of(runs), Owners.standard()), List.of());
-        assertThat(TerminalReport.render(new Report(List.of(judged), false), false))
+        assertThat(TerminalReport.render(ReportDocument.of(new Report(List.of(judged), false)), false))
                 .containsPattern("noise +unknown +unknown +unknown ")
                 .contains("noise: instructions and objects and bytes vary by more than a message costs: take more");
     }
