@@ -104,12 +104,12 @@ final class FlameDataWriter {
     private void owners(Owners owners, List<String> classes) throws IOException {
         List<String> names = new ArrayList<>();
         json.writeArrayFieldStart("owners");
-        for (OwnerStyle mark : OwnerStyle.of(owners)) {
-            names.add(mark.owner());
+        for (FrameStyle style : FrameStyle.ofOwners(owners)) {
+            names.add(style.label());
             json.writeStartObject();
-            json.writeStringField("name", mark.owner());
-            json.writeStringField("letter", mark.letter());
-            json.writeStringField("shade", mark.colour().label());
+            json.writeStringField("name", style.label());
+            json.writeStringField("letter", style.mark());
+            json.writeStringField("shade", style.colour().label());
             json.writeEndObject();
         }
         json.writeEndArray();

@@ -88,7 +88,7 @@ final class SvgFlame {
         String left = hidden == 0 ? "" : "; " + hidden + " frames are too narrow to be seen";
         text("facts", MARGIN, 44, graph.subtitle() + "; " + formatter.numbers(total, totalBefore, 0) + left);
         int x = MARGIN;
-        for (FrameStyles.Style style : styles.legend()) {
+        for (FrameStyle style : styles.legend()) {
             out.write("<rect class=\"" + style.colour().label() + "\" x=\"" + x
                     + "\" y=\"54\" width=\"16\" height=\"15\" rx=\"2\"/>");
             text("ink mark", x + 8, 65, style.mark());
@@ -100,7 +100,7 @@ final class SvgFlame {
     private void frame(int i, int top) throws IOException {
         int left = layout.left(i, WIDTH);
         int width = layout.right(i, WIDTH) - left;
-        FrameStyles.Style style = styles.of(i);
+        FrameStyle style = styles.of(i);
         String numbers = (style.label().isEmpty() ? "" : style.label() + "; ")
                 + formatter.numbers(
                         layout.total(i),
