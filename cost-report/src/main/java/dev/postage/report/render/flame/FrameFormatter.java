@@ -23,10 +23,7 @@ final class FrameFormatter {
         if (method.namesType()) {
             return method.className().replaceFirst(" .*\\.", " ");
         }
-        if (method.name().isEmpty()) {
-            return method.className();
-        }
-        return method.className().substring(method.className().lastIndexOf('.') + 1) + "." + method.name();
+        return method.name().isEmpty() ? method.className() : MethodNames.shortened(method);
     }
 
     /** The cost of a frame with its callees, and its change or its share of {@code all}. */

@@ -1,16 +1,12 @@
 package dev.postage.report.render.text;
 
 import dev.postage.report.runs.MethodKey;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Map;
+import java.lang.constant.ClassDesc;
+import java.lang.constant.MethodTypeDesc;
+import java.util.stream.Collectors;
 
 /** Formats methods for people: {@code package.Class.method(String, int[])}. */
 public final class MethodNames {
-    private static final Map<Character, String> PRIMITIVES = Map.of(
-            'Z', "boolean", 'B', "byte", 'C', "char", 'S', "short", 'I', "int", 'J', "long", 'F', "float", 'D',
-            "double");
-
     private MethodNames() {}
 
     /**
@@ -21,7 +17,7 @@ public final class MethodNames {
         String descriptor = method.descriptor();
         int end = descriptor.lastIndexOf(')');
         String parameters = descriptor.startsWith("(") && end > 0
-                ? "(" + String.join(", ", parameters(descriptor.substring(1, end))) + ")"
+                ? "(" + parameters(descriptor.substring(1, end)) + ")"
                 : descriptor;
         return method.className() + "." + method.name() + parameters;
     }
@@ -31,32 +27,13 @@ public final class MethodNames {
         return method.className().substring(method.className().lastIndexOf('.') + 1) + "." + method.name();
     }
 
-    private static List<String> parameters(String descriptors) {
-        List<String> parameters = new ArrayList<>();
-        int at = 0;
-        while (at < descriptors.length()) {
-            int dimensions = 0;
-            while (at + dimensions < descriptors.length() && descriptors.charAt(at + dimensions) == '[') {
-                dimensions++;
-            }
-            int start = at + dimensions;
-            int end = start < descriptors.length() && descriptors.charAt(start) == 'L'
-                    ? descriptors.indexOf(';', start) + 1
-                    : start + 1;
-            if (end <= start || end > descriptors.length()) {
-                return List.of(descriptors);
-            }
-            parameters.add(type(descriptors.substring(start, end)) + "[]".repeat(dimensions));
-            at = end;
+    private static String parameters(String descriptors) {
+        try {
+            return MethodTypeDesc.ofDescriptor("(" + descriptors + ")V").parameterList().stream()
+                    .map(ClassDesc::displayName)
+                    .collect(Collectors.joining(", "));
+        } catch (IllegalArgumentException malformed) {
+            return descriptors;
         }
-        return parameters;
-    }
-
-    private static String type(String descriptor) {
-        if (descriptor.startsWith("L")) {
-            int simpleName = Math.max(1, descriptor.lastIndexOf('/') + 1);
-            return descriptor.substring(simpleName, descriptor.length() - 1);
-        }
-        return PRIMITIVES.getOrDefault(descriptor.charAt(0), descriptor);
     }
 }
