@@ -42,12 +42,14 @@ public sealed interface MetricId permits Metric, ExtraMetric {
         return Stream.concat(standard().stream(), extra).distinct().toList();
     }
 
+    /** These metrics without the three standard ones. */
+    static List<MetricId> extras(Collection<MetricId> metrics) {
+        return metrics.stream().filter(metric -> metric instanceof ExtraMetric).toList();
+    }
+
     /** The labels of the extra metrics among these, which the agent only counts on request. */
     static List<String> requested(Collection<MetricId> metrics) {
-        return metrics.stream()
-                .filter(metric -> metric instanceof ExtraMetric)
-                .map(MetricId::label)
-                .toList();
+        return extras(metrics).stream().map(MetricId::label).toList();
     }
 
     /** The error message for a text that {@link #parse} rejects. */

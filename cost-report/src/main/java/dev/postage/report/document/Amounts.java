@@ -6,6 +6,7 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
 import dev.postage.report.cost.Amount;
+import dev.postage.report.cost.Figures;
 import dev.postage.report.cost.Metric;
 import dev.postage.report.cost.MetricId;
 import java.util.Collections;
@@ -48,11 +49,14 @@ public record Amounts(
     /** The amounts of the standard metrics and of the extra ones in the list. */
     static Amounts each(List<MetricId> metrics, Function<MetricId, Amount> amount) {
         TreeMap<String, Amount> extra = new TreeMap<>();
-        metrics.stream()
-                .filter(metric -> !(metric instanceof Metric))
-                .forEach(metric -> extra.put(metric.label(), amount.apply(metric)));
+        MetricId.extras(metrics).forEach(metric -> extra.put(metric.label(), amount.apply(metric)));
         return new Amounts(
                 amount.apply(Metric.INSTRUCTIONS), amount.apply(Metric.BLOCKS), amount.apply(Metric.BYTES), extra);
+    }
+
+    /** The steady cost per message of a measurement. */
+    static Amounts steady(Figures figures) {
+        return each(figures.metrics(), figures::steady);
     }
 
     /** The metrics that were measured, the standard ones first. */

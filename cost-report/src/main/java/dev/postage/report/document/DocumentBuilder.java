@@ -82,7 +82,7 @@ final class DocumentBuilder {
                 cost.runs().fingerprint().unit(),
                 cost.figures().messages(),
                 cost.runs().all().stream().map(DocumentBuilder::run).toList(),
-                Amounts.each(cost.metrics(), cost::steady),
+                Amounts.steady(cost.figures()),
                 cost.cold(),
                 cost.owners(),
                 cost.coldOwners(),
@@ -109,8 +109,7 @@ final class DocumentBuilder {
                 // the JSON has no word for a scenario without an expectation, which may vary too
                 cost.scenario().expectation() == Expectation.EXACT ? Expectation.EXACT : Expectation.VARIES,
                 cost.repeats().stream()
-                        .map(figures -> new Certainty.Repeat(
-                                Amounts.each(figures.metrics(), figures::steady), figures.cold(), figures.run()))
+                        .map(figures -> new Certainty.Repeat(Amounts.steady(figures), figures.cold(), figures.run()))
                         .toList(),
                 spread(),
                 cost.disturbances());
@@ -165,7 +164,7 @@ final class DocumentBuilder {
                 : Optional.empty();
         return new Judgement.Earlier(
                 baseline.name(),
-                figures.map(known -> Amounts.each(known.metrics(), known::steady)),
+                figures.map(Amounts::steady),
                 figures.map(Figures::cold),
                 judged.build(),
                 baseline instanceof Baseline.Present present

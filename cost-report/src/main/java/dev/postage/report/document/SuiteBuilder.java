@@ -1,7 +1,7 @@
 package dev.postage.report.document;
 
 import dev.postage.report.baseline.Recorded;
-import dev.postage.report.cost.Metric;
+import dev.postage.report.cost.MetricId;
 import dev.postage.report.cost.SuiteCost;
 import dev.postage.report.cost.TestCost;
 import dev.postage.report.verdict.ExitCode;
@@ -24,9 +24,7 @@ final class SuiteBuilder {
                 cost.fingerprint().unit(),
                 cost.jvms(),
                 cost.fingerprint().entries(),
-                cost.metrics().stream()
-                        .filter(metric -> !(metric instanceof Metric))
-                        .toList(),
+                MetricId.extras(cost.metrics()),
                 judged.tests().stream()
                         .map(test -> test(test, judged.isCompared()))
                         .toList(),
@@ -42,7 +40,8 @@ final class SuiteBuilder {
     private static TestSuite.Test test(JudgedTest test, boolean compared) {
         TestCost cost = test.cost();
         TestSuite.Recorded recorded = new TestSuite.Recorded(
-                test.firstBefore().map(SuiteBuilder::mean), test.laterBefore().map(SuiteBuilder::mean));
+                test.firstBefore().map(Recorded::figures).map(Amounts::steady),
+                test.laterBefore().map(Recorded::figures).map(Amounts::steady));
         return new TestSuite.Test(
                 cost.names().get(0),
                 cost.method(),
@@ -50,10 +49,6 @@ final class SuiteBuilder {
                 cost.first(),
                 cost.later(),
                 compared ? Optional.of(recorded) : Optional.empty());
-    }
-
-    private static Amounts mean(Recorded entry) {
-        return Amounts.each(entry.figures().metrics(), entry.figures()::steady);
     }
 
     private static TestSuite.Check check(TestCost test, LimitCheck check) {

@@ -137,6 +137,11 @@ public record TestSuite(
         return MetricId.standardAnd(extraMetrics.stream().map(MetricId::label).toList());
     }
 
+    /** The text followed by this suite's label in parentheses, if it has one. */
+    public String withLabel(String text) {
+        return text + label.map(name -> " (" + name + ")").orElse("");
+    }
+
     /** What the exit code stands for. */
     public ExitCode outcome() {
         return ReportDocument.outcome(exitCode);

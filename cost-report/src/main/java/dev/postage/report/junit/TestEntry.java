@@ -19,7 +19,6 @@ import java.util.stream.Stream;
  * @param recorded its cost
  */
 public record TestEntry(String baseline, String name, Recorded recorded) {
-    private static final String FLAGS = "jvm.flags";
     private static final String FOLLOWING = " and the tasks they hand over";
 
     /** Ends the name of an overloaded test method, which returns nothing or, if it suspends, an object. */
@@ -54,7 +53,7 @@ public record TestEntry(String baseline, String name, Recorded recorded) {
                 new TreeMap<>(recorded.fingerprint().entries());
         List<String> flags = Stream.concat(ownFlags(recorded.fingerprint()).stream(), testOptions(now).stream())
                 .toList();
-        conditions.replace(FLAGS, String.join(" ", flags));
+        conditions.replace(Fingerprint.FLAGS, String.join(" ", flags));
         // the only agent that is not inherited is the one for mocks, which comes and goes with a test dependency
         conditions.keySet().removeIf(key -> key.startsWith(Fingerprint.OTHER_AGENTS));
         now.entries().forEach((key, value) -> {
@@ -165,6 +164,6 @@ public record TestEntry(String baseline, String name, Recorded recorded) {
     }
 
     private static List<String> flags(Fingerprint conditions) {
-        return List.of(conditions.entries().getOrDefault(FLAGS, "").split(" (?=-)", -1));
+        return List.of(conditions.entries().getOrDefault(Fingerprint.FLAGS, "").split(" (?=-)", -1));
     }
 }

@@ -17,8 +17,6 @@ import java.util.List;
  * @param shape which paths are kept
  */
 record TreeMeasurement(NotifyingRunner runs, TreeShape shape) {
-    private static final String JDK = "java.runtime.version";
-
     /**
      * Uses the same runs as the steady cost, N and 2N, so that the tree adds up to it.
      *
@@ -85,7 +83,7 @@ record TreeMeasurement(NotifyingRunner runs, TreeShape shape) {
                 runs.plan().name(),
                 messages,
                 run.fingerprint().unit().label(),
-                "JDK " + run.fingerprint().entries().getOrDefault(JDK, "unknown"),
+                "JDK " + run.fingerprint().javaVersion(),
                 shown,
                 MetricId.standardAnd(run.extraMetrics()));
     }

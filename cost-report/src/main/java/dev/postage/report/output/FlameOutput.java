@@ -13,11 +13,8 @@ import dev.postage.report.render.flame.FlameFormat;
 import dev.postage.report.render.flame.FlameGraph;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * The file that a flame graph is written to.
@@ -45,11 +42,9 @@ public record FlameOutput(Path file, Optional<FlameFormat> format) {
         String name = file.toString();
         Optional<FlameFormat> format = FlameFormat.of(name);
         if (format.isEmpty() && !name.endsWith(rawEnding)) {
-            String endings = Stream.concat(
-                            Arrays.stream(FlameFormat.values()).map(FlameFormat::ending), Stream.of(rawEnding))
-                    .collect(Collectors.joining(", "));
             throw new UsageException(
-                    "-o " + file.getFileName() + " has an unknown format: use a name that ends with one of " + endings);
+                    "-o " + file.getFileName() + " has an unknown format: use a name that ends with one of "
+                            + FlameFormat.endings() + ", " + rawEnding);
         }
         OutputFile.require(file);
         return new FlameOutput(file, format);

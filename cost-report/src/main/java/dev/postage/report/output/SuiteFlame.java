@@ -1,23 +1,19 @@
 package dev.postage.report.output;
 
+import dev.postage.report.baseline.RecordedTree;
 import dev.postage.report.console.UsageException;
-import dev.postage.report.cost.Metric;
 import dev.postage.report.cost.MetricId;
 import dev.postage.report.cost.SuiteCost;
-import dev.postage.report.files.OutputFile;
-import dev.postage.report.render.flame.Caption;
 import dev.postage.report.render.flame.FlameFormat;
-import dev.postage.report.render.flame.FlameGraph;
+import dev.postage.report.runs.Fingerprint;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
+import java.util.Optional;
 
 /** The flame graph of all tests and listeners of a suite. */
 public final class SuiteFlame {
-    private final Path file;
-    private final FlameFormat format;
+    private final FlameOutput output;
     private final MetricId metric;
 
     /**
@@ -28,15 +24,12 @@ public final class SuiteFlame {
      * @throws IOException if the file could not be written
      */
     public SuiteFlame(Path file, MetricId metric) throws IOException {
-        this.file = file;
+        if (FlameFormat.of(file.toString()).isEmpty()) {
+            throw new UsageException(
+                    "--flame " + file.getFileName() + " has no known format. Use one of " + FlameFormat.endings());
+        }
+        this.output = FlameOutput.of(file);
         this.metric = metric;
-        this.format = FlameFormat.of(file.toString())
-                .orElseThrow(
-                        () -> new UsageException("--flame " + file.getFileName() + " has no known format. Use one of "
-                                + Stream.of(FlameFormat.values())
-                                        .map(FlameFormat::ending)
-                                        .collect(Collectors.joining(", "))));
-        OutputFile.require(file);
     }
 
     /**
@@ -62,12 +55,19 @@ public final class SuiteFlame {
      * @throws IOException if the file cannot be written
      */
     public void write(SuiteCost suite) throws IOException {
-        Caption caption = new Caption(
+        Fingerprint conditions = suite.fingerprint();
+        RecordedTree tree = new RecordedTree(
                 "tests and listeners",
-                metric.equals(Metric.INSTRUCTIONS) ? suite.fingerprint().unit().label() : metric.displayName(),
-                "JDK " + suite.fingerprint().entries().getOrDefault("java.runtime.version", "unknown"),
+                suite.runs(),
+                conditions.unit().label(),
+                "JDK " + conditions.javaVersion(),
+                suite.paths(),
+                suite.metrics());
+        output.write(
+                tree,
+                metric,
+                Optional.empty(),
+                Optional.empty(),
                 List.of("First runs are included, with their one-time work."));
-        FlameGraph graph = FlameGraph.of(caption, metric, suite.runs(), suite.paths());
-        OutputFile.write(file, out -> format.write(graph, out));
     }
 }

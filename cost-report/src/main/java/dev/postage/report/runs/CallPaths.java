@@ -20,9 +20,7 @@ public final class CallPaths {
     CallPaths(RawCounts counts, ThreadFilter filter, boolean window) {
         this.methods = counts.paths().isEmpty()
                 ? List.of()
-                : counts.methods().stream()
-                        .map(name -> MethodKey.normalised(name.className(), name.name(), name.descriptor()))
-                        .toList();
+                : counts.methods().stream().map(CountsDecoder::key).toList();
         this.threads = counts.paths().stream()
                 .filter(paths -> filter.includes(paths.thread()))
                 .toList();

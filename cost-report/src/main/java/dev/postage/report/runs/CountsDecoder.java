@@ -2,6 +2,7 @@ package dev.postage.report.runs;
 
 import dev.postage.agent.counts.CountedMetric;
 import dev.postage.agent.counts.MethodCounts;
+import dev.postage.agent.counts.MethodName;
 import dev.postage.agent.counts.MetricCount;
 import dev.postage.agent.counts.PointCounts;
 import dev.postage.agent.counts.RawCounts;
@@ -42,6 +43,18 @@ public final class CountsDecoder {
                         .flatMap(method -> method.extra().stream())
                         .toList();
         return new Counts(thread.instructions(), thread.blocks(), thread.bytes(), labelled(extra));
+    }
+
+    /** The key of a method that the file names. */
+    public static MethodKey key(MethodName method) {
+        return MethodKey.normalised(method.className(), method.name(), method.descriptor());
+    }
+
+    /** The classes that the file lists as failed or excluded. */
+    public static List<Coverage.Uncounted> uncounted(List<dev.postage.agent.counts.Coverage.Uncounted> classes) {
+        return classes.stream()
+                .map(each -> new Coverage.Uncounted(each.className(), each.reason()))
+                .toList();
     }
 
     /**

@@ -51,6 +51,12 @@ public record Fingerprint(SortedMap<String, String> entries) {
     /** Name of the entry that marks a scenario that was converted from an older version of the baseline format. */
     public static final String SAVED_BY = PROGRAM + "savedBy";
 
+    /** Name of the entry for the version of the JDK, such as {@code 17.0.15+6}. */
+    public static final String JAVA_VERSION = "java.runtime.version";
+
+    /** Name of the entry for the JVM's flags, separated by spaces. */
+    public static final String FLAGS = "jvm.flags";
+
     /** Name of the entry for how bytecode was run: {@code xint}, {@code fast}, or {@code jit} for anything else. */
     public static final String MODE = "mode";
 
@@ -92,6 +98,11 @@ public record Fingerprint(SortedMap<String, String> entries) {
     /** What instruction counts count; the weaker unit where nothing is known. */
     public Unit unit() {
         return Unit.INSTRUCTIONS.label().equals(entries.get(UNIT)) ? Unit.INSTRUCTIONS : Unit.OUTSIDE_INTRINSICS;
+    }
+
+    /** The version of the JDK, or {@code unknown}. */
+    public String javaVersion() {
+        return entries.getOrDefault(JAVA_VERSION, "unknown");
     }
 
     /** The other agents of the JVM, each with its place; empty when there was none. */

@@ -178,13 +178,7 @@ final class RunReader {
                 raw.methods(),
                 raw.hiddenCounted(),
                 raw.hiddenUncounted(),
-                uncounted(raw.excluded()),
-                uncounted(raw.failed()));
-    }
-
-    private static List<Coverage.Uncounted> uncounted(List<dev.postage.agent.counts.Coverage.Uncounted> raw) {
-        return raw.stream()
-                .map(each -> new Coverage.Uncounted(each.className(), each.reason()))
-                .toList();
+                CountsDecoder.uncounted(raw.excluded()),
+                CountsDecoder.uncounted(raw.failed()));
     }
 }

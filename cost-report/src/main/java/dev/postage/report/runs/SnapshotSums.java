@@ -1,7 +1,6 @@
 package dev.postage.report.runs;
 
 import dev.postage.agent.counts.MethodCounts;
-import dev.postage.agent.counts.MethodName;
 import dev.postage.agent.counts.RawCounts;
 import dev.postage.agent.counts.Snapshot;
 import dev.postage.agent.counts.ThreadCounts;
@@ -31,7 +30,7 @@ final class SnapshotSums {
 
     SnapshotSums(RawCounts counts, ThreadFilter filter) {
         this.methods = new IndexedNames<>(
-                counts.methods().size(), i -> key(counts.methods().get(i)), Counts.ZERO, Counts::plus);
+                counts.methods().size(), i -> CountsDecoder.key(counts.methods().get(i)), Counts.ZERO, Counts::plus);
         this.types = new IndexedNames<>(
                 counts.types().size(),
                 i -> GeneratedClassNames.normalised(counts.types().get(i)),
@@ -186,10 +185,6 @@ final class SnapshotSums {
             throw inconsistent("bytes made by the VM are " + vmBytes + ", expected at most " + HIGHEST);
         }
         return vmBytes;
-    }
-
-    private static MethodKey key(MethodName name) {
-        return MethodKey.normalised(name.className(), name.name(), name.descriptor());
     }
 
     static RunException inconsistent(String finding) {

@@ -36,7 +36,7 @@ final class SuiteCallTree {
                     if (caller != OUTSIDE || tests.containsKey(method)) {
                         nodes[i] = builder.call(
                                 caller == OUTSIDE ? -1 : caller,
-                                tests.containsKey(method) ? tests.get(method) : key(method));
+                                tests.containsKey(method) ? tests.get(method) : CountsDecoder.key(method));
                         builder.add(nodes[i], decoder.of(found));
                     }
                 }
@@ -50,10 +50,6 @@ final class SuiteCallTree {
         String name = tests.get(0).sourceName();
         return tests.stream().allMatch(test -> test.sourceName().equals(name))
                 ? MethodKey.normalised(method.className(), name, method.descriptor())
-                : key(method);
-    }
-
-    private static MethodKey key(MethodName method) {
-        return MethodKey.normalised(method.className(), method.name(), method.descriptor());
+                : CountsDecoder.key(method);
     }
 }

@@ -17,7 +17,7 @@ final class SuiteFingerprint {
 
     private static final List<String> RELEVANT = List.of(
             "array.header",
-            "java.runtime.version",
+            Fingerprint.JAVA_VERSION,
             "java.vendor",
             "java.vm.name",
             "object.alignment",

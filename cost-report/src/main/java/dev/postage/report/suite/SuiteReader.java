@@ -114,7 +114,7 @@ public final class SuiteReader {
                 throw uncountable(metric.label(), metric.problem());
             }
         }
-        counts.coverage().failed().forEach(each -> failed.add(new Coverage.Uncounted(each.className(), each.reason())));
+        failed.addAll(CountsDecoder.uncounted(counts.coverage().failed()));
         SuiteCallTree.add(counts, paths);
     }
 

@@ -28,9 +28,7 @@ import java.util.regex.Pattern;
  * @param less what others of them cost less, not below 0
  */
 public record OtherBuild(String java, Counts more, Counts less) {
-    private static final String VERSION = "java.runtime.version";
-    private static final String FLAGS = "jvm.flags";
-    private static final Set<String> BUILD = Set.of(VERSION, "java.vendor", "java.vm.name");
+    private static final Set<String> BUILD = Set.of(Fingerprint.JAVA_VERSION, "java.vendor", "java.vm.name");
 
     /** Each build has its own list of what has to be off so that all bytecode is counted. */
     private static final String OFF = "jvm.intrinsics.off";
@@ -51,8 +49,8 @@ public record OtherBuild(String java, Counts more, Counts less) {
         String before = difference.before().orElse("");
         String now = difference.now().orElse("");
         return switch (difference.name()) {
-            case VERSION -> first(FEATURE, before).equals(first(FEATURE, now));
-            case FLAGS -> first(NAMES_OFF, before).equals(first(NAMES_OFF, now));
+            case Fingerprint.JAVA_VERSION -> first(FEATURE, before).equals(first(FEATURE, now));
+            case Fingerprint.FLAGS -> first(NAMES_OFF, before).equals(first(NAMES_OFF, now));
             case OFF -> true;
             default -> BUILD.contains(difference.name());
         };
@@ -82,7 +80,7 @@ public record OtherBuild(String java, Counts more, Counts less) {
                 less = less.plus(Counts.ZERO.minus(change).positivePart());
             }
         }
-        return new OtherBuild(before.fingerprint().entries().getOrDefault(VERSION, "unknown"), more, less);
+        return new OtherBuild(before.fingerprint().javaVersion(), more, less);
     }
 
     /** Whether the classes of the JDK cost the same by this metric, so that the build makes no difference. */

@@ -33,7 +33,7 @@ public final class CostChart {
                 return;
             }
             panels.add(new BarPanel(name, report.scenarios(), Metric.INSTRUCTIONS));
-            for (MetricId metric : MetricFormatter.extras(MetricFormatter.all(report))) {
+            for (MetricId metric : MetricId.extras(MetricFormatter.all(report))) {
                 panels.add(new BarPanel(name + ": " + metric.displayName(), report.scenarios(), metric));
             }
         });

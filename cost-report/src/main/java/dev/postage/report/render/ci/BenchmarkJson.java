@@ -59,8 +59,7 @@ public final class BenchmarkJson {
     }
 
     private static void addTest(TestSuite suite, TestSuite.Test test, List<Point> numbers) {
-        String name = MethodNames.of(test.method())
-                + suite.label().map(label -> " (" + label + ")").orElse("");
+        String name = suite.withLabel(MethodNames.of(test.method()));
         RunCosts runs = test.later().orElse(test.first());
         for (MetricId metric : suite.metrics()) {
             numbers.add(new Point(

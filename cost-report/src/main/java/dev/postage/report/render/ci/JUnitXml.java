@@ -92,8 +92,7 @@ public final class JUnitXml {
             default -> Outcome.ERROR;
         };
         return new TestCase(
-                "tests and listeners"
-                        + suite.label().map(label -> " (" + label + ")").orElse(""),
+                suite.withLabel("tests and listeners"),
                 outcome,
                 outcome == Outcome.FAILURE ? "over a limit" : "not comparable",
                 TerminalReport.render(ReportDocument.of(suite), false));

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.Writer;
 import java.util.Arrays;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** The file formats of flame graphs, recognised by the ending of the file name. */
 public enum FlameFormat {
@@ -27,6 +28,11 @@ public enum FlameFormat {
         return Arrays.stream(values())
                 .filter(format -> fileName.endsWith(format.ending))
                 .findFirst();
+    }
+
+    /** The endings of all formats, for error messages. */
+    public static String endings() {
+        return Arrays.stream(values()).map(FlameFormat::ending).collect(Collectors.joining(", "));
     }
 
     /** The ending of the file name, including the dot. */

@@ -72,7 +72,7 @@ final class BreakdownSection {
                 measured.judgement().grownTypes().stream()
                         .map(type -> item(type.type(), type.now(), Optional.of(type.before()))));
         addMethods("Costliest methods", causes.topMethods().stream().map(BreakdownSection::item));
-        for (MetricId metric : MetricFormatter.extras(measured.metrics())) {
+        for (MetricId metric : MetricId.extras(measured.metrics())) {
             addMethods(
                     "Methods with most " + metric.displayName(),
                     causes.topMethods().stream()

@@ -156,7 +156,7 @@ final class CostSection {
         Table table = Table.ruled();
         table.header().text("scenario", "metric").numbers("per message", "cold");
         for (Measured measured : report.measured()) {
-            for (MetricId metric : MetricFormatter.extras(measured.metrics())) {
+            for (MetricId metric : MetricId.extras(measured.metrics())) {
                 Amount now = measured.steady().of(metric);
                 Table.Row row = table.row()
                         .add(Cells.scenario(measured.name()))

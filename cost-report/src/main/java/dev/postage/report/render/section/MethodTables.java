@@ -60,7 +60,7 @@ public record MethodTables(List<MetricId> metrics, long messages) {
     static <T> List<MetricId> columns(List<MetricId> metrics, List<T> rows, Function<T, Counts> counts) {
         return Stream.concat(
                         MetricId.standard().stream(),
-                        MetricFormatter.extras(metrics).stream()
+                        MetricId.extras(metrics).stream()
                                 .filter(metric -> rows.stream().anyMatch(row -> metric.of(counts.apply(row)) != 0)))
                 .toList();
     }

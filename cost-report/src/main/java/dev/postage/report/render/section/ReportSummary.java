@@ -10,6 +10,7 @@ import dev.postage.report.render.text.Numbers;
 import dev.postage.report.render.text.PlainText;
 import dev.postage.report.render.text.UncheckedLimits;
 import dev.postage.report.render.text.VerdictFormatter;
+import dev.postage.report.runs.Fingerprint;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -85,7 +86,7 @@ final class ReportSummary {
         Stream<String> java = Stream.concat(
                         Stream.of(report.fingerprint()),
                         report.suites().stream().map(TestSuite::conditions))
-                .flatMap(conditions -> Stream.ofNullable(conditions.get("java.runtime.version")))
+                .flatMap(conditions -> Stream.ofNullable(conditions.get(Fingerprint.JAVA_VERSION)))
                 .map(version -> "Java " + version);
         Stream<String> baselines = Stream.concat(
                         report.measured().stream()

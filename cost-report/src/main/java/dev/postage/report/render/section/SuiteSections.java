@@ -26,12 +26,10 @@ final class SuiteSections {
     private static final int MAX_NAMED = 3;
 
     private final TestSuite suite;
-    private final String label;
     private final SuiteTables tables;
 
     SuiteSections(TestSuite suite) {
         this.suite = suite;
-        this.label = suite.label().map(name -> " (" + name + ")").orElse("");
         this.tables = new SuiteTables(suite);
     }
 
@@ -41,26 +39,29 @@ final class SuiteSections {
         Content rest = new Content();
         addCosts(MetricId.standard(), maxTests, top, rest);
         suite.extraMetrics().forEach(metric -> addCosts(List.of(metric), maxTests, top, rest));
-        String title =
-                "What a run of each test and listener costs" + label + ", in " + PlainText.counted(suite.jvms(), "JVM")
-                        + ", unit: " + suite.unit().label();
+        String title = suite.withLabel("What a run of each test and listener costs") + ", in "
+                + PlainText.counted(suite.jvms(), "JVM") + ", unit: "
+                + suite.unit().label();
         boolean passed = suite.outcome() == ExitCode.WITHIN_LIMITS;
         return List.of(
                 top.toSection(title, Tone.STRONG, passed ? Prominence.LEAD : Prominence.OVERVIEW),
                 new Content()
                         .gap()
                         .items(Tone.FAINT, explanations())
-                        .toUntitledSection("What is counted in tests and listeners" + label, Prominence.EVIDENCE),
+                        .toUntitledSection(
+                                suite.withLabel("What is counted in tests and listeners"), Prominence.EVIDENCE),
                 new Content()
                         .items(Tone.WARNING, countingWarnings())
                         .items(
                                 Tone.WARNING,
                                 suite.baseline().map(this::baselineWarnings).orElse(List.of()))
-                        .toUntitledSection("Notes on tests and listeners" + label, Prominence.FINDING),
+                        .toUntitledSection(suite.withLabel("Notes on tests and listeners"), Prominence.FINDING),
                 new Content()
                         .labelled("", tables.brokenLimits())
-                        .toSection("Broken limits of tests and listeners" + label, Tone.BAD, Prominence.FINDING),
-                rest.toSection("Tests and listeners that cost less" + label, Tone.STRONG, Prominence.REFERENCE));
+                        .toSection(
+                                suite.withLabel("Broken limits of tests and listeners"), Tone.BAD, Prominence.FINDING),
+                rest.toSection(
+                        suite.withLabel("Tests and listeners that cost less"), Tone.STRONG, Prominence.REFERENCE));
     }
 
     private void addCosts(List<MetricId> metrics, int maxTests, Content top, Content rest) {
@@ -146,8 +147,7 @@ final class SuiteSections {
     /** Adds the note with the first few items in place of {@code %s}, unless there are none. */
     private static void addList(List<String> notes, String note, List<String> items) {
         if (!items.isEmpty()) {
-            String more = items.size() > MAX_NAMED ? " and " + Numbers.whole(items.size() - MAX_NAMED) + " more" : "";
-            notes.add(note.replace("%s", items.stream().limit(MAX_NAMED).collect(Collectors.joining("; ")) + more));
+            notes.add(note.replace("%s", PlainText.abridged(items, "; ", MAX_NAMED)));
         }
     }
 
@@ -159,8 +159,8 @@ final class SuiteSections {
             case WITHIN_LIMITS -> suite.limits().isEmpty() ? "no limits" : passed(suite);
             default -> "not comparable";
         };
-        return (tests == 1 ? "1 test or listener" : Numbers.whole(tests) + " tests and listeners")
-                + suite.label().map(name -> " (" + name + ")").orElse("") + ": " + verdict;
+        return suite.withLabel(tests == 1 ? "1 test or listener" : Numbers.whole(tests) + " tests and listeners") + ": "
+                + verdict;
     }
 
     private static String passed(TestSuite suite) {

@@ -97,8 +97,6 @@ public final class ClockNotes {
     }
 
     private static String listed(List<String> names) {
-        int shown = Math.min(names.size(), MAX_NAMES);
-        return String.join(", ", names.subList(0, shown))
-                + (shown < names.size() ? " and " + (names.size() - shown) + " more" : "");
+        return PlainText.abridged(names, ", ", MAX_NAMES);
     }
 }

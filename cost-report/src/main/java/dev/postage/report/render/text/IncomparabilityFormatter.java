@@ -17,8 +17,6 @@ public final class IncomparabilityFormatter {
     /** Old and new values that are longer than this together are shown as their difference. */
     private static final int MAX_VALUES_LENGTH = 100;
 
-    private static final String JAVA_VERSION = "java.runtime.version";
-
     /**
      * One statement about an obstacle.
      *
@@ -136,7 +134,7 @@ public final class IncomparabilityFormatter {
             String before = value(difference.before());
             String now = value(difference.now());
             switch (difference.name()) {
-                case JAVA_VERSION ->
+                case Fingerprint.JAVA_VERSION ->
                     reasons.add(
                             0,
                             reason("Baseline " + baseline + " was recorded with Java " + before

@@ -1,7 +1,6 @@
 package dev.postage.report.render.text;
 
 import dev.postage.report.cost.Amount;
-import dev.postage.report.cost.Metric;
 import dev.postage.report.cost.MetricId;
 import dev.postage.report.document.Amounts;
 import dev.postage.report.document.Measured;
@@ -39,11 +38,6 @@ public final class MetricFormatter {
                         report.measured().stream().flatMap(measured -> measured.metrics().stream()))
                 .distinct()
                 .toList();
-    }
-
-    /** The given metrics without the three standard ones. */
-    public static List<MetricId> extras(List<MetricId> metrics) {
-        return metrics.stream().filter(metric -> !(metric instanceof Metric)).toList();
     }
 
     /** The metrics that were measured both now and in a comparable baseline; empty without such a baseline. */

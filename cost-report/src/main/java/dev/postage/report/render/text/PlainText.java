@@ -1,5 +1,6 @@
 package dev.postage.report.render.text;
 
+import java.util.List;
 import org.jline.utils.WCWidth;
 
 /** Makes arbitrary text safe to print, and measures and shortens it in terminal columns. */
@@ -47,6 +48,14 @@ public final class PlainText {
     /** A number with its noun in singular or plural: {@code 1 limit}, {@code 2 limits}. */
     public static String counted(long number, String what) {
         return Numbers.whole(number) + " " + what + (number == 1 ? "" : what.endsWith("s") ? "es" : "s");
+    }
+
+    /** The first {@code most} items, followed by the number of the others: {@code a, b and 3 more}. */
+    public static String abridged(List<String> items, String separator, int most) {
+        int more = items.size() - most;
+        return more <= 0
+                ? String.join(separator, items)
+                : String.join(separator, items.subList(0, most)) + " and " + Numbers.whole(more) + " more";
     }
 
     private static String fitting(String text, int width) {
