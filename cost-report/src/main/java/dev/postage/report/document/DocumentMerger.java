@@ -1,6 +1,5 @@
 package dev.postage.report.document;
 
-import dev.postage.report.document.Judgement.Word;
 import dev.postage.report.document.ReportDocument.Entry;
 import dev.postage.report.document.ReportDocument.Failure;
 import dev.postage.report.document.ReportDocument.Surplus;
@@ -16,10 +15,6 @@ import java.util.stream.Collectors;
 
 /** Combines reports that were measured separately, such as those of several modules, JDKs or machines. */
 final class DocumentMerger {
-    /** After a scenario that could not be measured, the first of these that occurs is the exit code. */
-    private static final List<ExitCode> PRECEDENCE =
-            List.of(ExitCode.LIMIT_BREACHED, ExitCode.NOT_COMPARABLE, ExitCode.FAILED, ExitCode.IMPROVED);
-
     private final Map<String, ReportDocument> reports;
     private final Map<String, Long> occurrences;
 
@@ -91,22 +86,13 @@ final class DocumentMerger {
             if (!report.failed().isEmpty()) {
                 return ExitCode.FAILED;
             }
-            report.measured().forEach(measured -> codes.add(exitCode(measured.verdict())));
+            report.measured().forEach(measured -> codes.add(measured.verdict().exitCode()));
             report.suites().forEach(suite -> codes.add(suite.outcome()));
             // an improvement has an exit code of its own only if the report was made with --ratchet
             if (report.outcome() == ExitCode.IMPROVED) {
                 codes.add(ExitCode.IMPROVED);
             }
         }
-        return PRECEDENCE.stream().filter(codes::contains).findFirst().orElse(ExitCode.WITHIN_LIMITS);
-    }
-
-    private static ExitCode exitCode(Word verdict) {
-        return switch (verdict) {
-            case PASS, IMPROVED -> ExitCode.WITHIN_LIMITS;
-            case BREACH -> ExitCode.LIMIT_BREACHED;
-            case NOT_COMPARABLE, NOT_EXACT -> ExitCode.NOT_COMPARABLE;
-            case NO_BASELINE -> ExitCode.FAILED;
-        };
+        return ExitCode.mostSevere(codes);
     }
 }

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.annotation.JsonInclude.Include;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
 import dev.postage.report.runs.Counts;
+import dev.postage.report.verdict.ExitCode;
 import dev.postage.report.verdict.LimitCheck;
 import dev.postage.report.verdict.MethodGrowth;
 import dev.postage.report.verdict.OtherBuild;
@@ -67,7 +68,17 @@ public record Judgement(
         /** Must not be compared. */
         NOT_COMPARABLE,
         /** Not the same every time. */
-        NOT_EXACT
+        NOT_EXACT;
+
+        /** The exit code for this verdict alone, without {@code --ratchet}. */
+        public ExitCode exitCode() {
+            return switch (this) {
+                case PASS, IMPROVED -> ExitCode.WITHIN_LIMITS;
+                case BREACH -> ExitCode.LIMIT_BREACHED;
+                case NOT_COMPARABLE, NOT_EXACT -> ExitCode.NOT_COMPARABLE;
+                case NO_BASELINE -> ExitCode.FAILED;
+            };
+        }
     }
 
     /**

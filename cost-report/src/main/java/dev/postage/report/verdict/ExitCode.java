@@ -1,6 +1,8 @@
 package dev.postage.report.verdict;
 
+import java.util.Collection;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** The exit codes of the command line. */
 public enum ExitCode {
@@ -39,17 +41,17 @@ public enum ExitCode {
         if (results.stream().anyMatch(Failed.class::isInstance)) {
             return FAILED;
         }
-        List<ExitCode> codes = results.stream().map(ExitCode::of).toList();
-        for (ExitCode code : List.of(LIMIT_BREACHED, NOT_COMPARABLE, FAILED)) {
-            if (codes.contains(code)) {
-                return code;
-            }
-        }
-        return ratchet && codes.contains(IMPROVED) ? IMPROVED : WITHIN_LIMITS;
+        ExitCode code = mostSevere(
+                results.stream().map(result -> of(((Judged) result).verdict())).toList());
+        return code == IMPROVED && !ratchet ? WITHIN_LIMITS : code;
     }
 
-    private static ExitCode of(ScenarioResult result) {
-        return result instanceof Judged judged ? of(judged.verdict()) : FAILED;
+    /** The code that decides among those of several verdicts. {@link #FAILED} stands for a missing baseline here. */
+    public static ExitCode mostSevere(Collection<ExitCode> codes) {
+        return Stream.of(LIMIT_BREACHED, NOT_COMPARABLE, FAILED, IMPROVED)
+                .filter(codes::contains)
+                .findFirst()
+                .orElse(WITHIN_LIMITS);
     }
 
     private static ExitCode of(Verdict verdict) {

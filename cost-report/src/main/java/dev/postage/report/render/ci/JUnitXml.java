@@ -9,6 +9,7 @@ import dev.postage.report.render.terminal.TerminalReport;
 import dev.postage.report.render.terminal.TestOutput;
 import dev.postage.report.render.text.PlainText;
 import dev.postage.report.render.text.VerdictFormatter;
+import dev.postage.report.verdict.ExitCode;
 import java.io.StringWriter;
 import java.util.List;
 import java.util.Map;
@@ -80,17 +81,13 @@ public final class JUnitXml {
     private static TestCase testCase(Entry entry, Map<String, String> common) {
         return new TestCase(
                 entry.name(),
-                outcome(entry),
+                entry instanceof Measured measured ? outcome(measured.verdict().exitCode()) : Outcome.ERROR,
                 entry instanceof Measured measured ? VerdictFormatter.of(measured) : ((Failure) entry).failure(),
                 TestOutput.ofScenario(new ReportDocument(ReportDocument.SCHEMA, 0, common, List.of(entry), List.of())));
     }
 
     private static TestCase testCase(TestSuite suite) {
-        Outcome outcome = switch (suite.outcome()) {
-            case WITHIN_LIMITS -> Outcome.PASS;
-            case LIMIT_BREACHED -> Outcome.FAILURE;
-            default -> Outcome.ERROR;
-        };
+        Outcome outcome = outcome(suite.outcome());
         return new TestCase(
                 suite.withLabel("tests and listeners"),
                 outcome,
@@ -103,14 +100,11 @@ public final class JUnitXml {
                 cases.stream().filter(test -> test.outcome() == wanted).count());
     }
 
-    private static Outcome outcome(Entry entry) {
-        if (!(entry instanceof Measured measured)) {
-            return Outcome.ERROR;
-        }
-        return switch (measured.verdict()) {
-            case PASS, IMPROVED -> Outcome.PASS;
-            case BREACH -> Outcome.FAILURE;
-            case NO_BASELINE, NOT_COMPARABLE, NOT_EXACT -> Outcome.ERROR;
+    private static Outcome outcome(ExitCode code) {
+        return switch (code) {
+            case WITHIN_LIMITS -> Outcome.PASS;
+            case LIMIT_BREACHED -> Outcome.FAILURE;
+            default -> Outcome.ERROR;
         };
     }
 
