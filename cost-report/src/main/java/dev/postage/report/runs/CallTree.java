@@ -78,8 +78,8 @@ public record CallTree(List<Call> calls) {
 
     private CallTree combined(CallTree other, BinaryOperator<Counts> operation) {
         CallTreeBuilder builder = new CallTreeBuilder();
-        builder.addAll(this, UnaryOperator.identity());
-        builder.addAll(other, counts -> operation.apply(Counts.ZERO, counts));
+        builder.addAll(this, builder::call, UnaryOperator.identity());
+        builder.addAll(other, builder::call, counts -> operation.apply(Counts.ZERO, counts));
         return builder.build();
     }
 
@@ -108,13 +108,7 @@ public record CallTree(List<Call> calls) {
     /** This tree with each recursive call folded into the first call of that method on its path. */
     public CallTree withoutRecursion() {
         CallTreeBuilder builder = new CallTreeBuilder();
-        int[] places = new int[calls.size()];
-        for (int i = 0; i < calls.size(); i++) {
-            Call call = calls.get(i);
-            int caller = call.caller() < 0 ? -1 : places[call.caller()];
-            places[i] = builder.callOrRecursion(caller, call.method());
-            builder.add(places[i], call.self());
-        }
+        builder.addAll(this, builder::callOrRecursion, UnaryOperator.identity());
         return builder.build();
     }
 
@@ -129,14 +123,10 @@ public record CallTree(List<Call> calls) {
             return this;
         }
         CallTreeBuilder builder = new CallTreeBuilder();
-        int[] places = new int[calls.size()];
-        for (int i = 0; i < calls.size(); i++) {
-            Call call = calls.get(i);
-            int caller = call.caller() < 0 ? -1 : places[call.caller()];
-            boolean folded = caller >= 0 && call.method().namesType();
-            places[i] = folded ? caller : builder.call(caller, call.method());
-            builder.add(places[i], call.self());
-        }
+        builder.addAll(
+                this,
+                (caller, method) -> caller >= 0 && method.namesType() ? caller : builder.call(caller, method),
+                UnaryOperator.identity());
         return builder.build();
     }
 

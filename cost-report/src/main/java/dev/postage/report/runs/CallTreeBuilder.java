@@ -6,6 +6,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.ToIntBiFunction;
 import java.util.function.UnaryOperator;
 
 /** Builds a {@link CallTree}, merging call paths that consist of the same methods. */
@@ -59,12 +60,17 @@ public final class CallTreeBuilder {
         path.self = path.self.plus(self);
     }
 
-    /** Adds every path of a tree, each with what becomes of its counts. */
-    void addAll(CallTree tree, UnaryOperator<Counts> counts) {
+    /**
+     * Adds every path of a tree.
+     *
+     * @param placement finds the path for a method and its caller's path, as {@link #call} does
+     * @param counts maps the counts of each path
+     */
+    void addAll(CallTree tree, ToIntBiFunction<Integer, MethodKey> placement, UnaryOperator<Counts> counts) {
         int[] places = new int[tree.calls().size()];
         for (int i = 0; i < places.length; i++) {
             CallTree.Call call = tree.calls().get(i);
-            places[i] = call(call.caller() < 0 ? -1 : places[call.caller()], call.method());
+            places[i] = placement.applyAsInt(call.caller() < 0 ? -1 : places[call.caller()], call.method());
             add(places[i], counts.apply(call.self()));
         }
     }

@@ -3,19 +3,16 @@ package dev.postage.report.runs;
 import dev.postage.agent.counts.Mark;
 import dev.postage.agent.counts.Snapshot;
 import dev.postage.agent.counts.ThreadCounts;
-import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** Reads the {@link Middle} of a run from the snapshots that the agent takes after each quarter of the deliveries. */
 final class MiddleReader {
-    private final List<Snapshot> marks;
     private final SnapshotSums sums;
     private final ThreadFilter filter;
 
-    MiddleReader(List<Snapshot> marks, SnapshotSums sums, ThreadFilter filter) {
-        this.marks = marks;
+    MiddleReader(SnapshotSums sums, ThreadFilter filter) {
         this.sums = sums;
         this.filter = filter;
     }
@@ -24,37 +21,25 @@ final class MiddleReader {
      * The middle; nothing where there are too few deliveries, and where an older agent did not keep it.
      *
      * @param n deliveries of the run
+     * @param lastEnd the snapshot after the last of them
+     * @param exit the snapshot at the end of the JVM
      */
-    Optional<Middle> of(long n) throws RunException {
+    Optional<Middle> of(long n, Snapshot lastEnd, Snapshot exit) throws RunException {
         long first = n / 4;
         long last = n - (n + 3) / 4;
-        Optional<Snapshot> begin = after(first);
-        Optional<Snapshot> half = after(n / 2 - 1);
-        Optional<Snapshot> end = after(last);
+        Optional<Snapshot> begin = sums.find(Mark.Kind.DELIVERY_END, first);
+        Optional<Snapshot> half = sums.find(Mark.Kind.DELIVERY_END, n / 2 - 1);
+        Optional<Snapshot> end = sums.find(Mark.Kind.DELIVERY_END, last);
         if (begin.isEmpty() || half.isEmpty() || end.isEmpty() || first >= last) {
             return Optional.empty();
         }
         return Optional.of(new Middle(
                 last - first,
                 sums.window(begin.get(), end.get()),
-                sums.window(end.get(), last(n)).total(),
+                sums.window(end.get(), lastEnd).total(),
                 n - last,
-                sums.window(last(n), marks.get(marks.size() - 1)).total(),
+                sums.window(lastEnd, exit).total(),
                 inEachHalf(others(begin.get()), others(half.get()), others(end.get()))));
-    }
-
-    private Snapshot last(long n) {
-        return marks.stream()
-                .filter(snapshot -> snapshot.mark().equals(new Mark(Mark.Kind.LAST_END, n)))
-                .findFirst()
-                .or(() -> after(n))
-                .orElseThrow();
-    }
-
-    private Optional<Snapshot> after(long delivery) {
-        return marks.stream()
-                .filter(snapshot -> snapshot.mark().equals(new Mark(Mark.Kind.DELIVERY_END, delivery)))
-                .findFirst();
     }
 
     private SortedMap<String, Counts> others(Snapshot snapshot) {

@@ -32,14 +32,16 @@ final class RunReader {
         if (counts.deliveries() != n) {
             throw wrongDeliveries();
         }
-        Snapshot begin = find(Mark.Kind.FIRST_BEGIN, 1)
+        Snapshot begin = snapshots
+                .find(Mark.Kind.FIRST_BEGIN, 1)
                 .orElseThrow(
                         () -> new RunException(
                                 Reason.NO_WINDOW,
                                 "the counts have no mark of the first delivery's begin although " + n
                                         + " deliveries were counted: run the scenario with the agent that belongs to this report"));
-        Snapshot end = find(Mark.Kind.LAST_END, n)
-                .or(() -> find(Mark.Kind.DELIVERY_END, n))
+        Snapshot end = snapshots
+                .find(Mark.Kind.LAST_END, n)
+                .or(() -> snapshots.find(Mark.Kind.DELIVERY_END, n))
                 .orElseThrow(
                         () -> new RunException(
                                 Reason.NO_WINDOW,
@@ -47,12 +49,12 @@ final class RunReader {
                                         + ": the delivery point was entered but not left before the JVM ended, let the scenario finish its last delivery"));
         Tally window = snapshots.window(begin, end);
         requireWork(window, exit, "between the first delivery's begin and the last one's end");
-        Optional<Middle> middle = new MiddleReader(counts.snapshots(), snapshots, filter).of(n);
-        return run(n, exit, Optional.of(window), beginnings(begin), middle, Optional.of(windowBytes(begin, end)));
+        Optional<Middle> middle = new MiddleReader(snapshots, filter).of(n, end, exit);
+        return run(exit, Optional.of(window), beginnings(begin), middle, Optional.of(windowBytes(begin, end)));
     }
 
     Run whole() throws RunException {
-        return run(n, exit(), Optional.empty(), new TreeMap<>(), Optional.empty(), Optional.empty());
+        return run(exit(), Optional.empty(), new TreeMap<>(), Optional.empty(), Optional.empty());
     }
 
     private ByteCheck windowBytes(Snapshot begin, Snapshot end) throws RunException {
@@ -72,7 +74,6 @@ final class RunReader {
     }
 
     private Run run(
-            long deliveries,
             Snapshot exit,
             Optional<Tally> window,
             SortedMap<Long, Tally> beginnings,
@@ -83,7 +84,7 @@ final class RunReader {
         requireWork(whole, exit, "in the whole run");
         return new Run(
                 n,
-                deliveries,
+                n,
                 whole,
                 window,
                 beginnings,
@@ -106,7 +107,11 @@ final class RunReader {
         }
         handovers.put(
                 n,
-                find(Mark.Kind.LAST_END, n).filter(last -> marked).orElse(exit).handovers());
+                snapshots
+                        .find(Mark.Kind.LAST_END, n)
+                        .filter(last -> marked)
+                        .orElse(exit)
+                        .handovers());
         return handovers;
     }
 
@@ -139,12 +144,6 @@ final class RunReader {
                     "the counts do not end with the mark of the JVM's end: the file is no complete run, run it again");
         }
         return all.get(all.size() - 1);
-    }
-
-    private Optional<Snapshot> find(Mark.Kind kind, long delivery) {
-        return counts.snapshots().stream()
-                .filter(snapshot -> snapshot.mark().equals(new Mark(kind, delivery)))
-                .findFirst();
     }
 
     private RunException wrongDeliveries() {

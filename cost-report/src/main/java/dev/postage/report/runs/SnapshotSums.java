@@ -1,5 +1,6 @@
 package dev.postage.report.runs;
 
+import dev.postage.agent.counts.Mark;
 import dev.postage.agent.counts.MethodCounts;
 import dev.postage.agent.counts.RawCounts;
 import dev.postage.agent.counts.Snapshot;
@@ -8,6 +9,7 @@ import dev.postage.agent.counts.TypeCounts;
 import dev.postage.report.runs.RunException.Reason;
 import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -19,6 +21,7 @@ final class SnapshotSums {
 
     private final IndexedNames<MethodKey, Counts> methods;
     private final IndexedNames<String, Allocation> types;
+    private final List<Snapshot> snapshots;
     private final ThreadFilter filter;
     private final CountsDecoder decoder;
 
@@ -36,8 +39,16 @@ final class SnapshotSums {
                 i -> GeneratedClassNames.normalised(counts.types().get(i)),
                 Allocation.ZERO,
                 Allocation::plus);
+        this.snapshots = counts.snapshots();
         this.filter = filter;
         this.decoder = new CountsDecoder(counts);
+    }
+
+    /** The snapshot that was taken at this mark, if there is one. */
+    Optional<Snapshot> find(Mark.Kind kind, long delivery) {
+        return snapshots.stream()
+                .filter(snapshot -> snapshot.mark().equals(new Mark(kind, delivery)))
+                .findFirst();
     }
 
     /** The selected threads between two snapshots. */
