@@ -1,12 +1,13 @@
 package dev.postage.report.cost;
 
+import static dev.postage.report.cost.CauseRule.rule;
+
 import dev.postage.report.runs.MethodKey;
 import java.util.List;
-import java.util.regex.Pattern;
 
 /** Guesses from a method's name why its counts vary. The first matching rule wins, so specific rules come first. */
 final class CauseClassifier {
-    private static final List<Rule> RULES = List.of(
+    private static final List<CauseRule> RULES = List.of(
             rule(Cause.LAZY_INITIALISATION, ".*#<clinit>"),
             rule(Cause.CONTENTION, RaceDetector.ATTEMPTS),
             rule(Cause.UNKNOWN, RaceDetector.ON_THE_WAY),
@@ -74,17 +75,6 @@ final class CauseClassifier {
     private CauseClassifier() {}
 
     static Cause of(MethodKey method) {
-        String name = method.className() + "#" + method.name();
-        return RULES.stream()
-                .filter(rule -> rule.names().matcher(name).matches())
-                .map(Rule::cause)
-                .findFirst()
-                .orElse(Cause.UNKNOWN);
+        return CauseRule.firstMatch(RULES, method).orElse(Cause.UNKNOWN);
     }
-
-    private static Rule rule(Cause cause, String... names) {
-        return new Rule(cause, Pattern.compile(String.join("|", names)));
-    }
-
-    private record Rule(Cause cause, Pattern names) {}
 }

@@ -128,41 +128,19 @@ public record Cost(
         }
         List<Exactness.Suspect> more =
                 new NativeNondeterminismSources(called).of(differing.methods(), methods.keySet());
-        return new Cost(
-                scenario,
-                figures,
-                methods,
-                types,
-                owners,
-                coldOwners,
-                differing.suspecting(more),
-                linearity,
-                runs,
-                repeats,
-                spread,
-                otherWindow,
-                uncountedCalls);
+        return with(differing.suspecting(more), otherWindow, uncountedCalls);
     }
 
     Cost withOtherWindow(Cost other) {
-        return new Cost(
-                scenario,
-                figures,
-                methods,
-                types,
-                owners,
-                coldOwners,
-                exactness,
-                linearity,
-                runs,
-                repeats,
-                spread,
-                Optional.of(other),
-                uncountedCalls);
+        return with(exactness, Optional.of(other), uncountedCalls);
     }
 
     /** The same cost, known to leave out the bytecode of these JDK methods. */
     public Cost withUncountedCalls(List<String> calls) {
+        return with(exactness, otherWindow.map(other -> other.withUncountedCalls(calls)), calls);
+    }
+
+    private Cost with(Exactness exact, Optional<Cost> window, List<String> calls) {
         return new Cost(
                 scenario,
                 figures,
@@ -170,12 +148,12 @@ public record Cost(
                 types,
                 owners,
                 coldOwners,
-                exactness,
+                exact,
                 linearity,
                 runs,
                 repeats,
                 spread,
-                otherWindow.map(other -> other.withUncountedCalls(calls)),
+                window,
                 calls);
     }
 

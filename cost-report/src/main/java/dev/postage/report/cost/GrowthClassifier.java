@@ -1,34 +1,30 @@
 package dev.postage.report.cost;
 
+import static dev.postage.report.cost.CauseRule.rule;
+
 import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.MethodKey;
 import java.util.List;
-import java.util.regex.Pattern;
 
 /**
  * Guesses why a method's cost changes as more messages are handled: from its name if possible, otherwise from the
  * direction of the change.
  */
 final class GrowthClassifier {
-    private static final List<Rule> RULES = List.of(
-            new Rule(
+    private static final List<CauseRule> RULES = List.of(
+            rule(
                     Cause.TABLE_GROWTH,
-                    Pattern.compile("java\\.util\\.[A-Za-z.]*Hash[A-Za-z$]*#.*"
-                            + "|java\\.lang\\.ThreadLocal\\$ThreadLocalMap#(resize|rehash|expunge\\w*)")),
-            new Rule(
+                    "java\\.util\\.[A-Za-z.]*Hash[A-Za-z$]*#.*",
+                    "java\\.lang\\.ThreadLocal\\$ThreadLocalMap#(resize|rehash|expunge\\w*)"),
+            rule(
                     Cause.ARRAY_GROWTH,
-                    Pattern.compile(".*#(grow|ensureCapacity|newCapacity|newLength|hugeCapacity|hugeLength)\\w*"
-                            + "|java\\.util\\.Arrays#copyOf\\w*")));
+                    ".*#(grow|ensureCapacity|newCapacity|newLength|hugeCapacity|hugeLength)\\w*",
+                    "java\\.util\\.Arrays#copyOf\\w*"));
 
     private GrowthClassifier() {}
 
     static Cause of(MethodKey method, Counts earlier, Counts later) {
-        String name = method.className() + "#" + method.name();
-        return RULES.stream()
-                .filter(rule -> rule.names().matcher(name).matches())
-                .map(Rule::cause)
-                .findFirst()
-                .orElseGet(() -> otherwise(method, earlier, later));
+        return CauseRule.firstMatch(RULES, method).orElseGet(() -> otherwise(method, earlier, later));
     }
 
     private static Cause otherwise(MethodKey method, Counts earlier, Counts later) {
@@ -40,6 +36,4 @@ final class GrowthClassifier {
         boolean grows = more.instructions() > 0 || more.blocks() > 0 || more.bytes() > 0;
         return grows ? Cause.GROWTH : Cause.NOW_AND_THEN;
     }
-
-    private record Rule(Cause cause, Pattern names) {}
 }

@@ -43,7 +43,7 @@ final class NativeNondeterminismSources {
         for (String caller :
                 callers.stream().map(MethodKey::className).distinct().toList()) {
             for (MethodKey method : new TreeSet<>(called.apply(caller))) {
-                if (NATIVE.contains(method.className() + "#" + method.name()) && found.add(method)) {
+                if (NATIVE.contains(method.qualifiedName()) && found.add(method)) {
                     suspects.add(NondeterminismSources.suspect(method, Optional.of(caller)));
                 }
             }

@@ -62,7 +62,7 @@ final class NondeterminismSources {
     }
 
     private static boolean handsOut(MethodKey method, long bytes) {
-        String name = method.className() + "#" + method.name();
+        String name = method.qualifiedName();
         return HANDING_OUT.matcher(name).matches()
                 || (bytes >= FIRST_COLLECTION_BYTES && REFERENCES.matcher(name).matches());
     }

@@ -107,6 +107,6 @@ public final class RaceDetector {
     }
 
     private static boolean is(Pattern names, MethodKey method) {
-        return names.matcher(method.className() + "#" + method.name()).matches();
+        return names.matcher(method.qualifiedName()).matches();
     }
 }

@@ -1,6 +1,7 @@
 package dev.postage.report.cost;
 
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The overhead of one consumer loop over a lower-level loop of the same group.
@@ -15,7 +16,29 @@ public record Surcharge(Cost upper, Cost lower) {
      * messages and count in the same unit.
      */
     public static List<Surcharge> of(List<Cost> costs) {
-        return LoopPairs.of(costs);
+        return costs.stream()
+                .flatMap(upper -> costs.stream()
+                        .filter(lower -> isNextBelow(lower, upper))
+                        .limit(1)
+                        .map(lower -> new Surcharge(upper, lower)))
+                .toList();
+    }
+
+    private static boolean isNextBelow(Cost lower, Cost upper) {
+        Optional<Scenario.Placement> wanted = upper.scenario().placement().flatMap(Surcharge::below);
+        return wanted.isPresent()
+                && lower.scenario().placement().equals(wanted)
+                && lower.figures().messages() == upper.figures().messages()
+                && lower.runs().fingerprint().unit()
+                        == upper.runs().fingerprint().unit();
+    }
+
+    private static Optional<Scenario.Placement> below(Scenario.Placement placement) {
+        return switch (placement.loop()) {
+            case RAW -> Optional.empty();
+            case LIBRARY -> Optional.of(new Scenario.Placement(Loop.RAW, placement.group()));
+            case FRAMEWORK -> Optional.of(new Scenario.Placement(Loop.LIBRARY, placement.group()));
+        };
     }
 
     /** The metrics that were measured for both loops. */

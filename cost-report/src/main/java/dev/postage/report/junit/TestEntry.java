@@ -107,7 +107,7 @@ public record TestEntry(String baseline, String name, Recorded recorded) {
     /** Whether the method is the test itself. */
     boolean isBody(MethodKey method) {
         return recordedBody()
-                .filter(body -> body.replaceFirst(DESCRIPTOR, "").equals(method.className() + "#" + method.name()))
+                .filter(body -> body.replaceFirst(DESCRIPTOR, "").equals(method.qualifiedName()))
                 .isPresent();
     }
 

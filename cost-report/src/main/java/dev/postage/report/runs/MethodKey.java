@@ -27,6 +27,11 @@ public record MethodKey(String className, String name, String descriptor) implem
         return new MethodKey(ALLOCATED + type, "", "");
     }
 
+    /** The method as users name it, without its descriptor: {@code package.Class#method}. */
+    public String qualifiedName() {
+        return className + "#" + name;
+    }
+
     /** Whether it is a type that is allocated, and no method. */
     public boolean namesType() {
         return name.isEmpty() && className.startsWith(ALLOCATED);
