@@ -41,7 +41,7 @@ final class ProgramReader {
 
     /** Reads a section that describes a program among other things. */
     Program program(YamlMapping section) throws ConfigurationException {
-        List<String> words = new ArrayList<>(texts(section, "jvm"));
+        List<String> words = new ArrayList<>(section.values("jvm", YamlMapping::text));
         Optional<String> main = section.optional("main", YamlMapping::text);
         Optional<String> jar = section.optional("jar", this::existing);
         if (main.isPresent() == jar.isPresent()) {
@@ -55,7 +55,7 @@ final class ProgramReader {
         } else {
             words.addAll(List.of("-jar", jar.orElseThrow()));
         }
-        words.addAll(texts(section, "arguments"));
+        words.addAll(section.values("arguments", YamlMapping::text));
         return new Program(words, folder, inputs(section));
     }
 
@@ -76,10 +76,6 @@ final class ProgramReader {
                         .map(variable -> variable.getKey() + "=" + variable.getValue())
                         .toList()
                 : YamlMapping.texts(node);
-    }
-
-    private static List<String> texts(YamlMapping section, String key) throws ConfigurationException {
-        return section.optional(key, YamlMapping::texts).orElse(List.of());
     }
 
     private String classPath(YamlMapping section) throws ConfigurationException {

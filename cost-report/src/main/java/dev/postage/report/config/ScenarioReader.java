@@ -55,16 +55,14 @@ final class ScenarioReader {
         ScenarioPlan plan = new ScenarioPlan(
                 name,
                 programs.program(section),
-                texts(section, "delivery"),
-                texts(section, "inside"),
-                texts(section, "exclude"),
+                section.values("delivery", YamlMapping::text),
+                section.values("inside", YamlMapping::text),
+                section.values("exclude", YamlMapping::text),
                 threads(section),
                 clock.orElse(schema.clock()),
                 section.optional("follow", ValueParsers::truth).orElse(false));
-        List<Limit> limits = section.optional("limits", node -> YamlMapping.list(node, ValueParsers::limit))
-                .orElse(List.of());
-        List<MetricId> metrics = section.optional("metrics", node -> YamlMapping.list(node, ValueParsers::metric))
-                .orElse(List.of());
+        List<Limit> limits = section.values("limits", ValueParsers::limit);
+        List<MetricId> metrics = section.values("metrics", ValueParsers::metric);
         return new ConfiguredScenario(
                 new Scenario(name, expectation, placement(section)),
                 plan.withMetrics(MetricId.requested(metrics)).withMetrics(Limit.requestedMetrics(limits)),
@@ -74,15 +72,11 @@ final class ScenarioReader {
     }
 
     private ThreadFilter threads(YamlMapping section) throws ConfigurationException {
-        List<String> named = texts(section, "threads");
+        List<String> named = section.values("threads", YamlMapping::text);
         boolean byDeliveries = named.isEmpty()
-                && texts(section, "inside").isEmpty()
-                && !texts(section, "delivery").isEmpty();
+                && section.values("inside", YamlMapping::text).isEmpty()
+                && !section.values("delivery", YamlMapping::text).isEmpty();
         return byDeliveries ? schema.delivering() : ThreadFilter.of(named);
-    }
-
-    private static List<String> texts(YamlMapping section, String key) throws ConfigurationException {
-        return section.optional(key, YamlMapping::texts).orElse(List.of());
     }
 
     private static Optional<Scenario.Placement> placement(YamlMapping section) throws ConfigurationException {

@@ -60,6 +60,11 @@ record YamlMapping(Position position, String path, Map<String, Entry> entries) i
                         position, "no key '" + key + "' found " + place() + ", where it is required: add it"));
     }
 
+    /** The values of a key that holds a list or a single value; empty if the key is missing. */
+    <T> List<T> values(String key, Reading<T> reading) throws ConfigurationException {
+        return optional(key, node -> list(node, reading)).orElse(List.of());
+    }
+
     /** The values of all keys, in the order of the file. */
     <T> Map<String, T> all(Reading<T> reading) throws ConfigurationException {
         Map<String, T> all = new LinkedHashMap<>();

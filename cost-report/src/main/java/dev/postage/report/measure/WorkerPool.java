@@ -62,13 +62,9 @@ final class WorkerPool<T> {
 
     /** Waits for the jobs, because the caller is about to release what they use. */
     private static void end(ExecutorService threads) {
-        boolean interrupted = false;
         try {
             threads.awaitTermination(MAX_END_SECONDS, TimeUnit.SECONDS);
         } catch (InterruptedException e) {
-            interrupted = true;
-        }
-        if (interrupted) {
             Thread.currentThread().interrupt();
         }
     }

@@ -12,19 +12,20 @@ public final class PlainText {
     /** Replaces each control or formatting character with a question mark. */
     public static String printable(String text) {
         return text.codePoints()
-                .map(point -> isHarmless(point) ? point : '?')
+                .map(point -> isControl(point) || WCWidth.wcwidth(point) < 0 ? '?' : point)
                 .collect(StringBuilder::new, StringBuilder::appendCodePoint, StringBuilder::append)
                 .toString();
     }
 
-    private static boolean isHarmless(int point) {
+    /** Whether the code point is not a character by itself, or may break the line or change the text direction. */
+    static boolean isControl(int point) {
         return switch (Character.getType(point)) {
             case Character.CONTROL,
                     Character.FORMAT,
                     Character.SURROGATE,
                     Character.LINE_SEPARATOR,
-                    Character.PARAGRAPH_SEPARATOR -> false;
-            default -> WCWidth.wcwidth(point) >= 0;
+                    Character.PARAGRAPH_SEPARATOR -> true;
+            default -> false;
         };
     }
 

@@ -24,13 +24,6 @@ public final class XmlEscaper {
 
     /** Whether XML allows the character, and it neither breaks the line nor changes the text direction. */
     private static boolean isCharacter(int point) {
-        return switch (Character.getType(point)) {
-            case Character.CONTROL,
-                    Character.FORMAT,
-                    Character.SURROGATE,
-                    Character.LINE_SEPARATOR,
-                    Character.PARAGRAPH_SEPARATOR -> false;
-            default -> (point & 0xfffe) != 0xfffe;
-        };
+        return !PlainText.isControl(point) && (point & 0xfffe) != 0xfffe;
     }
 }
