@@ -2,6 +2,7 @@ package dev.postage.report.junit;
 
 import dev.postage.report.baseline.BaselineFile;
 import dev.postage.report.baseline.Recorded;
+import dev.postage.report.cost.Cost;
 import dev.postage.report.launch.LaunchException;
 import dev.postage.report.verdict.ExitCode;
 import dev.postage.report.verdict.Judge;
@@ -14,13 +15,14 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
 
 /**
  * Decides for a test with {@code @MessageCost} which baseline entry is its own, whether it is compared with that entry, and
  * when the entry is saved.
  *
- * <p>The entry of a renamed test can only be recognised by what the test runs. So the test is measured first, with its fixed
- * limits, and compared with the baseline afterwards.
+ * <p>The entry of a renamed test can only be recognised by what the test runs. So such a test is measured as a new
+ * one, and compared with its old entry afterwards.
  *
  * @param test what is to be checked
  * @param mode what the build asks for
@@ -32,13 +34,14 @@ public record BaselinePolicy(AnnotatedTest test, TestMode mode, TestBaselines ba
     @FunctionalInterface
     public interface Meter {
         /**
-         * Measures the test, and checks limits without a baseline.
+         * Measures the test and has it judged.
          *
          * @param settings JVM options for assertions and locale
+         * @param judge gives the verdict, which also decides whether numbers that vary get more JVMs
          * @param confirm whether a second JVM has to confirm the cost
          * @throws LaunchException if nothing can be measured; a test that fails is a result
          */
-        ScenarioResult measure(List<String> settings, List<Limit> limits, boolean confirm)
+        ScenarioResult measure(List<String> settings, Function<Cost, Judged> judge, boolean confirm)
                 throws LaunchException, InterruptedException;
     }
 
@@ -50,24 +53,56 @@ public record BaselinePolicy(AnnotatedTest test, TestMode mode, TestBaselines ba
      */
     public TestOutcome check(Meter meter, List<String> obsolete)
             throws LaunchException, IOException, InterruptedException {
-        Optional<TestEntry> entry = baselines.entry(test.baseline(), test.name());
-        boolean confirm = saves(entry);
-        List<Limit> limits = limitsWithoutBaseline(entry);
-        List<String> settings = settings(entry);
-        ScenarioResult result = meter.measure(settings, limits, confirm);
-        if (entry.isEmpty() && result instanceof Judged measured) {
-            entry = new RenameDetector(test.name(), test.labels(), test.body(), Recorded.of(measured.cost()))
-                    .among(baselines.entries(obsolete));
-            if (!settings(entry).equals(settings)) {
-                result = meter.measure(settings(entry), limits, confirm);
-            }
+        Optional<TestEntry> own = baselines.entry(test.baseline(), test.name());
+        ScenarioResult result = meter.measure(settings(own), cost -> judge(cost, own), saves(own));
+        if (own.isPresent() || !(result instanceof Judged asNew)) {
+            return outcome(result, own);
         }
-        if (!(result instanceof Judged measured)) {
+        Optional<TestEntry> old = new RenameDetector(test.name(), test.labels(), test.body(), Recorded.of(asNew.cost()))
+                .among(baselines.entries(obsolete));
+        if (!settings(old).equals(settings(own))) {
+            return outcome(meter.measure(settings(old), cost -> judge(cost, old), saves(own)), old);
+        }
+        return outcome(old.isPresent() ? judge(asNew.cost(), old) : asNew, old);
+    }
+
+    /**
+     * The baseline decides about a test with limits on growth, unless its entry is about to be saved. Any other test has only its
+     * fixed limits to pass; if it breaks one, a comparable entry adds what has grown.
+     */
+    private Judged judge(Cost cost, Optional<TestEntry> entry) {
+        boolean decides = test.needsBaseline() || (mode == TestMode.COMPARE && entry.isPresent());
+        if (decides && !saves(entry)) {
+            return compared(cost, entry);
+        }
+        Judged alone = new Judge(Optional.empty(), List.of()).judge(cost, limitsWithoutBaseline(entry));
+        if (decides) {
+            return alone.verdict() instanceof Verdict.Pass ? alone : compared(cost, entry);
+        }
+        if (entry.isEmpty() || !(alone.verdict() instanceof Verdict.Breach)) {
+            return alone;
+        }
+        Judged explained = compared(cost, entry);
+        return explained.verdict() instanceof Verdict.NotComparable ? alone : explained;
+    }
+
+    private Judged compared(Cost cost, Optional<TestEntry> entry) {
+        TreeMap<String, Recorded> entries = new TreeMap<>();
+        entry.ifPresent(found -> entries.put(test.name(), recorded(found, cost)));
+        return new Judge(Optional.of(new BaselineFile(test.baseline(), true, entries)), List.of())
+                .judge(cost, test.limits());
+    }
+
+    private Recorded recorded(TestEntry entry, Cost now) {
+        return entry.under(now.runs().fingerprint(), test.body());
+    }
+
+    private TestOutcome outcome(ScenarioResult result, Optional<TestEntry> entry) throws IOException {
+        if (!(result instanceof Judged judged)) {
             return new TestOutcome(result, settings(entry), Optional.empty(), Optional.empty(), Optional.empty());
         }
-        return saves(entry) && measured.verdict() instanceof Verdict.Pass
-                ? save(measured, entry)
-                : compare(measured, entry);
+        boolean passedAlone = judged.baseline().isEmpty() && judged.verdict() instanceof Verdict.Pass;
+        return passedAlone && saves(entry) ? save(judged, entry) : followRename(judged, entry);
     }
 
     private boolean saves(Optional<TestEntry> entry) {
@@ -98,36 +133,20 @@ public record BaselinePolicy(AnnotatedTest test, TestMode mode, TestBaselines ba
         return new TestOutcome(measured, settings(entry), Optional.empty(), replaced, Optional.of(write(now, entry)));
     }
 
-    private TestOutcome compare(Judged measured, Optional<TestEntry> entry) throws IOException {
-        Optional<Recorded> before =
-                entry.map(found -> found.under(measured.cost().runs().fingerprint(), test.body()));
-        Judged judged = judge(measured, before);
+    private TestOutcome followRename(Judged judged, Optional<TestEntry> entry) throws IOException {
         Optional<TestEntry> renamed = entry.filter(this::isRenamed);
         Optional<Path> saved = Optional.empty();
         if (renamed.isPresent() && maySave() && ExitCode.of(List.of(judged), false) == ExitCode.WITHIN_LIMITS) {
-            Recorded now = Recorded.of(measured.cost());
-            // A cheaper test may be a new one of the same code, with the renamed one still to run: keep the old entry
-            // for it.
-            // Otherwise carry the old numbers over, so that growth within the limits cannot add up over several
-            // renames.
+            Recorded now = Recorded.of(judged.cost());
+            // A cheaper test may be a new one of the same code, with the renamed one still to run: keep the old
+            // entry for it. Otherwise carry the old numbers over, so that growth within the limits cannot add up
+            // over several renames.
             saved = Optional.of(
-                    renamed.get().exceeds(now) ? write(now, Optional.empty()) : write(before.orElseThrow(), renamed));
+                    renamed.get().exceeds(now)
+                            ? write(now, Optional.empty())
+                            : write(recorded(renamed.get(), judged.cost()), renamed));
         }
         return new TestOutcome(judged, settings(entry), renamed, Optional.empty(), saved);
-    }
-
-    /** A test with only fixed limits keeps its verdict. If it broke one, a comparable entry adds what has grown. */
-    private Judged judge(Judged measured, Optional<Recorded> before) {
-        boolean decides = test.needsBaseline() || (mode == TestMode.COMPARE && before.isPresent());
-        boolean explains = before.isPresent() && measured.verdict() instanceof Verdict.Breach;
-        if (!decides && !explains) {
-            return measured;
-        }
-        TreeMap<String, Recorded> entries = new TreeMap<>();
-        before.ifPresent(recorded -> entries.put(test.name(), recorded));
-        Judged compared = new Judge(Optional.of(new BaselineFile(test.baseline(), true, entries)), List.of())
-                .judge(measured.cost(), test.limits());
-        return !decides && compared.verdict() instanceof Verdict.NotComparable ? measured : compared;
     }
 
     private Path write(Recorded cost, Optional<TestEntry> replaced) throws IOException {

@@ -1,5 +1,6 @@
 package dev.postage.report.junit;
 
+import dev.postage.report.cost.Cost;
 import dev.postage.report.cost.Expectation;
 import dev.postage.report.cost.Owners;
 import dev.postage.report.cost.Scenario;
@@ -16,7 +17,7 @@ import dev.postage.report.measure.Request;
 import dev.postage.report.measure.RunSeries;
 import dev.postage.report.measure.Setting;
 import dev.postage.report.verdict.Judge;
-import dev.postage.report.verdict.Limit;
+import dev.postage.report.verdict.Judged;
 import dev.postage.report.verdict.ScenarioResult;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -24,6 +25,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 
 /** Has the engine measure one test, on the JDK that runs this command. Not thread-safe. */
 public final class TestMeter implements BaselinePolicy.Meter, Listener {
@@ -53,20 +55,22 @@ public final class TestMeter implements BaselinePolicy.Meter, Listener {
     }
 
     @Override
-    public ScenarioResult measure(List<String> settings, List<Limit> limits, boolean confirm)
+    public ScenarioResult measure(List<String> settings, Function<Cost, Judged> judge, boolean confirm)
             throws LaunchException, InterruptedException {
         JavaHome home = JavaHome.choose(Optional.of(Path.of(System.getProperty("java.home"))), environment);
         Setting setting =
                 new Setting(Setting.jvm(home, Mode.quickest(home), environment), TIME_LIMIT, Optional.empty());
         Request request = new Request(
-                List.of(new PlannedScenario(Scenario.of(plan.name(), Expectation.OPEN), planWith(settings), limits)),
+                List.of(new PlannedScenario(Scenario.of(plan.name(), Expectation.OPEN), planWith(settings), List.of())),
                 confirm ? series.withConfirmation() : series,
                 1,
                 Owners.standard(),
                 new Judge(Optional.empty(), List.of()),
                 false);
         Engine engine = cleanup.hold(() -> new Engine(setting), Engine::close).value();
-        return engine.report(request, this).results().get(0);
+        return engine.report(request, (cost, noLimits) -> judge.apply(cost), this)
+                .results()
+                .get(0);
     }
 
     /** The settings follow the inherited options, so that they become conditions of the cost. */

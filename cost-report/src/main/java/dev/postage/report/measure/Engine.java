@@ -2,16 +2,20 @@ package dev.postage.report.measure;
 
 import dev.postage.report.baseline.RecordedTree;
 import dev.postage.report.classpath.ClassPath;
+import dev.postage.report.cost.Cost;
 import dev.postage.report.hints.MethodNameHint;
 import dev.postage.report.launch.Cleanup;
 import dev.postage.report.launch.LaunchException;
 import dev.postage.report.launch.PlainRunner;
 import dev.postage.report.launch.ScenarioPlan;
 import dev.postage.report.runner.ScenarioRunner;
+import dev.postage.report.verdict.Judged;
+import dev.postage.report.verdict.Limit;
 import dev.postage.report.verdict.Report;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BiFunction;
 
 /**
  * Measures what messages cost, with a fresh JVM for each run.
@@ -39,6 +43,17 @@ public final class Engine implements AutoCloseable {
      * @throws InterruptedException if interrupted earlier; running programs have been ended by then
      */
     public Report report(Request request, Listener listener) throws LaunchException, InterruptedException {
+        return report(request, request.judge()::judge, listener);
+    }
+
+    /**
+     * Like {@link #report(Request, Listener)}, for a caller whose choice of baseline and limits depends on the cost.
+     *
+     * @param judge takes the place of the request's judge, and gets each cost with its scenario's own limits. It is also asked
+     *     whether another run could settle the verdict, so it must have no side effects
+     */
+    public Report report(Request request, BiFunction<Cost, List<Limit>, Judged> judge, Listener listener)
+            throws LaunchException, InterruptedException {
         begin(request.plans(), request.runs(), listener);
         PartialResults finished = new PartialResults(request);
         try (Cleanup.Held<Cleanup> call = cleanup.hold(Cleanup::new, Cleanup::close)) {
@@ -46,7 +61,8 @@ public final class Engine implements AutoCloseable {
             while (workers.size() < request.workers()) {
                 workers.add(runners.counting(request.plans(), call.value()));
             }
-            Scheduler schedule = new Scheduler(request, listener, result -> closed ? result : finished.add(result));
+            Scheduler schedule =
+                    new Scheduler(request, judge, listener, result -> closed ? result : finished.add(result));
             Report report = new Report(schedule.results(workers), request.ratchet());
             requireOpen();
             return report;

@@ -14,17 +14,24 @@ import dev.postage.report.runs.RunSet;
 import dev.postage.report.strategy.RunStrategy;
 import dev.postage.report.verdict.Failed;
 import dev.postage.report.verdict.Judged;
+import dev.postage.report.verdict.Limit;
 import dev.postage.report.verdict.ScenarioResult;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiFunction;
 
 /**
  * Measures one scenario: makes the runs that its strategy asks for, subtracts them, and has the cost judged.
  *
  * @param listener is notified of each run
  */
-record ScenarioMeasurement(ScenarioRunner runner, Request request, PlannedScenario planned, Listener listener) {
+record ScenarioMeasurement(
+        ScenarioRunner runner,
+        Request request,
+        PlannedScenario planned,
+        BiFunction<Cost, List<Limit>, Judged> judge,
+        Listener listener) {
 
     /** A failure is a result too, so that the other scenarios are still measured. */
     ScenarioResult result() throws InterruptedException {
@@ -70,6 +77,6 @@ record ScenarioMeasurement(ScenarioRunner runner, Request request, PlannedScenar
         Cost cost = Cost.of(planned.scenario(), measurements, request.owners()).explained(classes);
         List<String> uncounted =
                 UncountedCalls.in(cost.methods().keySet(), classes, cost.runs().fingerprint());
-        return request.judge().judge(cost.withUncountedCalls(uncounted), planned.limits());
+        return judge.apply(cost.withUncountedCalls(uncounted), planned.limits());
     }
 }

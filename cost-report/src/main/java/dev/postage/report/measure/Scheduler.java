@@ -1,13 +1,17 @@
 package dev.postage.report.measure;
 
+import dev.postage.report.cost.Cost;
 import dev.postage.report.cost.Expectation;
 import dev.postage.report.launch.ScenarioPlan;
 import dev.postage.report.runner.ScenarioRunner;
+import dev.postage.report.verdict.Judged;
+import dev.postage.report.verdict.Limit;
 import dev.postage.report.verdict.ScenarioResult;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BiFunction;
 import java.util.function.UnaryOperator;
 
 /**
@@ -17,13 +21,19 @@ import java.util.function.UnaryOperator;
  */
 final class Scheduler {
     private final Request request;
+    private final BiFunction<Cost, List<Limit>, Judged> judge;
     private final Listener listener;
     private final UnaryOperator<ScenarioResult> finished;
     private final AtomicInteger begun = new AtomicInteger();
 
     /** @param finished is called with each final result, on any thread, and returns it */
-    Scheduler(Request request, Listener listener, UnaryOperator<ScenarioResult> finished) {
+    Scheduler(
+            Request request,
+            BiFunction<Cost, List<Limit>, Judged> judge,
+            Listener listener,
+            UnaryOperator<ScenarioResult> finished) {
         this.request = request;
+        this.judge = judge;
         this.listener = listener;
         this.finished = finished;
     }
@@ -76,7 +86,8 @@ final class Scheduler {
         }
         begin(planned);
         return runner.withOneDate(
-                        planned.plan(), new ScenarioMeasurement(runner, request, planned, listener)::resultIfExact)
+                        planned.plan(),
+                        new ScenarioMeasurement(runner, request, planned, judge, listener)::resultIfExact)
                 .map(finished);
     }
 
@@ -97,7 +108,7 @@ final class Scheduler {
 
     private ScenarioResult measured(ScenarioRunner runner, PlannedScenario planned) throws InterruptedException {
         return finished.apply(runner.withOneDate(
-                planned.plan(), new ScenarioMeasurement(runner, request, planned, listener)::result));
+                planned.plan(), new ScenarioMeasurement(runner, request, planned, judge, listener)::result));
     }
 
     private void begin(PlannedScenario planned) {

@@ -7,7 +7,6 @@ import dev.postage.report.baseline.Baselines;
 import dev.postage.report.cost.Cost;
 import dev.postage.report.runs.Fingerprint;
 import dev.postage.report.sample.Samples;
-import dev.postage.report.verdict.Judge;
 import dev.postage.report.verdict.Judged;
 import dev.postage.report.verdict.Limit;
 import dev.postage.report.verdict.LimitCheck;
@@ -16,7 +15,6 @@ import dev.postage.report.verdict.Verdict;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -31,6 +29,7 @@ final class BaselinePolicyTest {
     private Path folder;
 
     private final List<Boolean> confirmations = new ArrayList<>();
+    private Judged verdictInEngine;
     private boolean onBuildServer;
     private List<String> obsolete = List.of();
 
@@ -60,6 +59,16 @@ final class BaselinePolicyTest {
         assertThat(check(ADDS, TestMode.RENEW, 100, 2).replaced()).isPresent();
         assertThat(verdict(check(ADDS, TestMode.CHECK, 100, 2))).isInstanceOf(Verdict.Pass.class);
         assertThat(check(ADDS, TestMode.RENEW, 100, 2).replaced()).isEmpty();
+    }
+
+    @Test
+    void theEngineGetsTheVerdictAgainstTheBaseline() throws Exception {
+        check(ADDS, TestMode.CHECK, 100, 1);
+
+        TestOutcome outcome = check(ADDS, TestMode.CHECK, 100, 2);
+
+        assertThat(verdictInEngine.verdict()).isInstanceOf(Verdict.Breach.class);
+        assertThat(outcome.result()).isSameAs(verdictInEngine);
     }
 
     @Test
@@ -107,9 +116,10 @@ final class BaselinePolicyTest {
             parsed.add(Limit.parse(limit, new Origin.CommandLine(limit)));
         }
         Cost cost = Samples.cost(name, consumer(instructions, objects, 16).fingerprint(Fingerprint.INSIDE, name));
-        BaselinePolicy.Meter meter = (settings, given, confirm) -> {
+        BaselinePolicy.Meter meter = (settings, judge, confirm) -> {
             confirmations.add(confirm);
-            return new Judge(Optional.empty(), List.of()).judge(cost, given);
+            verdictInEngine = judge.apply(cost);
+            return verdictInEngine;
         };
         AnnotatedTest test = new AnnotatedTest(name, "", name, "till", parsed, List.of());
         return new BaselinePolicy(test, mode, new TestBaselines(new Baselines(folder)), onBuildServer)
