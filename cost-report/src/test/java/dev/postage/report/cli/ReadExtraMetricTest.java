@@ -1,0 +1,67 @@
+package dev.postage.report.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.postage.agent.counts.CountedMetric;
+import dev.postage.agent.counts.MethodName;
+import dev.postage.agent.counts.MetricCount;
+import dev.postage.agent.counts.PointCounts;
+import dev.postage.agent.counts.PointCounts.Cost;
+import dev.postage.report.sample.Golden;
+import java.io.IOException;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** What {@code postage read} makes of a metric beyond the standard three. */
+final class ReadExtraMetricTest extends ReadCommandFixture {
+    private static final String LOOK_UP = "calls(shop.Prices#lookUp)";
+
+    @Test
+    void anExtraMetricReachesLimitsBaselineAndReports() throws IOException {
+        read(0, "--save-baseline", "without");
+        writeCalls("one.counts", "", 2);
+        writeCalls("two.counts", "", 2);
+        read(0, "--save-baseline", "main", "--limit", "*:" + LOOK_UP + "<=2");
+        read(3, "--limit", "*:" + LOOK_UP + "<=1");
+        assertThat(text("baselines/main.tests")).contains("steady 50 1 16 " + LOOK_UP + "=2");
+        writeCalls("two.counts", "", 4);
+
+        String growth = "*:" + LOOK_UP + "<=+0%";
+        Golden.matches(
+                "cli/read-calls.txt",
+                read(3, "--baseline", "main", "--limit", growth, "--json", "x.json")
+                        .out());
+        Golden.matches("cli/read-calls.json", text("x.json"));
+        assertThat(run(3, "merge", "x.json").out()).contains("+50.0 %");
+        assertThat(read(4, "--baseline", "without", "--limit", growth).out())
+                .contains("The baseline does not have " + LOOK_UP);
+    }
+
+    @Test
+    void aMetricThatWasNotCountedIsNeverZero() throws IOException {
+        writeCalls("one.counts", "The program has no class shop.Prices.", 0);
+        assertThat(read(1).err()).contains("two.counts was counted with metrics '' and ", LOOK_UP);
+
+        writeCalls("two.counts", "The program has no class shop.Prices.", 0);
+        assertThat(read(1).err()).contains("cannot count " + LOOK_UP + ": The program has no class shop.Prices.");
+
+        writeCalls("two.counts", "", 4);
+        assertThat(read(0).out()).contains("Some JVMs could not count " + LOOK_UP + ": The program has no class");
+
+        // this JVM made calls that were not counted, and the others cannot make up for that
+        writeCalls("three.counts", "vendor.Remote is excluded.", 0);
+        assertThat(read(1).err()).contains("cannot count " + LOOK_UP + ": vendor.Remote is excluded.");
+    }
+
+    private void writeCalls(String file, String problem, long calls) throws IOException {
+        Cost cost = new Cost(50, 1, 16, calls == 0 ? List.of() : List.of(new MetricCount(0, calls)));
+        PointCounts adds = new PointCounts(
+                "shop.CartTest", new MethodName("shop.CartTest", "adds", "()V"), 1, 0, cost, NONE, NONE, NONE);
+        write(
+                file,
+                "17.0.15+6",
+                List.of(),
+                List.of(new CountedMetric(LOOK_UP, problem)),
+                List.of(adds, once("removes", "()V", 70)));
+    }
+}

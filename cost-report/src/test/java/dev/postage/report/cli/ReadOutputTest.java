@@ -1,0 +1,116 @@
+package dev.postage.report.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.postage.report.document.ReportDocument;
+import dev.postage.report.render.html.HtmlReport;
+import dev.postage.report.render.markdown.MarkdownReport;
+import dev.postage.report.render.terminal.TerminalReport;
+import dev.postage.report.sample.Golden;
+import dev.postage.report.sample.SampleReports;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+/** The files that {@code postage read} writes, and what {@code merge} and {@code report} make of them. */
+final class ReadOutputTest extends ReadCommandFixture {
+    @Test
+    void writesJsonAndMarkdown() throws IOException {
+        read(3, "--json", "x.json", "--markdown", "x.md", "--limit", "*.adds:instructions<=999");
+        Golden.matches("cli/read.json", Files.readString(folder.resolve("x.json")));
+        Golden.matches("cli/read.md", Files.readString(folder.resolve("x.md")));
+    }
+
+    @Test
+    void theJsonOfAnEarlierReleaseCanBeMerged() throws IOException {
+        Path stored = STORED.resolve("bcf328e.json").toAbsolutePath();
+
+        Golden.matches(
+                "cli/read-merged-old.txt", run(3, "merge", stored.toString()).out());
+        run(3, "report", "--json", stored.toString());
+        assertThat(text("report.html")).contains("Suite.repeats", "1 over a limit");
+    }
+
+    @Test
+    void savedJsonShowsTheSameAsTheCommand() throws Exception {
+        read(0, "--save-baseline", "main");
+        write("two.counts", "17.0.15+6", List.of(), again(640), once("<b>isNew", "()V", 5));
+
+        String table = read(3, "--baseline", "main", "--json", "x.json", "--markdown", "x.md")
+                .out();
+
+        ReportDocument saved = ReportDocument.read(text("x.json"));
+        Golden.matches("cli/read-breach.txt", table);
+        assertThat(TerminalReport.render(saved, false)).isEqualTo(table);
+        assertThat(MarkdownReport.render(saved)).isEqualTo(text("x.md"));
+        assertThat(saved.json()).isEqualTo(text("x.json"));
+        assertThat(HtmlReport.render(saved, List.of()))
+                .contains("&lt;b&gt;isNew")
+                .doesNotContain("<b>isNew");
+    }
+
+    @Test
+    void suitesAreMergedWithScenariosAndWithEachOther() throws Exception {
+        Files.writeString(
+                folder.resolve("loops.json"),
+                ReportDocument.of(SampleReports.loops()).json());
+        read(0, "--json", "good.json");
+        read(3, "--json", "bad.json", "--limit", "*.removes:objects<=9");
+
+        run(0, "merge", "loops.json", "good.json");
+        String table = run(
+                        3,
+                        "merge",
+                        "loops.json",
+                        "good.json",
+                        "21=bad.json",
+                        "--json",
+                        "all.json",
+                        "--junit-xml",
+                        "all.xml",
+                        "--benchmark-json",
+                        "numbers.json",
+                        "--chart",
+                        "all.svg")
+                .out();
+
+        assertThat(table)
+                .contains("What one message costs", "Broken limits of tests and listeners (21)")
+                .endsWith("4 scenarios: 4 within limits; 4 tests and listeners (good): no limits;"
+                        + " 4 tests and listeners (21): 1 over a limit (exit code 3)\n");
+        assertThat(TerminalReport.render(ReportDocument.read(text("all.json")), false))
+                .isEqualTo(table);
+        assertThat(text("all.xml")).contains("tests=\"6\" failures=\"1\" errors=\"0\"", "shop.CartTest.removes");
+        assertThat(text("numbers.json")).contains("\"shop.CartTest.repeats() (21) instructions\"", "637.5");
+        assertThat(text("all.svg")).contains(">loops<").doesNotContain(">good<");
+        run(3, "merge", "all.json");
+    }
+
+    @Test
+    void thousandsOfTestsGiveAShortTable() throws IOException {
+        write(
+                "two.counts",
+                "17.0.15+6",
+                List.of(),
+                List.of(),
+                IntStream.range(0, 3_000)
+                        .mapToObj(i -> once("test" + i, "()V", 2_000 + i))
+                        .toList());
+        read(0, "--save-baseline", "main");
+
+        String table = read(0, "--baseline", "main", "--json", "x.json", "--markdown", "x.md")
+                .out();
+
+        assertThat(table)
+                .hasLineCount(51)
+                .contains("test2999", "and 2,963 more")
+                .doesNotContain("test0");
+        assertThat(text("x.md")).contains("test2999").hasSizeLessThan(MarkdownReport.MOST_BYTES);
+        assertThat(read(0, "--all").out()).contains("test0\n");
+        run(0, "report", "--json", "x.json");
+        assertThat(text("report.html")).contains("test2999", "test0<");
+    }
+}
