@@ -45,8 +45,8 @@ final class DocumentMerger {
         Optional<Upgrade> upgrade = reports.values().stream()
                 .flatMap(report -> report.upgrade().stream())
                 .reduce(Upgrade::with);
-        return new ReportDocument(
-                ReportDocument.SCHEMA, exitCode().code(), common, entries, overheads, upgrade, suites);
+        int schema = suites.isEmpty() ? ReportDocument.SCHEMA : ReportDocument.SCHEMA_WITH_SUITES;
+        return new ReportDocument(schema, exitCode().code(), common, entries, overheads, upgrade, suites);
     }
 
     /** Appends the report's label to a name that several reports use. */

@@ -12,10 +12,11 @@ final class DocumentReader {
     static ReportDocument read(String text) throws DocumentException {
         JsonNode root = parsed(text);
         long schema = bound(root, Head.class).schema();
-        if (schema != ReportDocument.SCHEMA) {
+        if (schema != ReportDocument.SCHEMA && schema != ReportDocument.SCHEMA_WITH_SUITES) {
             throw new DocumentException(
                     "/schema",
-                    schema + " found, expected " + ReportDocument.SCHEMA + ": "
+                    schema + " found, expected " + ReportDocument.SCHEMA + " or " + ReportDocument.SCHEMA_WITH_SUITES
+                            + ": "
                             + (schema > ReportDocument.SCHEMA
                                     ? "use the version of Postage that wrote the file, or a newer one"
                                     : "write the file anew with --json"));

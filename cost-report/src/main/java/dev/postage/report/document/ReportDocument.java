@@ -38,8 +38,11 @@ public record ReportDocument(
 
         @JsonProperty("testSuites") @JsonInclude(Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
         List<TestSuite> suites) {
-    /** The current schema version. Raise it only if a reader of the old schema would misread the new one. */
+    /** The usual schema version. A document gets a later one only if a reader of this one would misread it. */
     public static final int SCHEMA = 1;
+
+    /** The version of a merged report with suites. Readers of version 1 would ignore the suites and their verdicts. */
+    static final int SCHEMA_WITH_SUITES = 2;
 
     private static final int HIGHEST_EXIT_CODE = 5;
 
@@ -158,7 +161,7 @@ public record ReportDocument(
     /**
      * Reads the text that {@link #json} writes.
      *
-     * @throws DocumentException if the text is not JSON, not a report, or a report of another schema version
+     * @throws DocumentException if the text is not JSON, not a report, or a report of an unknown schema version
      */
     public static ReportDocument read(String text) throws DocumentException {
         return DocumentReader.read(text);

@@ -35,6 +35,13 @@ final class ReadOutputTest extends ReadCommandFixture {
     }
 
     @Test
+    void aStoredReportOfSchema2KeepsTheVerdictOfItsSuite() {
+        String stored = STORED.resolve("merged-schema-2.json").toAbsolutePath().toString();
+
+        assertThat(run(3, "merge", stored).out()).contains("Suite.repeats", "1 over a limit");
+    }
+
+    @Test
     void savedJsonShowsTheSameAsTheCommand() throws Exception {
         read(0, "--save-baseline", "main");
         write("two.counts", "17.0.15+6", List.of(), again(640), once("<b>isNew", "()V", 5));
@@ -112,5 +119,26 @@ final class ReadOutputTest extends ReadCommandFixture {
         assertThat(read(0, "--all").out()).contains("test0\n");
         run(0, "report", "--json", "x.json");
         assertThat(text("report.html")).contains("test2999", "test0<");
+    }
+
+    /** Releases that only know schema 1 ignore unknown properties, and derive the verdict from the scenarios alone. */
+    @Test
+    void onlyAMergedReportWithSuitesHasASchemaThatEarlierReleasesRefuse() throws Exception {
+        Files.writeString(
+                folder.resolve("loops.json"),
+                ReportDocument.of(SampleReports.loops()).json());
+        read(3, "--json", "tests.json", "--limit", "*.removes:objects<=9");
+
+        run(0, "merge", "loops.json", "--json", "scenarios.json");
+        run(3, "merge", "tests.json", "--json", "suites.json");
+        run(3, "merge", "loops.json", "tests.json", "--json", "both.json");
+        run(3, "merge", "both.json", "--json", "again.json");
+
+        assertThat(List.of(text("tests.json"), text("scenarios.json")))
+                .allSatisfy(json -> assertThat(json).contains("\"schema\" : 1,"));
+        assertThat(List.of(text("suites.json"), text("both.json"), text("again.json")))
+                .allSatisfy(json -> assertThat(json).contains("\"schema\" : 2,"));
+        // those releases refuse the result of read itself, because they require a list of scenarios
+        assertThat(text("tests.json")).doesNotContain("\"scenarios\"");
     }
 }

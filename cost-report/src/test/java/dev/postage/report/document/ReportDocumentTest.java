@@ -64,7 +64,7 @@ final class ReportDocumentTest {
                 "[]; /: a list found, expected an object",
                 "{}; /: no 'schema' found, expected one: write the file anew with --json",
                 "{\"schema\": \"1\"}; /schema: \"1\" found, expected a whole number",
-                "{\"schema\": 2}; /schema: 2 found, expected 1: use the version of Postage that wrote the file",
+                "{\"schema\": 3}; /schema: 3 found, expected 1 or 2: use the version of Postage that wrote the file",
                 "{\"schema\": 1, \"exitCode\": 0}; /: no 'fingerprint' found",
                 "{\"schema\": 1, \"exitCode\": 0, \"fingerprint\": {\"a\": 1}}; /fingerprint/a: 1 found, expected text"
             })
