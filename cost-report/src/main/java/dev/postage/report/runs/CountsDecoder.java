@@ -11,6 +11,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /** Converts the records of one counts file, which refer to extra metrics by index, into {@link Counts}. Immutable. */
 public final class CountsDecoder {
@@ -63,14 +64,25 @@ public final class CountsDecoder {
      * @throws RunException if the agent could not count one of them, because its zeros would then mean nothing
      */
     List<String> labels() throws RunException {
-        for (CountedMetric metric : metrics) {
-            if (!metric.problem().isEmpty()) {
-                throw new RunException(
-                        RunException.Reason.UNCOUNTED_METRIC,
-                        "cannot count " + metric.label() + ": " + metric.problem());
-            }
+        SortedMap<String, String> problems = new TreeMap<>();
+        metrics.stream()
+                .filter(metric -> !metric.problem().isEmpty())
+                .forEach(metric -> problems.putIfAbsent(metric.label(), metric.problem()));
+        if (!problems.isEmpty()) {
+            throw new RunException(RunException.Reason.UNCOUNTED_METRIC, cannotCount(problems));
         }
         return labels.stream().distinct().toList();
+    }
+
+    /**
+     * The error message for metrics that the agent could not count.
+     *
+     * @param problems the agent's explanations, by label; at least one
+     */
+    public static String cannotCount(SortedMap<String, String> problems) {
+        return problems.entrySet().stream()
+                .map(problem -> problem.getKey() + ": " + problem.getValue())
+                .collect(Collectors.joining(" Also cannot count ", "cannot count ", ""));
     }
 
     private SortedMap<String, Long> labelled(List<MetricCount> extra) {

@@ -39,6 +39,7 @@ public final class SuiteReader {
     private final SortedSet<String> metrics;
     private final Set<String> countedMetrics = new HashSet<>();
     private final SortedMap<String, String> metricProblems = new TreeMap<>();
+    private final SortedMap<String, String> uncountable = new TreeMap<>();
     private final SortedMap<MethodKey, TestCost> tests = new TreeMap<>();
     private final Set<Coverage.Uncounted> failed = new HashSet<>();
     private final CallTreeBuilder paths = new CallTreeBuilder();
@@ -96,7 +97,7 @@ public final class SuiteReader {
                         + "', so their numbers cannot be added. Delete the outdated file, or read them one by one");
     }
 
-    private void add(RawCounts counts) throws IOException {
+    private void add(RawCounts counts) {
         CountsDecoder decoder = new CountsDecoder(counts);
         for (PointCounts test : counts.points()) {
             MethodKey method = MethodKey.normalised(
@@ -111,7 +112,7 @@ public final class SuiteReader {
             } else if (metric.lacksClass()) {
                 metricProblems.putIfAbsent(MetricLabels.canonical(metric.label()), metric.problem());
             } else {
-                throw uncountable(metric.label(), metric.problem());
+                uncountable.putIfAbsent(MetricLabels.canonical(metric.label()), metric.problem());
             }
         }
         failed.addAll(CountsDecoder.uncounted(counts.coverage().failed()));
@@ -152,10 +153,8 @@ public final class SuiteReader {
                     + " test=package.Class#method or delivery=package.Class#method. With apart=off or pin=on, the agent"
                     + " does not count tests separately");
         }
+        requireAllCounted();
         for (String label : metrics) {
-            if (!countedMetrics.contains(label)) {
-                throw uncountable(label, metricProblems.get(label));
-            }
             if (MetricId.parse(label).isEmpty()) {
                 throw new IOException(firstFile + " has the metric " + label
                         + ", which this release does not know. Read it with the release whose agent wrote it");
@@ -174,9 +173,15 @@ public final class SuiteReader {
                 metricProblems);
     }
 
-    private static IOException uncountable(String label, String problem) {
-        return new IOException("cannot count " + label + ": " + problem
-                + " Correct the agent option metrics= and run the tests again");
+    /** A missing class is an error only if no JVM has it. */
+    private void requireAllCounted() throws IOException {
+        SortedMap<String, String> problems = new TreeMap<>(metricProblems);
+        problems.keySet().removeAll(countedMetrics);
+        problems.putAll(uncountable);
+        if (!problems.isEmpty()) {
+            throw new IOException(
+                    CountsDecoder.cannotCount(problems) + " Correct the agent option metrics= and run the tests again");
+        }
     }
 
     private static SortedSet<String> labels(RawCounts counts) {

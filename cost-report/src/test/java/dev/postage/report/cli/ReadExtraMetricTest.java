@@ -64,4 +64,21 @@ final class ReadExtraMetricTest extends ReadCommandFixture {
                 List.of(new CountedMetric(LOOK_UP, problem)),
                 List.of(adds, once("removes", "()V", 70)));
     }
+
+    @Test
+    void namesEveryMetricThatMatchesNothing() throws IOException {
+        List<CountedMetric> metrics = List.of(
+                new CountedMetric("calls(shop.Cart#ad)", "shop.Cart has no method ad."),
+                new CountedMetric("calls(shop.Cart#remov)", "shop.Cart has no method remov."),
+                new CountedMetric("calls(shop.Price#of)", "The program has no class shop.Price."),
+                new CountedMetric(LOOK_UP, ""));
+        write("one.counts", "17.0.15+6", List.of(), metrics, List.of(once("adds", "()V", 70)));
+
+        assertThat(read(1, "target/postage/one.counts").err())
+                .contains(
+                        "cannot count calls(shop.Cart#ad): shop.Cart has no method ad.",
+                        "cannot count calls(shop.Cart#remov): shop.Cart has no method remov.",
+                        "cannot count calls(shop.Price#of): The program has no class shop.Price.")
+                .doesNotContain(LOOK_UP);
+    }
 }

@@ -60,6 +60,13 @@ public final class SampleProgram {
         return this;
     }
 
+    /** Adds an extra metric that the agent could not count. */
+    public SampleProgram uncountedMetric(String label, String problem) {
+        metrics.add(new CountedMetric(label, problem));
+        metricsPerDelivery.add(new long[] {0, 0});
+        return this;
+    }
+
     public SampleProgram fingerprint(String name, String value) {
         fingerprint.put(name, value);
         return this;
