@@ -5,6 +5,7 @@ import dev.postage.report.baseline.syntax.Fields;
 import dev.postage.report.baseline.syntax.Line;
 import dev.postage.report.baseline.syntax.SyntaxException;
 import dev.postage.report.files.TextFile;
+import dev.postage.report.runs.Fingerprint;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,6 +13,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Function;
 
 /** Reads the format that {@link BaselineWriter} describes. Files of earlier versions are converted first. */
 final class BaselineReader {
@@ -19,9 +21,13 @@ final class BaselineReader {
 
     private final SortedMap<String, Section> scenarios = new TreeMap<>();
     private final Section shared = new Section(new Line(1, BaselineWriter.SHARED));
+    private final Columns columns;
     private Section current = shared;
 
-    private BaselineReader() {}
+    private BaselineReader(List<Line> lines) {
+        columns = Header.read(lines, BaselineWriter.VERSION);
+        lines.subList(Header.LINES, lines.size()).forEach(this::add);
+    }
 
     /**
      * The entries of a file, by scenario.
@@ -44,16 +50,28 @@ final class BaselineReader {
 
     /** @param file its name in error messages */
     static SortedMap<String, Recorded> read(String file, String text) throws BaselineFormatException {
+        return parse(file, text, BaselineReader::entries);
+    }
+
+    /**
+     * The conditions below {@code all scenarios}, which a file has even if it has no entries.
+     *
+     * @throws IOException if the file is damaged or cannot be read
+     */
+    static Fingerprint sharedConditions(Path file) throws IOException {
+        return parse(file.toString(), TextFile.read(file), reader -> EntryReader.fingerprint(reader.shared));
+    }
+
+    private static <T> T parse(String file, String text, Function<BaselineReader, T> part)
+            throws BaselineFormatException {
         try {
-            return new BaselineReader().entries(LegacyBaselines.upgrade(Line.split(text)));
+            return part.apply(new BaselineReader(LegacyBaselines.upgrade(Line.split(text))));
         } catch (SyntaxException e) {
             throw new BaselineFormatException(file, e);
         }
     }
 
-    private SortedMap<String, Recorded> entries(List<Line> lines) {
-        Columns columns = Header.read(lines, BaselineWriter.VERSION);
-        lines.subList(Header.LINES, lines.size()).forEach(this::add);
+    private SortedMap<String, Recorded> entries() {
         SortedMap<String, Recorded> entries = new TreeMap<>();
         scenarios.forEach((name, section) -> entries.put(name, new EntryReader(section, shared, columns).read()));
         return entries;

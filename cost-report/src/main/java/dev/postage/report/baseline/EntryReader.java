@@ -48,7 +48,7 @@ final class EntryReader {
                 ? new Spread(counts(own.one("lowest"), messages), counts(own.one("highest"), messages), 2)
                 : Spread.none(steady);
         CoverageSize coverage = wholeRuns ? coverage() : CoverageSize.NONE;
-        return new Recorded(figures, coverage, fingerprint(), methods(), types(), spread, limits());
+        return new Recorded(figures, coverage, fingerprint(shared, own), methods(), types(), spread, limits());
     }
 
     private Counts wholeRun(String kind) {
@@ -67,12 +67,15 @@ final class EntryReader {
         return coverage;
     }
 
-    private Fingerprint fingerprint() {
+    /** The conditions that these sections state; a later section overrides an earlier one. */
+    static Fingerprint fingerprint(Section... sections) {
         SortedMap<String, String> conditions = new TreeMap<>();
-        inherited("condition").forEach(fields -> conditions.put(fields.name(), fields.rest()));
-        for (Fields fields : inherited("place")) {
-            while (fields.hasNext()) {
-                conditions.put(Fingerprint.PLACE + fields.name(), fields.name());
+        for (Section section : sections) {
+            section.all("condition").forEach(fields -> conditions.put(fields.name(), fields.rest()));
+            for (Fields fields : section.all("place")) {
+                while (fields.hasNext()) {
+                    conditions.put(Fingerprint.PLACE + fields.name(), fields.name());
+                }
             }
         }
         return new Fingerprint(conditions);

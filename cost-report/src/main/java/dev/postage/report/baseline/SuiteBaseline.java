@@ -9,6 +9,7 @@ import dev.postage.report.cost.SuiteCost;
 import dev.postage.report.cost.TestCost;
 import dev.postage.report.files.OutputFile;
 import dev.postage.report.runs.Counts;
+import dev.postage.report.runs.Fingerprint;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.file.Files;
@@ -52,6 +53,15 @@ public final class SuiteBaseline {
         return Files.exists(file)
                 ? Optional.of(new BaselineFile(name, true, BaselineReader.read(file)))
                 : Optional.empty();
+    }
+
+    /**
+     * The conditions that the file states for all tests, even if it lists none.
+     *
+     * @throws IOException if it is missing, damaged or cannot be read
+     */
+    public Fingerprint conditions() throws IOException {
+        return BaselineReader.sharedConditions(file);
     }
 
     /**

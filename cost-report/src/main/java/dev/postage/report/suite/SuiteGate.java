@@ -8,6 +8,7 @@ import dev.postage.report.cost.MetricId;
 import dev.postage.report.cost.Phase;
 import dev.postage.report.cost.SuiteCost;
 import dev.postage.report.files.OutputFile;
+import dev.postage.report.runs.Fingerprint;
 import dev.postage.report.verdict.Judge;
 import dev.postage.report.verdict.JudgedSuite;
 import dev.postage.report.verdict.JudgedTest;
@@ -43,11 +44,18 @@ public record SuiteGate(
         for (String text : limits) {
             parsed.add(applicable(text, suite));
         }
-        JudgedSuite judged = new Judge(readBaseline(), parsed).judge(suite);
+        Optional<BaselineFile> recorded = readBaseline();
+        JudgedSuite judged = new Judge(recorded, parsed).judge(suite);
         for (JudgedTest test : judged.tests()) {
             for (LimitCheck check : test.checks()) {
                 requireMeasured(check.limit().measure().id(), suite);
             }
+        }
+        if (recorded.isPresent() && recorded.get().scenarios().isEmpty()) {
+            // the judge takes the conditions from the entries, and this baseline has none
+            Fingerprint conditions = named(recorded.get().name()).conditions();
+            return new JudgedSuite(
+                    suite, judged.baseline(), conditions.differencesTo(suite.fingerprint()), judged.tests());
         }
         return judged;
     }

@@ -91,4 +91,23 @@ final class ReadBaselineTest extends ReadCommandFixture {
         now.path("limits").forEach(check -> ((ObjectNode) check).remove("limit"));
         assertThat(now).isEqualTo(JSON.readTree(STORED.resolve("bcf328e.json").toFile()));
     }
+
+    @Test
+    void anOldBaselineWithoutTestsStillNamesTheConditionsThatDiffer() throws IOException {
+        String conditions = Files.readString(STORED.resolve("bcf328e.tests")).replaceAll("(?m)^(first|later) .*\n", "");
+
+        assertThat(obstacles(conditions)).isEqualTo(JSON.createObjectNode());
+        assertThat(obstacles(conditions.replace("amd64", "aarch64")))
+                .hasToString("{\"os.arch\":{\"before\":\"aarch64\",\"now\":\"amd64\"}}");
+        assertThat(obstacles("postage tests 1\n").path("os.arch")).hasToString("{\"before\":\"\",\"now\":\"amd64\"}");
+    }
+
+    private JsonNode obstacles(String baseline) throws IOException {
+        Files.createDirectories(folder.resolve("baselines"));
+        Files.writeString(folder.resolve("baselines/main.tests"), baseline);
+        String counts = STORED.resolve("bcf328e.counts").toAbsolutePath().toString();
+        return JSON.readTree(
+                        read(4, counts, "--baseline", "main", "--json", "-").out())
+                .at("/baseline/obstacles");
+    }
 }
