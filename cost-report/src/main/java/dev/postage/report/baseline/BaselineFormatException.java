@@ -18,6 +18,7 @@ public final class BaselineFormatException extends IOException {
 
     BaselineFormatException(String file, SyntaxException cause) {
         this(file, cause.line(), cause.getMessage());
+        initCause(cause);
     }
 
     /** The line at which reading stopped, from 1. */

@@ -145,11 +145,13 @@ public final class Baselines {
     /**
      * Checks that the baseline can be written, so that a command can fail before it measures.
      *
+     * @throws BaselineFormatException if the existing file, whose other entries must be kept, is damaged or too new
      * @throws IOException if it could not be written
      * @throws IllegalArgumentException if the name is {@linkplain #isName invalid}
      */
     public void requireWritable(String name) throws IOException {
         OutputFile.requireWithFolder(file(name));
+        read(name);
     }
 
     /**

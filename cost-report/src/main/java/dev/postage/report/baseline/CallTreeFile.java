@@ -4,10 +4,12 @@ import static dev.postage.report.baseline.syntax.Escapes.escapeLast;
 
 import dev.postage.report.baseline.legacy.LegacyCallTrees;
 import dev.postage.report.baseline.syntax.SyntaxException;
+import dev.postage.report.files.OutputFile;
 import dev.postage.report.files.TextFile;
 import dev.postage.report.runs.CallTree.Call;
 import java.io.IOException;
 import java.io.Writer;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
@@ -56,6 +58,25 @@ public final class CallTreeFile {
                     + BaselineWriter.names(call.method()) + columns.formatNamed(call.self(), 1) + "\n");
         }
         out.write("end " + depths.length + "\n");
+    }
+
+    /**
+     * Checks that a tree can be saved in this file. It may replace a damaged tree, but not one of a newer release.
+     *
+     * @throws BaselineFormatException if the file has a version or metric that this release does not know
+     * @throws IOException if it could not be written
+     */
+    public static void requireWritable(Path file) throws IOException {
+        OutputFile.requireWithFolder(file);
+        try {
+            if (Files.isRegularFile(file)) {
+                read(file);
+            }
+        } catch (IOException e) {
+            if (e.getCause() instanceof SyntaxException syntax && syntax.isUnsupported()) {
+                throw e;
+            }
+        }
     }
 
     /**

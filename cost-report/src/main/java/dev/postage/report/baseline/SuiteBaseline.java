@@ -65,6 +65,16 @@ public final class SuiteBaseline {
     }
 
     /**
+     * Checks that {@link #save} can succeed, so that a command can fail before it does any work.
+     *
+     * @throws IOException if the file could not be written, or if the existing one is damaged or too new
+     */
+    public void requireWritable() throws IOException {
+        OutputFile.requireWithFolder(file);
+        read();
+    }
+
+    /**
      * Records the tests that ran. The entries of other tests stay if they have the same conditions, because a build may have
      * run only part of the suite.
      *

@@ -45,7 +45,7 @@ public record CallTreeRun(Session session, GraphSubject subject, TreeShape shape
             graph.requireMetric(saved.get(), "baseline '" + baseline.orElseThrow() + "'");
         }
         if (saveAs.isPresent()) {
-            OutputFile.requireWithFolder(file(saveAs.get()));
+            CallTreeFile.requireWritable(file(saveAs.get()));
         }
         ConsoleProgress progress = session.progress();
         RecordedTree tree = measure(count, graph.metric(), progress);

@@ -7,7 +7,6 @@ import dev.postage.report.cost.Measure;
 import dev.postage.report.cost.MetricId;
 import dev.postage.report.cost.Phase;
 import dev.postage.report.cost.SuiteCost;
-import dev.postage.report.files.OutputFile;
 import dev.postage.report.runs.Fingerprint;
 import dev.postage.report.verdict.Judge;
 import dev.postage.report.verdict.JudgedSuite;
@@ -82,7 +81,7 @@ public record SuiteGate(
      */
     public void requireWritable() throws IOException {
         if (savedBaseline.isPresent()) {
-            OutputFile.requireWithFolder(named(savedBaseline.get()).file());
+            named(savedBaseline.get()).requireWritable();
         }
     }
 

@@ -2,6 +2,7 @@ package dev.postage.report.baseline;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.assertThatNoException;
 
 import dev.postage.report.cost.MetricId;
 import dev.postage.report.runs.Counts;
@@ -111,5 +112,12 @@ final class CallTreeFileTest {
         assertThat(read(whole + "end 2", StandardCharsets.UTF_8)).isEqualTo(tree);
         assertThatExceptionOfType(BaselineFormatException.class)
                 .isThrownBy(() -> read(whole + "end 3", StandardCharsets.UTF_8));
+    }
+
+    @Test
+    void aDamagedTreeMayBeReplaced() throws IOException {
+        Path file = Files.writeString(folder.resolve("a.tree"), text.substring(0, text.length() / 2));
+
+        assertThatNoException().isThrownBy(() -> CallTreeFile.requireWritable(file));
     }
 }

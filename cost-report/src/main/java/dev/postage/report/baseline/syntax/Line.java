@@ -48,7 +48,7 @@ public record Line(int number, String text) {
 
     /** The error for a line that no release of Postage writes. */
     public SyntaxException damaged(String problem) {
-        return new SyntaxException(number, problem + ". Repair the file, or delete it and save it again");
+        return new SyntaxException(number, problem + ". Repair the file, or delete it and save it again", false);
     }
 
     /** The error for a line that repeats the key of an earlier one. */
@@ -59,6 +59,6 @@ public record Line(int number, String text) {
     /** The error for a line that a later release of Postage may have written. */
     public SyntaxException unsupported(String problem) {
         return new SyntaxException(
-                number, problem + ". If a newer release of Postage saved this file, use that release");
+                number, problem + ". If a newer release of Postage saved this file, use that release", true);
     }
 }

@@ -8,14 +8,21 @@ public final class SyntaxException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
     private final int line;
+    private final boolean unsupported;
 
-    SyntaxException(int line, String message) {
+    SyntaxException(int line, String message, boolean unsupported) {
         super(message);
         this.line = line;
+        this.unsupported = unsupported;
     }
 
     /** The line's number, from 1. */
     public int line() {
         return line;
+    }
+
+    /** Whether a newer release of Postage may have written the line. */
+    public boolean isUnsupported() {
+        return unsupported;
     }
 }
