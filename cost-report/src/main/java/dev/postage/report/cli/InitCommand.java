@@ -1,6 +1,7 @@
 package dev.postage.report.cli;
 
 import dev.postage.report.console.Console;
+import dev.postage.report.cost.MetricId;
 import dev.postage.report.launch.Cleanup;
 import dev.postage.report.launch.LaunchException;
 import dev.postage.report.launch.ScenarioPlan;
@@ -29,6 +30,14 @@ final class InitCommand extends LaunchingCommand {
     @Option(names = "--force", description = "Replace a postage.yaml that is there.")
     private boolean force;
 
+    @Option(
+            names = "--metric",
+            paramLabel = "METRIC",
+            converter = MetricIdConverter.class,
+            description =
+                    "Also count this METRIC, and list it in postage.yaml without a limit; may be given several times.")
+    private List<MetricId> metrics = new ArrayList<>();
+
     @Mixin
     private ProgramOptions program = new ProgramOptions();
 
@@ -48,7 +57,7 @@ final class InitCommand extends LaunchingCommand {
 
     @Override
     public Integer call() throws LaunchException, IOException, InterruptedException {
-        ScenarioPlan plan = program.plan(words, console);
+        ScenarioPlan plan = program.plan(words, console).withMetrics(MetricId.requested(metrics));
         return new ConfigurationStarter(jvmOptions.session(console, cleanup)).write(plan, program.middle(), force);
     }
 }

@@ -131,6 +131,7 @@ record StarterConfiguration(ScenarioPlan plan, long messages, Optional<Clock> cl
                     plan.threads().globs().stream().map(Glob::pattern).toList());
         }
         add(lines, "exclude", plan.excluded());
+        add(lines, "metrics", plan.metrics());
         clock.ifPresent(chosen -> lines.add("clock: " + chosen));
         return lines;
     }
