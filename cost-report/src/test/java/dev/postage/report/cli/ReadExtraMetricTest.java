@@ -7,9 +7,11 @@ import dev.postage.agent.counts.MethodName;
 import dev.postage.agent.counts.MetricCount;
 import dev.postage.agent.counts.PointCounts;
 import dev.postage.agent.counts.PointCounts.Cost;
+import dev.postage.report.render.section.ReportSections;
 import dev.postage.report.sample.Golden;
 import java.io.IOException;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** What {@code postage read} makes of a metric beyond the standard three. */
@@ -53,16 +55,51 @@ final class ReadExtraMetricTest extends ReadCommandFixture {
         assertThat(read(1).err()).contains("cannot count " + LOOK_UP + ": vendor.Remote is excluded.");
     }
 
+    @Test
+    void markdownRanksAllTestsByAnExtraMetricInOneTable() throws IOException {
+        int tests = ReportSections.MAX_TESTS + 5;
+        // the fewer instructions a test has, the more calls it makes
+        List<PointCounts> points = IntStream.rangeClosed(1, tests)
+                .mapToObj(calls -> calling("test" + calls, 1_000 - calls, calls))
+                .toList();
+        write("one.counts", "17.0.15+6", List.of(), List.of(new CountedMetric(LOOK_UP, "")), points);
+
+        read(0, "target/postage/one.counts", "--markdown", "x.md");
+
+        String markdown = text("x.md");
+        assertThat(markdown).doesNotContain("cost less");
+        assertThat(markdown.substring(markdown.indexOf("lookUp")).lines().filter(line -> line.contains("CartTest")))
+                .containsExactlyElementsOf(IntStream.iterate(tests, calls -> calls > 0, calls -> calls - 1)
+                        .mapToObj(calls -> "| " + calls + " | 1 | `shop.CartTest.test" + calls + "` |")
+                        .toList());
+    }
+
+    @Test
+    void aMetricThatTheBaselineDidNotMeasureIsADashAndOnlyANewTestIsNew() throws IOException {
+        read(0, "--save-baseline", "main");
+        List<PointCounts> points = List.of(calling("removes", 70, 2), calling("isNew", 70, 3));
+        write("one.counts", "17.0.15+6", List.of(), List.of(new CountedMetric(LOOK_UP, "")), points);
+
+        String table =
+                read(0, "target/postage/one.counts", "--baseline", "main").out();
+
+        assertThat(table.replaceAll(" +", " "))
+                .contains("\n 3 new 1 shop.CartTest.isNew\n 2 - 1 shop.CartTest.removes\n");
+    }
+
+    private static PointCounts calling(String method, long instructions, long calls) {
+        Cost cost = new Cost(instructions, 1, 16, calls == 0 ? List.of() : List.of(new MetricCount(0, calls)));
+        return new PointCounts(
+                "shop.CartTest", new MethodName("shop.CartTest", method, "()V"), 1, 0, cost, NONE, NONE, NONE);
+    }
+
     private void writeCalls(String file, String problem, long calls) throws IOException {
-        Cost cost = new Cost(50, 1, 16, calls == 0 ? List.of() : List.of(new MetricCount(0, calls)));
-        PointCounts adds = new PointCounts(
-                "shop.CartTest", new MethodName("shop.CartTest", "adds", "()V"), 1, 0, cost, NONE, NONE, NONE);
         write(
                 file,
                 "17.0.15+6",
                 List.of(),
                 List.of(new CountedMetric(LOOK_UP, problem)),
-                List.of(adds, once("removes", "()V", 70)));
+                List.of(calling("adds", 50, calls), once("removes", "()V", 70)));
     }
 
     @Test

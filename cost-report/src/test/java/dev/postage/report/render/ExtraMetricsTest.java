@@ -92,6 +92,14 @@ final class ExtraMetricsTest {
                 .contains("\n " + LOOK_UP + " 1.0 3.0 +2.0 +200.0 %\n", "\n " + LOOK_UP + " - 2.0\n");
     }
 
+    @Test
+    void aRenewalShowsAMetricThatItDrops() throws Exception {
+        List<BaselineUpdate> renewed = List.of(BaselineUpdate.of(baseline(), cost("grown", withPrices())));
+
+        assertThat(TerminalReport.renewal("main", renewed, false).replaceAll(" +", " "))
+                .contains("\n " + LOOK_UP + " 1.0 - dropped: not measured\n");
+    }
+
     private static ReportDocument report() throws Exception {
         Judge judge = new Judge(Optional.of(baseline()), List.of());
         List<Limit> once = List.of(Limit.parse(LOOK_UP + "<=1", new Origin.ConfigurationLine("postage.yaml", 7)));
