@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /** Reads the format that {@link BaselineWriter} describes. Files of earlier versions are converted first. */
 final class BaselineReader {
@@ -65,10 +66,29 @@ final class BaselineReader {
     private static <T> T parse(String file, String text, Function<BaselineReader, T> part)
             throws BaselineFormatException {
         try {
-            return part.apply(new BaselineReader(LegacyBaselines.upgrade(Line.split(text))));
+            List<Line> lines = Line.split(text);
+            Supplier<T> reading = () -> part.apply(new BaselineReader(LegacyBaselines.upgrade(lines)));
+            boolean unfinished = lines.size() > 1
+                    && !text.substring(text.lastIndexOf('\n') + 1).isBlank();
+            return unfinished ? withUnfinishedLine(lines.get(lines.size() - 1), reading) : reading.get();
         } catch (SyntaxException e) {
             throw new BaselineFormatException(file, e);
         }
+    }
+
+    /** Some editors drop the final line feed, so its absence only suggests a cut if the last line has a problem too. */
+    private static <T> T withUnfinishedLine(Line last, Supplier<T> reading) {
+        T result;
+        try {
+            result = reading.get();
+        } catch (SyntaxException e) {
+            throw e.line() == last.number() ? last.cutOff(e.problem()) : e;
+        }
+        if (last.fields().word().equals("limits")) {
+            // the rest of a cut line would be valid, and would let the growth of the lost limits pass
+            throw last.cutOff("the file ends in its line 'limits', without a line feed");
+        }
+        return result;
     }
 
     private SortedMap<String, Recorded> entries() {
@@ -79,7 +99,7 @@ final class BaselineReader {
 
     private void add(Line line) {
         Fields fields = line.fields();
-        if (line.text().startsWith(" ")) {
+        if (Character.isWhitespace(line.text().charAt(0))) {
             if (current.equals(shared) && !SHARED_KINDS.contains(fields.word())) {
                 throw line.damaged(Line.quote(line.text().strip()) + " belongs below a line 'scenario NAME'");
             }

@@ -94,7 +94,11 @@ record Columns(List<MetricId> positional, List<MetricId> named) {
     Counts readPositional(Fields fields, long messages) {
         Counts total = Counts.ZERO;
         for (MetricId metric : positional) {
-            total = total.plus(metric.counts(fields.total(messages)));
+            String word = fields.hasNext() ? fields.word() : "";
+            if (word.isEmpty() || word.contains("=")) {
+                throw fields.line().damaged(Line.quote(fields.line().text()) + " lacks a field: " + expected());
+            }
+            total = total.plus(metric.counts(PerMessageFormat.parse(word, messages, fields.line())));
         }
         return total;
     }
@@ -105,17 +109,30 @@ record Columns(List<MetricId> positional, List<MetricId> named) {
         while (fields.hasNext()) {
             String field = fields.name();
             int equals = field.lastIndexOf('=');
-            Counts earlier = total;
-            MetricId metric = named.stream()
-                    .filter(listed -> equals > 0 && listed.label().equals(field.substring(0, equals)))
-                    .filter(listed -> listed.of(earlier) == 0)
-                    .findFirst()
-                    .orElseThrow(() -> fields.line()
-                            .damaged(Line.quote(field)
-                                    + " is repeated, or not NAME=NUMBER with a name from the line 'metrics'"));
+            if (equals < 0) {
+                throw fields.line().damaged(Line.quote(field) + " is one field too many: " + expected());
+            }
+            MetricId metric = listed(field.substring(0, equals), fields.line());
+            if (metric.of(total) != 0) {
+                throw fields.line().damaged(Line.quote(metric.label()) + " occurs twice in this line");
+            }
             long value = PerMessageFormat.parse(field.substring(equals + 1), messages, fields.line());
             total = total.plus(metric.counts(value));
         }
         return total;
+    }
+
+    private MetricId listed(String label, Line line) {
+        return named.stream()
+                .filter(metric -> metric.label().equals(label))
+                .findFirst()
+                .orElseThrow(
+                        () -> line.damaged(Line.quote(label) + " has a count here, but no line 'metrics' lists it"));
+    }
+
+    private String expected() {
+        return positional.stream()
+                .map(MetricId::label)
+                .collect(Collectors.joining(", ", "expected one number each for ", ""));
     }
 }

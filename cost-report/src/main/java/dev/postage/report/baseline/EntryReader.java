@@ -36,6 +36,8 @@ final class EntryReader {
     }
 
     Recorded read() {
+        // first, because missing limits reveal a file that was cut off, which would otherwise be blamed on another line
+        List<DefaultLimit> limits = limits();
         Counts steady = counts(own.one("steady"), messages);
         boolean wholeRuns = Stream.of("cold", "run", "uncounted").anyMatch(own::has);
         Figures figures = new Figures(
@@ -48,7 +50,7 @@ final class EntryReader {
                 ? new Spread(counts(own.one("lowest"), messages), counts(own.one("highest"), messages), 2)
                 : Spread.none(steady);
         CoverageSize coverage = wholeRuns ? coverage() : CoverageSize.NONE;
-        return new Recorded(figures, coverage, fingerprint(shared, own), methods(), types(), spread, limits());
+        return new Recorded(figures, coverage, fingerprint(shared, own), methods(), types(), spread, limits);
     }
 
     private Counts wholeRun(String kind) {
@@ -103,7 +105,14 @@ final class EntryReader {
 
     /** The line is required even if it is empty, so that losing it does not let all growth pass. */
     private List<DefaultLimit> limits() {
-        List<Fields> lines = shared.has("limits") ? inherited("limits") : List.of(own.one("limits"));
+        List<Fields> lines = inherited("limits");
+        if (lines.isEmpty()) {
+            Line heading = own.heading();
+            String problem = Line.quote(heading.text()) + " has no line 'limits', and ";
+            throw shared.isEmpty()
+                    ? heading.cutOff(problem + "the final section 'all scenarios' is missing or empty")
+                    : heading.damaged(problem + "neither has 'all scenarios'");
+        }
         Map<MetricId, DefaultLimit> limits = new HashMap<>();
         for (Fields fields : lines) {
             while (fields.hasNext()) {

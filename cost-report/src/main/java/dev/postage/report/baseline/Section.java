@@ -19,9 +19,11 @@ final class Section {
     private final Line heading;
     private final Map<String, List<Line>> byKind = new HashMap<>();
     private final Map<String, Line> byKey = new HashMap<>();
+    private Line last;
 
     Section(Line heading) {
         this.heading = heading;
+        this.last = heading;
     }
 
     Line heading() {
@@ -40,10 +42,20 @@ final class Section {
             key.append(' ').append(fields.word());
         }
         Line earlier = byKey.putIfAbsent(key.toString(), line);
+        if (earlier != null && kind.equals("messages") && !earlier.equals(last)) {
+            // this line begins every scenario, so removing it would not help
+            throw line.damaged("'messages' is already on line " + earlier.number()
+                    + ", so a line 'scenario NAME' may be missing above this one");
+        }
         if (earlier != null) {
             throw line.repeats(key.toString(), earlier);
         }
         byKind.computeIfAbsent(kind, absent -> new ArrayList<>()).add(line);
+        last = line;
+    }
+
+    boolean isEmpty() {
+        return byKind.isEmpty();
     }
 
     boolean has(String kind) {

@@ -179,8 +179,8 @@ final class BaselinesTest {
                 "V4;scenario a;  messages 1;  metrics joules | 5 | does not know the metric 'joules'. If a newer release",
                 "V4;scenario a;  messages 1;  steady 1 0 0;  limits joules<=+1% | 6 | does not know the metric 'joules'",
                 "V4;scenario a;  messages 1;  steady 1 0 0;  limits bytes<=1 | 6 | 'bytes<=1' is not a limit on growth",
-                "V4;scenario a;  messages 1;  steady 1 0 0 calls(a.B#c)=1 | 5 | with a name from the line 'metrics'",
-                "V4;scenario a;  messages 1;  steady 1 0 0;  run 1 0 0 | 3 | 'scenario a' has no line 'cold'",
+                "V4;scenario a;  messages 1;  steady 1 0 0 calls(a.B#c)=1;  limits | 5 | 'calls(a.B#c)' has a count here, but no line 'metrics' lists it",
+                "V4;scenario a;  messages 1;  steady 1 0 0;  run 1 0 0;  limits | 3 | 'scenario a' has no line 'cold'",
                 "baseline-version 3;cost raw messages 1 | 2 | is neither indented nor 'scenario NAME' or 'all scenarios'",
                 "baseline-version 3;scenario a;  price 1 | 3 | no line of a baseline begins with 'price'",
                 "baseline-version 3;scenario a;  messages 1;  steady 1 2 | 4 | 'steady 1 2' lacks a field",
@@ -193,7 +193,7 @@ final class BaselinesTest {
                 "baseline-version 3;scenario a;  messages 1;  steady 1 0 0;  cold 0 -1 0 | 5 | has a negative count",
                 "baseline-version 1;price raw messages 1 | 2 | 'price' is none of cost, coverage, fingerprint, method and type",
                 "baseline-version 1;cost raw messages | 2 | 'cost raw messages' lacks a field",
-                "baseline-version 1;cost raw  1 | 2 | 'cost raw  1' lacks a field",
+                "baseline-version 1;cost raw  1 | 2 | 'cost raw  1' has two spaces in a row",
                 "baseline-version 1;cost raw messages many | 2 | 'many' is not a whole number",
                 "baseline-version 1;cost raw messages 1.5 | 2 | '1.5' is not a whole number",
                 "baseline-version 1;cost raw messages 9999999999999999999 | 2 | not a whole number of at most 18 digits",
@@ -209,6 +209,7 @@ final class BaselinesTest {
     void damageIsNamedWithItsLine(String content, int line, String part) throws Exception {
         write(content.replace("V4", "baseline-version 4;columns instructions blocks bytes")
                 .replace(';', '\n')
+                .concat("\n")
                 .getBytes(StandardCharsets.UTF_8));
         assertThatExceptionOfType(BaselineFormatException.class)
                 .isThrownBy(() -> baselines.read("main"))

@@ -29,14 +29,32 @@ public final class PerMessageFormat {
         String divisor = "/" + messages;
         boolean fraction = word.endsWith(divisor);
         String number = fraction ? word.substring(0, word.length() - divisor.length()) : word;
-        if (DECIMAL.matcher(number).matches()) {
-            BigDecimal total = new BigDecimal(number).multiply(BigDecimal.valueOf(fraction ? 1 : messages));
-            if (total.stripTrailingZeros().scale() <= 0
-                    && total.abs().compareTo(BigDecimal.valueOf(Fields.MAX_NUMBER)) <= 0) {
-                return total.longValueExact();
-            }
+        if (!DECIMAL.matcher(number).matches()) {
+            throw line.damaged(Line.quote(word) + whyMalformed(word, messages));
         }
-        throw line.damaged(Line.quote(word) + " cannot be the cost of one of " + messages
-                + " messages, as a decimal number or as TOTAL" + divisor);
+        BigDecimal total = new BigDecimal(number).multiply(BigDecimal.valueOf(fraction ? 1 : messages));
+        if (total.abs().compareTo(BigDecimal.valueOf(Fields.MAX_NUMBER)) > 0) {
+            throw line.damaged(Line.quote(word) + " is too large");
+        }
+        if (total.stripTrailingZeros().scale() > 0) {
+            throw line.damaged(Line.quote(word)
+                    + (messages == 1
+                            ? " is not a whole number"
+                            : " cannot be the cost of one of " + messages
+                                    + " messages, because their total would not be a whole number"));
+        }
+        return total.longValueExact();
+    }
+
+    private static String whyMalformed(String word, long messages) {
+        if (word.matches("-?[0-9]{19,}([./][0-9]+)?")) {
+            return " is too large";
+        }
+        if (word.matches("-?[0-9]+/[0-9]+")) {
+            return " is a fraction, but its divisor is not " + messages + ", the number of messages";
+        }
+        return word.matches("-?[0-9]+\\.[0-9]+")
+                ? " has more than " + MAX_DECIMALS + " decimals"
+                : " is not a number such as 1200 or 12.5";
     }
 }

@@ -8,10 +8,12 @@ public final class SyntaxException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
     private final int line;
+    private final String problem;
     private final boolean unsupported;
 
-    SyntaxException(int line, String message, boolean unsupported) {
-        super(message);
+    SyntaxException(int line, String problem, String advice, boolean unsupported) {
+        super(problem + ". " + advice);
+        this.problem = problem;
         this.line = line;
         this.unsupported = unsupported;
     }
@@ -19,6 +21,11 @@ public final class SyntaxException extends RuntimeException {
     /** The line's number, from 1. */
     public int line() {
         return line;
+    }
+
+    /** What is wrong, without the advice that follows it in the message. */
+    public String problem() {
+        return problem;
     }
 
     /** Whether a newer release of Postage may have written the line. */
