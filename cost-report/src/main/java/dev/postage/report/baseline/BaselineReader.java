@@ -10,10 +10,12 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /** Reads the format that {@link BaselineWriter} describes. Files of earlier versions are converted first. */
@@ -23,11 +25,16 @@ final class BaselineReader {
     private final SortedMap<String, Section> scenarios = new TreeMap<>();
     private final Section shared = new Section(new Line(1, BaselineWriter.SHARED));
     private final Columns columns;
+    private final boolean converted;
+    private final Line last;
     private Section current = shared;
 
-    private BaselineReader(List<Line> lines) {
+    private BaselineReader(List<Line> file) {
+        List<Line> lines = LegacyBaselines.upgrade(file);
         columns = Header.read(lines, BaselineWriter.VERSION);
         lines.subList(Header.LINES, lines.size()).forEach(this::add);
+        converted = !file.contains(lines.get(0));
+        last = file.get(file.size() - 1);
     }
 
     /**
@@ -51,7 +58,17 @@ final class BaselineReader {
 
     /** @param file its name in error messages */
     static SortedMap<String, Recorded> read(String file, String text) throws BaselineFormatException {
-        return parse(file, text, BaselineReader::entries);
+        return parse(file, text, reader -> reader.entries(BaselineReader::isFromThisVersion));
+    }
+
+    /** Like {@link #read(Path)}, for the file of a {@link SuiteBaseline}. */
+    static SortedMap<String, Recorded> readSuite(Path file) throws IOException {
+        return parse(file.toString(), TextFile.read(file), reader -> reader.entries(conditions -> true));
+    }
+
+    /** Whether the conditions were recorded by a release that writes the current version, judging by a scenario's own. */
+    private static boolean isFromThisVersion(Map<String, String> conditions) {
+        return conditions.containsKey(Fingerprint.AGENT_VERSION) && !conditions.containsKey(Fingerprint.SAVED_BY);
     }
 
     /**
@@ -67,7 +84,7 @@ final class BaselineReader {
             throws BaselineFormatException {
         try {
             List<Line> lines = Line.split(text);
-            Supplier<T> reading = () -> part.apply(new BaselineReader(LegacyBaselines.upgrade(lines)));
+            Supplier<T> reading = () -> part.apply(new BaselineReader(lines));
             boolean unfinished = lines.size() > 1
                     && !text.substring(text.lastIndexOf('\n') + 1).isBlank();
             return unfinished ? withUnfinishedLine(lines.get(lines.size() - 1), reading) : reading.get();
@@ -91,9 +108,17 @@ final class BaselineReader {
         return result;
     }
 
-    private SortedMap<String, Recorded> entries() {
+    /** @param hadUnit whether an entry with these conditions must have been saved with the condition {@code unit} */
+    private SortedMap<String, Recorded> entries(Predicate<Map<String, String>> hadUnit) {
         SortedMap<String, Recorded> entries = new TreeMap<>();
         scenarios.forEach((name, section) -> entries.put(name, new EntryReader(section, shared, columns).read()));
+        // the format has no end mark, but the shared conditions come last and are sorted, so a cut loses the unit
+        entries.forEach((name, entry) -> {
+            Map<String, String> conditions = entry.fingerprint().entries();
+            if (!converted && hadUnit.test(conditions) && !conditions.containsKey(Fingerprint.UNIT)) {
+                throw last.cutOff("the file ends without a line 'condition unit' for " + Line.quote(name));
+            }
+        });
         return entries;
     }
 

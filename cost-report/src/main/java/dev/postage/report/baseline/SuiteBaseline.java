@@ -51,7 +51,7 @@ public final class SuiteBaseline {
      */
     public Optional<BaselineFile> read() throws IOException {
         return Files.exists(file)
-                ? Optional.of(new BaselineFile(name, true, BaselineReader.read(file)))
+                ? Optional.of(new BaselineFile(name, true, BaselineReader.readSuite(file)))
                 : Optional.empty();
     }
 

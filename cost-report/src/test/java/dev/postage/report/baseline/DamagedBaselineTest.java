@@ -4,8 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -151,6 +156,34 @@ final class DamagedBaselineTest {
     void toleratesTabsForIndentationAndAMissingFinalLineFeed() throws Exception {
         assertThat(BaselineReader.read("main.txt", TEXT.replace("\n  ", "\n\t").stripTrailing()))
                 .isEqualTo(BaselineReader.read("main.txt", TEXT));
+    }
+
+    @Test
+    void aMeasuredBaselineThatLostAnyOfItsLastLinesIsAnError() throws IOException {
+        List<String> lines = Files.readAllLines(Path.of("src/test/resources/golden/baseline.txt"));
+        int limits = lines.indexOf("all scenarios") + 1;
+
+        for (int kept = limits + 1; kept < lines.size(); kept++) {
+            String text = String.join("\n", lines.subList(0, kept)) + "\n";
+            assertThatExceptionOfType(BaselineFormatException.class)
+                    .isThrownBy(() -> BaselineReader.read("main.txt", text))
+                    .withMessageStartingWith(
+                            "main.txt:" + kept + ": the file ends without a line 'condition unit' for ")
+                    .withMessageEndingWith(RESTORE);
+        }
+    }
+
+    @Test
+    void aBaselineOfTestsThatLostAnyOfItsLastLinesIsAnError(@TempDir Path folder) throws IOException {
+        List<String> lines = Files.readAllLines(Path.of("src/test/resources/golden/cli/read-baseline.txt"));
+        SuiteBaseline baseline = new SuiteBaseline(new Baselines(folder), "main");
+
+        for (int kept = lines.indexOf("all scenarios"); kept < lines.size(); kept++) {
+            Files.write(baseline.file(), lines.subList(0, kept));
+            assertThatExceptionOfType(BaselineFormatException.class)
+                    .isThrownBy(baseline::read)
+                    .withMessageEndingWith(RESTORE);
+        }
     }
 
     private static String upTo(String end) {
