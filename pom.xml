@@ -311,10 +311,10 @@
           <version>2.46.1</version>
           <configuration>
             <java>
+              <!-- It also removes unused imports. -->
               <palantirJavaFormat>
                 <version>${palantir.version}</version>
               </palantirJavaFormat>
-              <removeUnusedImports/>
             </java>
           </configuration>
         </plugin>
@@ -483,21 +483,28 @@
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-compiler-plugin</artifactId>
+            <!-- As a javac plugin, Error Prone would be loaded and warmed up again for each of some twenty compilations. -->
+            <dependencies>
+              <dependency>
+                <groupId>org.codehaus.plexus</groupId>
+                <artifactId>plexus-compiler-javac-errorprone</artifactId>
+                <version>2.15.0</version>
+              </dependency>
+              <dependency>
+                <groupId>com.google.errorprone</groupId>
+                <artifactId>error_prone_core</artifactId>
+                <version>${errorprone.version}</version>
+              </dependency>
+            </dependencies>
             <configuration>
+              <compilerId>javac-with-errorprone</compilerId>
               <compilerArgs combine.children="append">
                 <arg>-Xlint:all,-processing</arg>
                 <arg>-Werror</arg>
                 <arg>--should-stop=ifError=FLOW</arg>
                 <!-- generated code is checked by the generator's own tests -->
-                <arg>-Xplugin:ErrorProne -XepExcludedPaths:.*/generated-sources/.*</arg>
+                <arg>-XepExcludedPaths:.*/generated-sources/.*</arg>
               </compilerArgs>
-              <annotationProcessorPaths>
-                <path>
-                  <groupId>com.google.errorprone</groupId>
-                  <artifactId>error_prone_core</artifactId>
-                  <version>${errorprone.version}</version>
-                </path>
-              </annotationProcessorPaths>
             </configuration>
           </plugin>
           <plugin>
