@@ -49,7 +49,9 @@ public record PostageCommand(Path jar, Path directory, BuildLog log) {
 
     private Process start(List<String> arguments, Map<String, String> overrides) throws PostageException {
         Path java = Path.of(System.getProperty("java.home"), "bin", "java");
-        List<String> command = new ArrayList<>(List.of(java.toString(), "-jar", jar.toString()));
+        // The command mostly waits for measured JVMs, and the optimising compiler would take processor time from them.
+        List<String> command =
+                new ArrayList<>(List.of(java.toString(), "-XX:TieredStopAtLevel=1", "-jar", jar.toString()));
         command.addAll(arguments);
         ProcessBuilder builder =
                 new ProcessBuilder(command).directory(directory.toFile()).redirectErrorStream(true);
