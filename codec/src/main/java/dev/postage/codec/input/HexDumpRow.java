@@ -21,6 +21,7 @@ final class HexDumpRow {
             + "(: *|\\| *|\\s{2,}|(?<=\\b[0-9a-fA-F]{6,7}|\\b[0-9a-fA-F]{16})\\s)([0-9a-fA-F]{2}.*)");
 
     private static final Pattern GROUP = Pattern.compile("([0-9a-fA-F]+)(\\s+|$|(?=\\|))");
+    private static final Pattern UNPRINTABLE = Pattern.compile("[^ -~]");
     private static final int DIGITS_OF_OD = 7;
     /** No program writes more on a line. */
     private static final int MOST_OCTETS = 256;
@@ -65,14 +66,21 @@ final class HexDumpRow {
             }
             at = group.end();
             octets = HexDigits.octets(columns.substring(0, group.end(1)));
-            // some show what is no letter as another character than a dot
-            if (columns.substring(at).strip().replaceAll("[^ -~]", ".").equals(text(octets))) {
+            if (restShows(at, octets)) {
                 return octets;
             }
         }
         boolean isApart = at > 1 && columns.substring(at - 2, at).isBlank();
         boolean isText = isApart || columns.startsWith("|", at) || columns.startsWith(">", at);
         return isText && octets.length <= MOST_OCTETS ? octets : HexDigits.octets(columns);
+    }
+
+    /** Whether the rest of the line is the text column for these octets. */
+    private boolean restShows(int from, byte[] octets) {
+        String rest = columns.substring(from).strip();
+        // an octet is shown as one code point, which some programs choose differently for what is not printable
+        return rest.length() <= 2 * octets.length
+                && UNPRINTABLE.matcher(rest).replaceAll(".").equals(text(octets));
     }
 
     /** How dumps show octets as text. */

@@ -82,6 +82,21 @@ public final class HexInput {
             line = line().map(String::strip);
             line.ifPresent(more -> array.append(' ').append(more));
         }
-        return array.toString().replaceAll("/\\*.*?\\*/", "").replaceFirst("^[^{}]*\\{([^{}]*)}.*$", "$1");
+        return withoutComments(array.toString()).replaceFirst("^[^{}]*\\{([^{}]*)}.*$", "$1");
+    }
+
+    /** A regular expression would search the rest of the text again for each comment that is not closed. */
+    private static String withoutComments(String text) {
+        StringBuilder code = new StringBuilder();
+        int from = 0;
+        while (true) {
+            int open = text.indexOf("/*", from);
+            int close = open < 0 ? -1 : text.indexOf("*/", open + 2);
+            if (close < 0) {
+                return code.append(text, from, text.length()).toString();
+            }
+            code.append(text, from, open);
+            from = close + 2;
+        }
     }
 }

@@ -161,6 +161,13 @@ class HexInputTest {
         assertThat(messages("0000  " + "00 ".repeat(500_000)).get(0)).isEqualTo("00".repeat(500_000));
     }
 
+    @Test
+    void skipsEachCommentInAnArrayButNoneThatIsLeftOpen() throws Exception {
+        assertThat(messages("/**/ 0x00, /*/ 0x01, */ 0x53 /* end */")).containsExactly("0053");
+        assertThat(messages("00 " + "/* ".repeat(300_000)))
+                .containsExactly("at offset 1: '/' found, expected hex digits");
+    }
+
     private static List<String> messages(String text) throws IOException, CodecException {
         HexInput hex = new HexInput(TextInput.open(new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8))));
         List<String> messages = new ArrayList<>();
