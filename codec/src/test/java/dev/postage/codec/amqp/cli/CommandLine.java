@@ -3,7 +3,10 @@ package dev.postage.codec.amqp.cli;
 import dev.postage.codec.json.JsonException;
 import dev.postage.codec.json.JsonObject;
 import dev.postage.codec.json.JsonReader;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,12 +14,10 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 
-/**
- * Starts the real main, each time in a JVM of its own.
- *
- * @param folder for what it reads and prints
- */
-record CommandLine(Path folder) {
+/** Runs the real command line. */
+final class CommandLine {
+    private CommandLine() {}
+
     /** How it ended and what it printed. */
     record Outcome(int code, String out, String err) {
         List<JsonObject> objects() throws JsonException {
@@ -28,7 +29,28 @@ record CommandLine(Path folder) {
         }
     }
 
-    Outcome run(byte[] input, String... words) throws IOException, InterruptedException {
+    /** Runs a command in this JVM. */
+    static Outcome run(byte[] input, String... words) {
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        ByteArrayOutputStream err = new ByteArrayOutputStream();
+        int code = Main.run(
+                words,
+                new ByteArrayInputStream(input),
+                new PrintStream(out, true, StandardCharsets.UTF_8),
+                new PrintStream(err, true, StandardCharsets.UTF_8));
+        return new Outcome(code, out.toString(StandardCharsets.UTF_8), err.toString(StandardCharsets.UTF_8));
+    }
+
+    static Outcome runLines(List<String> lines, String... words) {
+        return run((String.join("\n", lines) + "\n").getBytes(StandardCharsets.UTF_8), words);
+    }
+
+    /**
+     * Runs a command in a JVM of its own.
+     *
+     * @param folder for what it reads and prints
+     */
+    static Outcome runAsProcess(Path folder, byte[] input, String... words) throws IOException, InterruptedException {
         Path in = Files.write(folder.resolve("in"), input);
         Path out = folder.resolve("out");
         Path err = folder.resolve("err");
@@ -47,9 +69,5 @@ record CommandLine(Path folder) {
                 .start()
                 .waitFor();
         return new Outcome(code, Files.readString(out), Files.readString(err));
-    }
-
-    Outcome runLines(List<String> lines, String... words) throws IOException, InterruptedException {
-        return run((String.join("\n", lines) + "\n").getBytes(StandardCharsets.UTF_8), words);
     }
 }

@@ -13,16 +13,12 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The real main: what it shows, sums, and says of a bad call. */
+/** The command line: what it shows, sums, and says of a bad call. */
 class CommandLineTest {
     private static final String BAD = "005375a0c861";
 
     @TempDir
     private Path folder;
-
-    private CommandLine commandLine() {
-        return new CommandLine(folder);
-    }
 
     @Test
     void inspectGivesTheVerdictsOfTheCornerCases() throws Exception {
@@ -32,8 +28,8 @@ class CommandLineTest {
                     .toList();
             List<String> lines = cases.stream().map(CornerCase::digits).toList();
             CommandLine.Outcome outcome = whole
-                    ? commandLine().runLines(lines, "inspect", "--json", "--hex-lines")
-                    : commandLine().runLines(lines, "inspect", "--value", "--json", "--hex-lines");
+                    ? CommandLine.runLines(lines, "inspect", "--json", "--hex-lines")
+                    : CommandLine.runLines(lines, "inspect", "--value", "--json", "--hex-lines");
             assertThat(outcome.code()).isZero();
             List<JsonObject> objects = outcome.objects();
             assertThat(objects).hasSameSizeAs(cases);
@@ -58,8 +54,7 @@ class CommandLineTest {
         "005375a0026d31, unverified, null, null"
     })
     void tellsOfSums(String message, String state, String expected, String actual) throws Exception {
-        JsonObject answer = commandLine()
-                .runLines(List.of(message), "checksum", "--verify", "--json", "--hex-lines")
+        JsonObject answer = CommandLine.runLines(List.of(message), "checksum", "--verify", "--json", "--hex-lines")
                 .objects()
                 .get(0);
         assertThat(Vectors.text(answer, "state")).isEqualTo(state);
@@ -69,9 +64,8 @@ class CommandLineTest {
 
     @Test
     void addsSums() throws Exception {
-        CommandLine.Outcome outcome = commandLine()
-                .runLines(
-                        List.of("005375a0026d31"), "checksum", "--add", "adler32", "--verify", "--json", "--hex-lines");
+        CommandLine.Outcome outcome = CommandLine.runLines(
+                List.of("005375a0026d31"), "checksum", "--add", "adler32", "--verify", "--json", "--hex-lines");
         assertThat(outcome.out())
                 .isEqualTo("{\"ok\":true,"
                         + "\"hex\":\"005375a0026d31005378c11602a30e782d6f70742d61646c65722d33327007d30209\","
@@ -81,11 +75,10 @@ class CommandLineTest {
 
     @Test
     void showsAMessageAsATree() throws Exception {
-        CommandLine.Outcome outcome = commandLine()
-                .run(
-                        Vectors.hex("005370c00402415009005372c10b02a303782d6ba1031b5b6d"
-                                + "005373c00702a1016da00167005377c00902a1016cc0030154 07".replace(" ", "")),
-                        "inspect");
+        CommandLine.Outcome outcome = CommandLine.run(
+                Vectors.hex("005370c00402415009005372c10b02a303782d6ba1031b5b6d"
+                        + "005373c00702a1016da00167005377c00902a1016cc0030154 07".replace(" ", "")),
+                "inspect");
         assertThat(outcome.out()).isEqualTo("""
                         body: value
                         bare: [25,51]
@@ -113,14 +106,14 @@ class CommandLineTest {
 
     @Test
     void exitsWithOneForABadMessageUnlessAnObjectSaysSo() throws Exception {
-        CommandLine.Outcome plain = commandLine().runLines(List.of("00537740", BAD, "zz", "0"), "store", "--hex-lines");
+        CommandLine.Outcome plain = CommandLine.runLines(List.of("00537740", BAD, "zz", "0"), "store", "--hex-lines");
         assertThat(plain.code()).isEqualTo(1);
         assertThat(plain.out().lines().skip(1))
                 .containsExactly(
                         "at offset 4: 200 found, expected a size of at most 1",
                         "at offset 0: 'z' found, expected hex digits",
                         "at offset 0: half a byte found, expected pairs of hex digits");
-        CommandLine.Outcome json = commandLine().runLines(List.of(BAD), "store", "--hex-lines", "--json");
+        CommandLine.Outcome json = CommandLine.runLines(List.of(BAD), "store", "--hex-lines", "--json");
         assertThat(json.code()).isZero();
         assertThat(json.out())
                 .isEqualTo("{\"ok\":false,\"offset\":4,\"error\":\"200 found, expected a size of at most 1\"}\n");
@@ -144,7 +137,7 @@ class CommandLineTest {
                 "inspect /no/such/file | no file /no/such/file found: name one, or none to read the input"
             })
     void exitsWithTwoAndSaysWhatToWrite(String words, String message) throws Exception {
-        CommandLine.Outcome outcome = commandLine().run(new byte[0], words.split(" "));
+        CommandLine.Outcome outcome = CommandLine.run(new byte[0], words.split(" "));
         assertThat(outcome.err()).isEqualTo("postage amqp: " + message + System.lineSeparator());
         assertThat(outcome.out()).isEmpty();
         assertThat(outcome.code()).isEqualTo(2);
@@ -152,23 +145,30 @@ class CommandLineTest {
 
     @Test
     void aDashNamesTheStandardInput() throws Exception {
-        assertThat(commandLine()
-                        .run(Vectors.hex("00537740"), "inspect", "--json", "-")
+        assertThat(CommandLine.run(Vectors.hex("00537740"), "inspect", "--json", "-")
                         .out())
                 .startsWith("{\"ok\":true,\"body\":\"value\",\"bare\":[0,4],");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, inspect, 005377a102c3a4", "1, store, " + BAD, "2, inspekt, ''"})
+    void theProcessHasTheSameOutputAndExitCode(int code, String command, String message) throws Exception {
+        CommandLine.Outcome outcome = CommandLine.runAsProcess(folder, Vectors.hex(message), command);
+
+        assertThat(outcome).isEqualTo(CommandLine.run(Vectors.hex(message), command));
+        assertThat(outcome.code()).isEqualTo(code);
     }
 
     @Test
     void readsAFileAndHelps() throws Exception {
         Path file = Files.write(folder.resolve("message"), Vectors.hex("00537740"));
-        assertThat(commandLine()
-                        .run(new byte[0], "inspect", "--json", file.toString())
+        assertThat(CommandLine.run(new byte[0], "inspect", "--json", file.toString())
                         .out())
                 .isEqualTo("{\"ok\":true,\"body\":\"value\",\"bare\":[0,4],"
                         + "\"sections\":[{\"name\":\"amqp-value\",\"offset\":0,\"length\":4}]}\n");
-        assertThat(commandLine().run(new byte[0], "help").out()).startsWith("usage: postage amqp COMMAND");
-        assertThat(commandLine().run(new byte[0], "inspect", "--help").out()).startsWith("usage: postage amqp COMMAND");
-        assertThat(commandLine().run(new byte[0]).code()).isEqualTo(2);
+        assertThat(CommandLine.run(new byte[0], "help").out()).startsWith("usage: postage amqp COMMAND");
+        assertThat(CommandLine.run(new byte[0], "inspect", "--help").out()).startsWith("usage: postage amqp COMMAND");
+        assertThat(CommandLine.run(new byte[0]).code()).isEqualTo(2);
     }
 
     @ParameterizedTest
@@ -185,9 +185,8 @@ class CommandLineTest {
                         + " (jq -c writes it so)"
             })
     void saysWhatIsWrongWithAnObject(String line, String error) throws Exception {
-        CommandLine.Outcome outcome = commandLine()
-                .runLines(
-                        List.of(line), "convert", "--from", "0-9-1", "--exchange", "e", "--routing-key", "r", "--json");
+        CommandLine.Outcome outcome = CommandLine.runLines(
+                List.of(line), "convert", "--from", "0-9-1", "--exchange", "e", "--routing-key", "r", "--json");
         assertThat(Vectors.text(outcome.objects().get(0), "error")).isEqualTo(error);
     }
 }

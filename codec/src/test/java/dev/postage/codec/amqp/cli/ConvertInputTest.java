@@ -3,21 +3,15 @@ package dev.postage.codec.amqp.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Topics and numbers in the JSON that {@code convert} reads. */
 final class ConvertInputTest {
-    @TempDir
-    private Path folder;
-
-    private List<String> convert(List<String> lines, String options) throws Exception {
-        return new CommandLine(folder)
-                .runLines(lines, ("convert --json " + options).split(" ", -1))
+    private List<String> convert(List<String> lines, String options) {
+        return CommandLine.runLines(lines, ("convert --json " + options).split(" ", -1))
                 .out()
                 .lines()
                 .toList();

@@ -5,23 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.postage.codec.amqp.Vectors;
 import dev.postage.codec.json.JsonObject;
 import dev.postage.codec.json.JsonString;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
-/** The real main: it converts, re-emits and stores as recorded of RabbitMQ. */
+/** The command line: it converts, re-emits and stores as recorded of RabbitMQ. */
 class RecordedAnswersTest {
-    @TempDir
-    private Path folder;
-
-    private CommandLine commandLine() {
-        return new CommandLine(folder);
-    }
-
     @Test
     void convertsAsRecorded() throws Exception {
         List<JsonObject> ofAmqp = Vectors.cases("amqp-to-amqpl-mqtt-reemit.json");
@@ -64,7 +55,7 @@ class RecordedAnswersTest {
             words.addAll(List.of("--exchange", "ex", "--routing-key", "rk.a"));
         }
         List<JsonObject> answers =
-                commandLine().runLines(lines, words.toArray(String[]::new)).objects();
+                CommandLine.runLines(lines, words.toArray(String[]::new)).objects();
         assertThat(answers).hasSameSizeAs(cases);
         int same = 0;
         for (int i = 0; i < cases.size(); i++) {
@@ -115,14 +106,14 @@ class RecordedAnswersTest {
             List<String> words =
                     new ArrayList<>(List.of("reemit", "--exchange", "ex", "--routing-key", "rk.a", "--hex-lines"));
             words.addAll(List.of(way).subList(1, way.length));
-            CommandLine.Outcome outcome = commandLine().runLines(lines, words.toArray(String[]::new));
+            CommandLine.Outcome outcome = CommandLine.runLines(lines, words.toArray(String[]::new));
             assertThat(outcome.out().lines().toList())
                     .isEqualTo(
                             cases.stream().map(one -> Vectors.text(one, way[0])).toList());
         }
-        CommandLine.Outcome stored = commandLine().runLines(lines, "store", "--hex-lines");
-        CommandLine.Outcome loaded = commandLine().runLines(stored.out().lines().toList(), "load", "--hex-lines");
-        CommandLine.Outcome again = commandLine().runLines(loaded.out().lines().toList(), "store", "--hex-lines");
+        CommandLine.Outcome stored = CommandLine.runLines(lines, "store", "--hex-lines");
+        CommandLine.Outcome loaded = CommandLine.runLines(stored.out().lines().toList(), "load", "--hex-lines");
+        CommandLine.Outcome again = CommandLine.runLines(loaded.out().lines().toList(), "store", "--hex-lines");
         assertThat(again.out()).isEqualTo(stored.out());
         assertThat(loaded.out().lines()).hasSize(104);
     }
