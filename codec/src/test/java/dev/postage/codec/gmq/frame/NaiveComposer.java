@@ -167,7 +167,7 @@ public final class NaiveComposer {
         int more = 0;
         do {
             BigInteger[] quotient = rest.divideAndRemainder(BigInteger.valueOf(128));
-            digits = String.format("%02x", quotient[1].intValue() + more) + digits;
+            digits = HexFormat.of().toHexDigits((byte) (quotient[1].intValue() + more)) + digits;
             rest = quotient[0];
             more = 128;
         } while (rest.signum() > 0);

@@ -48,20 +48,22 @@ public final class NaiveSkip {
         return true;
     }
 
-    /** Reads a header as text of zeros and ones, and passes the payload. */
+    /** Reads a header by division, where the parser uses masks, and passes the payload. */
     private boolean frame() {
         if (at >= bytes.length) {
             return false;
         }
-        String bits = bits(bytes[at++]);
-        flags = Integer.parseInt(bits.substring(0, 2), 2);
+        int header = next();
+        flags = header / 64;
+        boolean compact = layout == FrameHeaderLayout.COMPACT;
+        int fieldBit = compact ? 16 : 32;
         long length;
-        if (layout == FrameHeaderLayout.COMPACT && bits.charAt(2) == '1') {
-            length = Long.parseLong(bits.substring(3), 2);
-        } else if (bits.charAt(layout == FrameHeaderLayout.COMPACT ? 3 : 2) == '1') {
-            length = groups(bits.substring(layout == FrameHeaderLayout.COMPACT ? 4 : 3));
+        if (compact && header / 32 % 2 == 1) {
+            length = header % 32;
+        } else if (header / fieldBit % 2 == 1) {
+            length = groups(header % fieldBit);
         } else if (at < bytes.length) {
-            length = Long.parseLong(bits.substring(3) + bits(bytes[at++]), 2);
+            length = header % 32 * 256L + next();
         } else {
             return false;
         }
@@ -73,20 +75,19 @@ public final class NaiveSkip {
         return true;
     }
 
-    private long groups(String firstBits) {
-        String number = firstBits;
+    private long groups(int firstBits) {
+        long length = firstBits;
         for (int i = 1; i < 5 && at < bytes.length; i++) {
-            String group = bits(bytes[at++]);
-            number += group.substring(1);
-            if (group.charAt(0) == '0') {
-                long length = Long.parseLong(number, 2);
+            int group = next();
+            length = length * 128 + group % 128;
+            if (group < 128) {
                 return length == 0 || length > ParserLimits.DEFAULT.maxFieldFrame() ? MALFORMED : length;
             }
         }
         return MALFORMED;
     }
 
-    private static String bits(byte value) {
-        return Integer.toBinaryString((value & 0xff) | 0x100).substring(1);
+    private int next() {
+        return Byte.toUnsignedInt(bytes[at++]);
     }
 }
