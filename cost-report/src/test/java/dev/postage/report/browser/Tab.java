@@ -134,9 +134,15 @@ public final class Tab implements AutoCloseable {
         tools.send("Input.insertText", Map.of("text", text));
     }
 
-    /** Keeps what the window shows as {@code target/screenshots/NAME.png}. */
-    public Path screenshot(String name) throws IOException {
-        return keep(name + ".png", tools.send("Page.captureScreenshot", Map.of("format", "png")));
+    /**
+     * Waits until the page is drawn. With {@code -Dscreenshots=true}, also keeps what the window shows as {@code
+     * target/screenshots/NAME.png}, which is slow without a GPU.
+     */
+    public void screenshot(String name) throws IOException {
+        evaluate("new Promise(drawn => requestAnimationFrame(() => requestAnimationFrame(drawn)))");
+        if (Boolean.getBoolean("screenshots")) {
+            keep(name + ".png", tools.send("Page.captureScreenshot", Map.of("format", "png")));
+        }
     }
 
     /** Keeps what a printer would get as {@code target/screenshots/NAME.pdf}. */
