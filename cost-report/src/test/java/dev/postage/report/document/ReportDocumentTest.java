@@ -127,13 +127,15 @@ final class ReportDocumentTest {
             while (document.path("scenarios").size() > 2) {
                 ((ArrayNode) document.path("scenarios")).remove(1);
             }
+            ReportDocument intact = ReportDocument.read(document.toString());
+            assertShown(intact);
             for (Runnable damage : damages(document, replacements)) {
                 damage.run();
                 try {
                     ReportDocument damaged = ReportDocument.read(document.toString());
-                    assertThat(HtmlReport.render(damaged, List.of())).doesNotContain("<b></b>");
-                    assertThat(TerminalReport.render(damaged, false)).endsWith(")\n");
-                    assertThat(MarkdownReport.render(damaged)).startsWith("### ");
+                    if (!damaged.equals(intact)) {
+                        assertShown(damaged);
+                    }
                     shown++;
                 } catch (DocumentException e) {
                     assertThat(e.getMessage()).startsWith("/").contains(" found, expected ");
@@ -143,6 +145,12 @@ final class ReportDocumentTest {
         }
         assertThat(refused).isGreaterThan(1_000);
         assertThat(shown).isGreaterThan(1_000);
+    }
+
+    private static void assertShown(ReportDocument document) {
+        assertThat(HtmlReport.render(document, List.of())).doesNotContain("<b></b>");
+        assertThat(TerminalReport.render(document, false)).endsWith(")\n");
+        assertThat(MarkdownReport.render(document)).startsWith("### ");
     }
 
     /** Each replaces one value, and puts back the one that was replaced before. */

@@ -8,6 +8,8 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.HashSet;
+import java.util.Set;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -24,8 +26,11 @@ final class RecordingTest {
     private long events(byte[] content) throws IOException {
         Path file = Files.write(folder.resolve("found.jfr"), content);
         long[] events = {0};
+        Set<Integer> stacks = new HashSet<>();
         new Recording(file).forEach((reader, event) -> {
-            StackFrames.path(reader, event.stackTraceId);
+            if (stacks.add(event.stackTraceId)) {
+                StackFrames.path(reader, event.stackTraceId);
+            }
             events[0]++;
         });
         return events[0];
