@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.TreeMap;
 import java.util.concurrent.locks.LockSupport;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 final class ChildProcessTest {
@@ -46,6 +47,7 @@ final class ChildProcessTest {
     }
 
     @Test
+    @Tag("ci")
     void endsWhatAProgramLeftBehind() throws Exception {
         try (ChildProcess child = ChildProcess.start(TestPrograms.command(Restless.class, "leave"), copy)) {
             ProcessResult result = child.await(LONG);

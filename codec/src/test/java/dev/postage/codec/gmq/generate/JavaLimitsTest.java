@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -48,6 +49,7 @@ class JavaLimitsTest {
     }
 
     @Test
+    @Tag("ci")
     void theLargestTypesCompile() throws Exception {
         Map<String, Schema> schemas = new HashMap<>();
         schemas.put("numbers", Schema.parse("n.idl", numbers(127)));

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -146,8 +147,6 @@ class SchemaTest {
                         text -> assertThat(text)
                                 .endsWith(
                                         "more than 500 structs within each other: use VECTOR < STRUCT name > for some of them"));
-        assertThat(problem(reversed(chain(100_000, 1, "INTEGER a;"))))
-                .hasValueSatisfying(text -> assertThat(text).contains("more than 500 structs within each other"));
         for (String innermost : List.of("INTEGER a;", "")) {
             assertThat(problem(chain(60, 2, innermost)))
                     .hasValueSatisfying(text ->
@@ -155,6 +154,13 @@ class SchemaTest {
         }
         assertThat(problem(chain(500, 1, "INTEGER a;"))).isEmpty();
         assertThat(problem(chain(15, 2, "INTEGER a;"))).isEmpty();
+    }
+
+    @Test
+    @Tag("ci")
+    void refusesAChainOfStructsThatWouldOverflowTheStack() {
+        assertThat(problem(reversed(chain(100_000, 1, "INTEGER a;"))))
+                .hasValueSatisfying(text -> assertThat(text).contains("more than 500 structs within each other"));
     }
 
     @Test

@@ -14,10 +14,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The page of a real measurement in a real browser: two services that were changed after their baseline was saved. */
+@Tag("ci")
 final class HtmlReportBrowserTest {
     private static final Path RESULT = Path.of("src/test/resources/report/changed.json");
 
