@@ -1,10 +1,17 @@
 package dev.postage.report.baseline;
 
+import java.util.Optional;
+
 /** The result of looking up a scenario in a baseline file. */
 public sealed interface Baseline {
 
     /** Name of the baseline file. */
     String name();
+
+    /** The scenario's entry; empty if the baseline has none. */
+    default Optional<Recorded> entry() {
+        return this instanceof Present present ? Optional.of(present.recorded()) : Optional.empty();
+    }
 
     /**
      * The file has an entry for the scenario.

@@ -1,6 +1,7 @@
 package dev.postage.report.document;
 
 import dev.postage.report.baseline.Baseline;
+import dev.postage.report.baseline.Recorded;
 import dev.postage.report.cost.Cost;
 import dev.postage.report.cost.Exactness;
 import dev.postage.report.cost.Expectation;
@@ -159,18 +160,16 @@ final class DocumentBuilder {
     }
 
     private Judgement.Earlier earlier(Baseline baseline) {
-        Optional<Figures> figures = baseline instanceof Baseline.Present present
-                ? Optional.of(present.recorded().figures())
-                : Optional.empty();
+        Optional<Figures> figures = baseline.entry().map(Recorded::figures);
         return new Judgement.Earlier(
                 baseline.name(),
                 figures.map(Amounts::steady),
                 figures.map(Figures::cold),
                 judged.build(),
-                baseline instanceof Baseline.Present present
-                        && Observations.dateWasCorrected(
-                                present.recorded().fingerprint(),
-                                judged.cost().runs().fingerprint()));
+                baseline.entry()
+                        .filter(entry -> Observations.dateWasCorrected(
+                                entry.fingerprint(), cost.runs().fingerprint()))
+                        .isPresent());
     }
 
     private static Word word(Verdict verdict) {

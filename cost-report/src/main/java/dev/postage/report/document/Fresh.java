@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonInclude.Include;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.postage.report.baseline.Baseline;
+import dev.postage.report.baseline.Recorded;
 import dev.postage.report.cost.Exactness;
 import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.Fingerprint;
@@ -43,7 +44,10 @@ public record Fresh(
     static Fresh of(Judged judged) {
         return new Fresh(
                 judged.grown(),
-                judged.baseline().map(baseline -> otherPlaces(baseline, judged)).orElse(List.of()),
+                judged.baseline()
+                        .flatMap(Baseline::entry)
+                        .map(entry -> otherPlaces(entry, judged))
+                        .orElse(List.of()),
                 judged.baseline()
                         .filter(baseline ->
                                 baseline instanceof Baseline.Absent absent && absent.missing() == Baseline.Missing.FILE)
@@ -55,12 +59,9 @@ public record Fresh(
     }
 
     /** Only entries that both fingerprints have can differ: older baselines do not record the environment. */
-    private static List<String> otherPlaces(Baseline baseline, Judged judged) {
-        if (!(baseline instanceof Baseline.Present present)) {
-            return List.of();
-        }
+    private static List<String> otherPlaces(Recorded baseline, Judged judged) {
         Fingerprint now = judged.cost().runs().fingerprint();
-        return present.recorded().fingerprint().differencesTo(now).stream()
+        return baseline.fingerprint().differencesTo(now).stream()
                 .filter(difference -> difference.name().startsWith(Fingerprint.PLACE))
                 .filter(difference ->
                         difference.before().isPresent() && difference.now().isPresent())

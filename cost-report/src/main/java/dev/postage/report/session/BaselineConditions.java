@@ -1,7 +1,7 @@
 package dev.postage.report.session;
 
-import dev.postage.report.baseline.Baseline;
 import dev.postage.report.baseline.BaselineFile;
+import dev.postage.report.baseline.Recorded;
 import dev.postage.report.launch.Clock;
 import dev.postage.report.launch.ScenarioPlan;
 import dev.postage.report.runs.Fingerprint;
@@ -37,8 +37,6 @@ public record BaselineConditions(Optional<BaselineFile> baseline) {
     }
 
     private Optional<Fingerprint> recorded(String scenario) {
-        return baseline.map(file -> file.scenario(scenario))
-                .filter(Baseline.Present.class::isInstance)
-                .map(found -> ((Baseline.Present) found).recorded().fingerprint());
+        return baseline.flatMap(file -> file.scenario(scenario).entry()).map(Recorded::fingerprint);
     }
 }

@@ -1,6 +1,5 @@
 package dev.postage.report.verdict;
 
-import dev.postage.report.baseline.Baseline;
 import dev.postage.report.baseline.BaselineFile;
 import dev.postage.report.baseline.Recorded;
 import dev.postage.report.cost.Cost;
@@ -36,9 +35,7 @@ public record BaselineUpdate(String scenario, Optional<Earlier> before, Figures 
     /** A measured scenario beside what the baseline knows of it. */
     public static BaselineUpdate of(BaselineFile baseline, Cost cost) {
         String name = cost.scenario().name();
-        Optional<Earlier> before = baseline.scenario(name) instanceof Baseline.Present present
-                ? Optional.of(earlier(present.recorded(), cost))
-                : Optional.empty();
+        Optional<Earlier> before = baseline.scenario(name).entry().map(recorded -> earlier(recorded, cost));
         return new BaselineUpdate(name, before, cost.figures());
     }
 

@@ -53,7 +53,7 @@ public final class Judge {
         Stream<Limit> given = commandLine.stream()
                 .filter(scoped -> scoped.scenarios().matches(scenario))
                 .map(ScopedLimit::limit);
-        Stream<Limit> saved = baseline.flatMap(file -> recorded(file.scenario(scenario))).stream()
+        Stream<Limit> saved = baseline.flatMap(file -> file.scenario(scenario).entry()).stream()
                 .flatMap(entry -> Limit.of(entry.defaultLimits()).stream());
         return Limit.requestedMetrics(Stream.concat(given, saved).toList());
     }
@@ -67,20 +67,18 @@ public final class Judge {
     public Judged judge(Cost measured, List<Limit> configured) {
         Optional<Baseline> known =
                 baseline.map(file -> file.scenario(measured.scenario().name()));
-        Cost cost = known.flatMap(Judge::recorded)
-                .map(recorded -> MatchingWindow.of(measured, recorded))
-                .orElse(measured);
+        Optional<Recorded> before = known.flatMap(Baseline::entry);
+        Cost cost =
+                before.map(recorded -> MatchingWindow.of(measured, recorded)).orElse(measured);
         // without an entry nothing can grow, and today's defaults are only listed as unchecked
-        List<Limit> defaults = known.flatMap(Judge::recorded)
-                .map(recorded -> Limit.of(recorded.defaultLimits()))
+        List<Limit> defaults = before.map(recorded -> Limit.of(recorded.defaultLimits()))
                 .orElseGet(() -> Limit.defaultsFor(cost.metrics()));
         boolean withDefaults = known.filter(entry -> takesDefaults(cost, entry)).isPresent();
         AppliedLimits limits = AppliedLimits.choose(
                 List.of(cost.scenario().name()), configured, commandLine, withDefaults ? defaults : List.of());
-        List<Verdict.Obstacle> obstacles =
-                ComparabilityCheck.between(known.flatMap(Judge::recorded), cost, limits.applied());
+        List<Verdict.Obstacle> obstacles = ComparabilityCheck.between(before, cost, limits.applied());
         boolean inPartAlone = obstacles.stream().allMatch(Verdict.Obstacle::ofAPart);
-        Optional<Recorded> comparable = known.flatMap(Judge::recorded).filter(recorded -> inPartAlone);
+        Optional<Recorded> comparable = before.filter(recorded -> inPartAlone);
         Optional<OtherBuild> build = comparable.flatMap(recorded -> OtherBuild.between(recorded, cost));
         List<LimitCheck> checks = limits.applied().stream()
                 .filter(limit -> cost.metrics().contains(limit.measure().id()))
@@ -130,12 +128,8 @@ public final class Judge {
     /** Without their spread on both sides, numbers that vary would break the default limits by chance. */
     private static boolean takesDefaults(Cost cost, Baseline baseline) {
         return cost.scenario().expectation() != Expectation.VARIES
-                || (recorded(baseline).filter(Recorded::declaredToVary).isPresent()
+                || (baseline.entry().filter(Recorded::declaredToVary).isPresent()
                         && Recorded.of(cost).declaredToVary());
-    }
-
-    private static Optional<Recorded> recorded(Baseline baseline) {
-        return baseline instanceof Baseline.Present present ? Optional.of(present.recorded()) : Optional.empty();
     }
 
     /** One scenario's findings, of which the weightiest becomes the verdict. */

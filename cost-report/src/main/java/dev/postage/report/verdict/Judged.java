@@ -38,9 +38,7 @@ public record Judged(
     /** What the baseline recorded, where the cost may be compared with it. */
     public Optional<Recorded> comparable() {
         boolean doubtful = verdict instanceof Verdict.NotExact || verdict instanceof Verdict.NotComparable;
-        return baseline.filter(known -> !doubtful)
-                .filter(Baseline.Present.class::isInstance)
-                .map(known -> ((Baseline.Present) known).recorded());
+        return baseline.filter(known -> !doubtful).flatMap(Baseline::entry);
     }
 
     /**
