@@ -4,8 +4,10 @@ import dev.postage.report.config.ConfigurationException;
 import dev.postage.report.console.Console;
 import dev.postage.report.console.LocaleCheck;
 import dev.postage.report.console.UsageException;
+import dev.postage.report.document.DocumentException;
 import dev.postage.report.launch.LaunchException;
 import dev.postage.report.verdict.ExitCode;
+import dev.postage.report.verdict.LimitException;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.InvalidPathException;
@@ -93,7 +95,9 @@ final class FailureHandler implements IParameterExceptionHandler, IExecutionExce
             // a signal is ending the process, and either of two threads may set the exit code
             return INTERRUPTED;
         }
-        if (failure instanceof UsageException) {
+        if (failure instanceof UsageException
+                || failure instanceof DocumentException
+                || failure instanceof LimitException) {
             console.note(failure.getMessage());
             return wrongUsage(command);
         }

@@ -1,7 +1,6 @@
 package dev.postage.report.cli;
 
 import dev.postage.report.console.Console;
-import dev.postage.report.console.UsageException;
 import dev.postage.report.document.DocumentException;
 import dev.postage.report.document.ReportDocument;
 import dev.postage.report.document.ReportFiles;
@@ -83,9 +82,9 @@ final class MergeCommand implements Callable<Integer> {
     }
 
     @Override
-    public Integer call() throws IOException {
+    public Integer call() throws DocumentException, IOException {
         console.requireWritable(List.of(page, json, markdown, junitXml, benchmarkJson, chart));
-        Map<String, ReportDocument> reports = read();
+        Map<String, ReportDocument> reports = new ReportFiles(console.directory()).readLabelled(files);
         ReportDocument report = ReportDocument.merged(reports);
         DocumentWriter writer = new DocumentWriter(console, Optional.empty(), markdown.map(Path::toString));
         if (!quiet) {
@@ -98,13 +97,5 @@ final class MergeCommand implements Callable<Integer> {
         console.write(junitXml, () -> JUnitXml.render(report));
         console.write(benchmarkJson, () -> BenchmarkJson.render(report));
         return report.exitCode();
-    }
-
-    private Map<String, ReportDocument> read() throws IOException {
-        try {
-            return new ReportFiles(console.directory()).readLabelled(files);
-        } catch (DocumentException e) {
-            throw new UsageException(e.getMessage());
-        }
     }
 }

@@ -1,7 +1,6 @@
 package dev.postage.report.cli;
 
 import dev.postage.report.console.Console;
-import dev.postage.report.console.UsageException;
 import dev.postage.report.cost.Metric;
 import dev.postage.report.cost.MetricId;
 import dev.postage.report.cost.SuiteCost;
@@ -120,7 +119,7 @@ final class ReadCommand implements Callable<Integer> {
     }
 
     @Override
-    public Integer call() throws IOException {
+    public Integer call() throws LimitException, IOException {
         Optional<SuiteFlame> graph = flame.isPresent()
                 ? Optional.of(new SuiteFlame(console.directory().resolve(flame.get()), metric))
                 : Optional.empty();
@@ -137,7 +136,11 @@ final class ReadCommand implements Callable<Integer> {
         if (graph.isPresent()) {
             graph.get().requireData(suite);
         }
-        ReportDocument report = ReportDocument.of(judge(gate, suite), savedBaseline.isPresent());
+        JudgedSuite judged = gate.judge(suite);
+        if (baseline.isPresent() && judged.baseline().isEmpty()) {
+            console.note("growth was NOT CHECKED, because baseline " + baseline.get() + " does not exist yet");
+        }
+        ReportDocument report = ReportDocument.of(judged, savedBaseline.isPresent());
 
         writer.print(report, all);
         writer.writeFiles(report);
@@ -152,17 +155,5 @@ final class ReadCommand implements Callable<Integer> {
                                     + " is not saved, because the counts are incomplete"));
         }
         return report.exitCode();
-    }
-
-    private JudgedSuite judge(SuiteGate gate, SuiteCost suite) throws IOException {
-        try {
-            JudgedSuite judged = gate.judge(suite);
-            if (baseline.isPresent() && judged.baseline().isEmpty()) {
-                console.note("growth was NOT CHECKED, because baseline " + baseline.get() + " does not exist yet");
-            }
-            return judged;
-        } catch (LimitException e) {
-            throw new UsageException(e.getMessage());
-        }
     }
 }

@@ -75,7 +75,8 @@ final class ReportCommand implements Callable<Integer> {
     }
 
     @Override
-    public Integer call() throws ConfigurationException, LaunchException, IOException, InterruptedException {
+    public Integer call()
+            throws ConfigurationException, DocumentException, LaunchException, IOException, InterruptedException {
         Optional<Path> folder = flames.map(console.directory()::resolve);
         if (folder.isPresent() && !Files.isDirectory(folder.get())) {
             throw new UsageException(
@@ -87,7 +88,7 @@ final class ReportCommand implements Callable<Integer> {
         }
         Path page = console.directory().resolve(output);
         OutputFile.require(page);
-        ReportDocument report = json.isPresent() ? read(json.get()) : measured();
+        ReportDocument report = json.isPresent() ? new ReportFiles(console.directory()).read(json.get()) : measured();
         OutputFile.write(page, HtmlReport.render(report, FlameLinks.links(folder, page, report)));
         console.err().println("Wrote " + output);
         return report.exitCode();
@@ -112,13 +113,5 @@ final class ReportCommand implements Callable<Integer> {
         CommandLine line = spec.parent().subcommands().get(command);
         line.parseArgs(words.toArray(String[]::new));
         return line;
-    }
-
-    private ReportDocument read(Path source) throws IOException {
-        try {
-            return new ReportFiles(console.directory()).read(source);
-        } catch (DocumentException e) {
-            throw new UsageException(e.getMessage());
-        }
     }
 }
