@@ -75,7 +75,7 @@ public record BaselinePolicy(AnnotatedTest test, TestMode mode, TestBaselines ba
         if (decides && !saves(entry)) {
             return compared(cost, entry);
         }
-        Judged alone = new Judge(Optional.empty(), List.of()).judge(cost, limitsWithoutBaseline(entry));
+        Judged alone = Judge.withoutBaseline().judge(cost, limitsWithoutBaseline(entry));
         if (decides) {
             return alone.verdict() instanceof Verdict.Pass ? alone : compared(cost, entry);
         }

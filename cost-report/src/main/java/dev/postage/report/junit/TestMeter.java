@@ -1,9 +1,6 @@
 package dev.postage.report.junit;
 
 import dev.postage.report.cost.Cost;
-import dev.postage.report.cost.Expectation;
-import dev.postage.report.cost.Owners;
-import dev.postage.report.cost.Scenario;
 import dev.postage.report.launch.Cleanup;
 import dev.postage.report.launch.JavaHome;
 import dev.postage.report.launch.LaunchException;
@@ -12,11 +9,9 @@ import dev.postage.report.launch.Program;
 import dev.postage.report.launch.ScenarioPlan;
 import dev.postage.report.measure.Engine;
 import dev.postage.report.measure.Listener;
-import dev.postage.report.measure.PlannedScenario;
 import dev.postage.report.measure.Request;
 import dev.postage.report.measure.RunSeries;
 import dev.postage.report.measure.Setting;
-import dev.postage.report.verdict.Judge;
 import dev.postage.report.verdict.Judged;
 import dev.postage.report.verdict.ScenarioResult;
 import java.nio.file.Path;
@@ -60,13 +55,7 @@ public final class TestMeter implements BaselinePolicy.Meter, Listener {
         JavaHome home = JavaHome.choose(Optional.of(Path.of(System.getProperty("java.home"))), environment);
         Setting setting =
                 new Setting(Setting.jvm(home, Mode.quickest(home), environment), TIME_LIMIT, Optional.empty());
-        Request request = new Request(
-                List.of(new PlannedScenario(Scenario.of(plan.name(), Expectation.OPEN), planWith(settings), List.of())),
-                confirm ? series.withConfirmation() : series,
-                1,
-                Owners.standard(),
-                new Judge(Optional.empty(), List.of()),
-                false);
+        Request request = Request.unjudged(planWith(settings), confirm ? series.withConfirmation() : series);
         Engine engine = cleanup.hold(() -> new Engine(setting), Engine::close).value();
         return engine.report(request, (cost, noLimits) -> judge.apply(cost), this)
                 .results()

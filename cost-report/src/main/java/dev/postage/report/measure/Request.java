@@ -1,6 +1,8 @@
 package dev.postage.report.measure;
 
+import dev.postage.report.cost.Expectation;
 import dev.postage.report.cost.Owners;
+import dev.postage.report.cost.Scenario;
 import dev.postage.report.launch.ScenarioPlan;
 import dev.postage.report.verdict.Judge;
 import java.util.List;
@@ -41,6 +43,12 @@ public record Request(
     public Request(
             List<PlannedScenario> scenarios, RunSeries series, int jobs, Owners owners, Judge judge, boolean ratchet) {
         this(scenarios, series, jobs, owners, judge, ratchet, true);
+    }
+
+    /** A request for one program, without limits or a baseline. */
+    public static Request unjudged(ScenarioPlan plan, RunSeries series) {
+        PlannedScenario scenario = new PlannedScenario(Scenario.of(plan.name(), Expectation.OPEN), plan, List.of());
+        return new Request(List.of(scenario), series, 1, Owners.standard(), Judge.withoutBaseline(), false);
     }
 
     /**

@@ -2,19 +2,11 @@ package dev.postage.report.session;
 
 import dev.postage.report.baseline.Baselines;
 import dev.postage.report.console.UsageException;
-import dev.postage.report.cost.Expectation;
-import dev.postage.report.cost.Owners;
-import dev.postage.report.cost.Scenario;
-import dev.postage.report.launch.ScenarioPlan;
-import dev.postage.report.measure.PlannedScenario;
 import dev.postage.report.measure.Request;
-import dev.postage.report.measure.RunSeries;
-import dev.postage.report.verdict.Judge;
 import dev.postage.report.verdict.LimitException;
 import dev.postage.report.verdict.ScopedLimit;
 import java.util.Collection;
 import java.util.List;
-import java.util.Optional;
 
 /** Builds the parts of a {@link Request} that several commands need. */
 public final class Requests {
@@ -22,17 +14,6 @@ public final class Requests {
     private static final long MAX_MESSAGES = 1_000_000_000;
 
     private Requests() {}
-
-    /** A request for one program, without limits or a baseline. */
-    public static Request unjudged(ScenarioPlan plan, RunSeries series) {
-        PlannedScenario scenario = new PlannedScenario(Scenario.of(plan.name(), Expectation.OPEN), plan, List.of());
-        return new Request(List.of(scenario), series, 1, Owners.standard(), noLimits(), false);
-    }
-
-    /** A judge without limits or a baseline. */
-    public static Judge noLimits() {
-        return new Judge(Optional.empty(), List.of());
-    }
 
     /**
      * The sizes of the runs for the cost of N messages: 1, N and 2N.

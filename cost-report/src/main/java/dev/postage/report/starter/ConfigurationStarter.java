@@ -7,9 +7,9 @@ import dev.postage.report.files.OutputFile;
 import dev.postage.report.jvm.JavaArguments;
 import dev.postage.report.launch.LaunchException;
 import dev.postage.report.launch.ScenarioPlan;
+import dev.postage.report.measure.Request;
 import dev.postage.report.measure.RunSeries;
 import dev.postage.report.render.terminal.TerminalReport;
-import dev.postage.report.session.Requests;
 import dev.postage.report.session.Session;
 import dev.postage.report.verdict.ExitCode;
 import dev.postage.report.verdict.Judged;
@@ -50,7 +50,7 @@ public final class ConfigurationStarter {
         Path file = target(plan, force);
         RunSeries series = new RunSeries(List.of(1L, messages, 2 * messages), false, 1);
         long begin = System.nanoTime();
-        Report report = session.report(session.engine(), Requests.unjudged(session.timed(plan), series));
+        Report report = session.report(session.engine(), Request.unjudged(session.timed(plan), series));
         Duration each = Duration.ofNanos((System.nanoTime() - begin) / 4);
         console.summary()
                 .printAllButLastLine(

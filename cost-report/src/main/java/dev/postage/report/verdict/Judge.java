@@ -36,6 +36,11 @@ public final class Judge {
         this.commandLine = List.copyOf(commandLine);
     }
 
+    /** A judge that checks only each scenario's own limits. */
+    public static Judge withoutBaseline() {
+        return new Judge(Optional.empty(), List.of());
+    }
+
     /** What the baseline was measured under, by the key of a fingerprint; empty without a baseline, or where it says nothing. */
     public Optional<String> condition(String key) {
         return baseline.flatMap(file -> file.condition(key));

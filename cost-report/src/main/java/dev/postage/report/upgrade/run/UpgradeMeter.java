@@ -14,6 +14,7 @@ import dev.postage.report.session.ScenarioSelection;
 import dev.postage.report.session.Session;
 import dev.postage.report.upgrade.ProgramMeter;
 import dev.postage.report.upgrade.ScenarioMeter;
+import dev.postage.report.verdict.Judge;
 import dev.postage.report.verdict.Judged;
 import dev.postage.report.verdict.Report;
 import dev.postage.report.verdict.ScenarioResult;
@@ -33,7 +34,7 @@ record UpgradeMeter(Session session, RunSeries series) implements ProgramMeter, 
     @Override
     public ScenarioResult measure(ScenarioPlan plan, PrintStream printed) throws LaunchException, InterruptedException {
         try (Engine engine = session.engine(printed)) {
-            return session.report(engine, Requests.unjudged(plan, series))
+            return session.report(engine, Request.unjudged(plan, series))
                     .results()
                     .get(0);
         }
@@ -45,7 +46,7 @@ record UpgradeMeter(Session session, RunSeries series) implements ProgramMeter, 
         ScenarioSelection selection = new ScenarioSelection(configuration, scenarios);
         RunSeries configured = new RunSeries(Requests.deliveries(configuration.messages()), false, 1);
         Request request =
-                selection.request(this::withoutLimits, configured, Optional.empty(), Requests.noLimits(), false);
+                selection.request(this::withoutLimits, configured, Optional.empty(), Judge.withoutBaseline(), false);
         try (Engine engine = session.engine(
                 configuration.timeLimit(), selection.brokerIfNeeded(Optional.empty()), Optional.empty())) {
             return session.report(engine, request);
