@@ -69,6 +69,8 @@ record GradleBuild(Path folder, Path userHome, Map<String, String> environment) 
                 .redirectOutput(log.toFile());
         // without the variables that mark a build server
         builder.environment().keySet().retainAll(List.of("PATH", "HOME", "JAVA_HOME", "POSTAGE_CACHE"));
+        // the client is too short-lived for the optimising compiler and the concurrent collector to pay off
+        builder.environment().put("GRADLE_OPTS", "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC");
         builder.environment().putAll(environment);
         int exitCode = builder.start().waitFor();
         String output = Files.readString(log);

@@ -60,7 +60,10 @@ final class PostagePluginIT {
                     testClassesDirs = sourceSets.test.output.classesDirs
                     classpath = sourceSets.test.runtimeClasspath
                 }
-                tasks.withType(Test).configureEach { useJUnitPlatform() }
+                tasks.withType(Test).configureEach {
+                    useJUnitPlatform()
+                    jvmArgs '-XX:TieredStopAtLevel=1', '-XX:+UseSerialGC'
+                }
                 """.formatted(GradleBuild.jars("junit|opentest4j|apiguardian"))));
         gradle.write("shop/build.gradle", script("|opentest4j", "dependencies { implementation project(':till') }"));
         gradle.write("shop/postage.yaml", """
