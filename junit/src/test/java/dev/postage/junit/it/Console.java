@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * JUnit's console launcher in a JVM of its own.
@@ -30,11 +31,30 @@ record Console(Path project, Map<String, String> environment, String classPath) 
                     .matcher(out);
             return line.find() ? line.group(1) : out;
         }
+
+        /** The entry of a test method in the launcher's list of failures; fails if there is none. */
+        String failureOf(String method) {
+            return Stream.of(out.split("\\R  JUnit Jupiter:", -1))
+                    .skip(1)
+                    .filter(entry -> entry.contains("methodName = '" + method + "'"))
+                    .findFirst()
+                    .orElseThrow(() -> new AssertionError(method + " did not fail: " + out));
+        }
     }
 
     /** With the class path of this JVM. */
     Console(Path project, Map<String, String> environment) {
         this(project, environment, System.getProperty("java.class.path"));
+    }
+
+    /** On a developer's machine, where a test without a baseline records one, which takes two measured JVMs. */
+    static Console local(Path project) {
+        return new Console(project, Map.of());
+    }
+
+    /** On a build server, where nothing is recorded and each test takes one measured JVM. */
+    static Console onBuildServer(Path project) {
+        return new Console(project, Map.of("TF_BUILD", "True"));
     }
 
     /** Runs tests, each as the launcher's option names it, with options of the JVM. */

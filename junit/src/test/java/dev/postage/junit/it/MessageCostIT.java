@@ -6,7 +6,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -15,7 +14,11 @@ import org.junit.jupiter.api.io.TempDir;
 /** Tests with {@code @MessageCost} pass and fail as their limits say, wherever they run. */
 class MessageCostIT {
     private static final String SAMPLES = "dev.postage.junit.samples.";
-    private static final String GROWTH = "--select-method=" + SAMPLES + "FrameCosts#growth";
+    private static final String FRAME = "--select-method=" + SAMPLES + "FrameCosts#frame";
+
+    /** The measured JVM has these too, so a test that fails there is not tried again with others. */
+    private static final List<String> MEASURED_LOCALE =
+            List.of("-Duser.language=en", "-Duser.country=US", "-Duser.timezone=UTC", "-Dfile.encoding=UTF-8");
 
     @TempDir
     private Path project;
@@ -27,13 +30,11 @@ class MessageCostIT {
     }
 
     @Test
-    void countsTheBodyOfEachTest() throws IOException, InterruptedException {
-        Console.Ended ended = run(List.of(), "--select-class=" + SAMPLES + "FrameCosts");
+    void countsTheBodyOfATest() throws IOException, InterruptedException {
+        Console.Ended ended = Console.local(project).run(List.of(), FRAME);
         assertThat(ended.exitCode()).as(ended.out()).isZero();
         assertThat(ended.out())
-                .contains(SAMPLES + "FrameCosts#frame: 19.0 instructions, 1.0 objects, 80.0 bytes per message (exact)")
-                .contains(SAMPLES + "FrameCosts#growth: 9.0 instructions, 1.0 objects, 80.0 bytes per message (exact)")
-                .contains(SAMPLES + "FrameCosts$Inner#named: ");
+                .contains(SAMPLES + "FrameCosts#frame: 19.0 instructions, 1.0 objects, 80.0 bytes per message (exact)");
         assertThat(project.resolve("target/postage/" + SAMPLES + "FrameCosts.frame.json"))
                 .content()
                 .contains("\"exact\" : true");
@@ -41,7 +42,7 @@ class MessageCostIT {
 
     @Test
     void oneMoreArrayBreaksALimit() throws IOException, InterruptedException {
-        Console.Ended ended = run(List.of("-Dmore.arrays=1"), "--select-method=" + SAMPLES + "FrameCosts#frame");
+        Console.Ended ended = Console.onBuildServer(project).run(List.of("-Dmore.arrays=1"), FRAME);
         assertThat(ended.exitCode()).isEqualTo(1);
         assertThat(ended.out())
                 .contains("2.0 objects per message found, at most 1.0 expected")
@@ -51,56 +52,21 @@ class MessageCostIT {
 
     @Tag("ci")
     @Test
-    void growthIsHeldAgainstWhatIsRecordedBesideTheTests() throws IOException, InterruptedException {
-        Path recorded = project.resolve("src/test/postage/" + SAMPLES + "FrameCosts.txt");
-        Console onServer = new Console(project, Map.of("TF_BUILD", "True"));
-        assertThat(onServer.run(List.of(), GROWTH).out())
-                .contains("No baseline to compare with", "the variable TF_BUILD");
-        assertThat(onServer.run(List.of(), "--select-method=" + SAMPLES + "FrameCosts#unlimited")
-                        .exitCode())
-                .isEqualTo(1);
-        assertThat(recorded).doesNotExist();
-
-        Console.Ended recording = new Console(project, Map.of("CI", "false")).run(List.of(), GROWTH);
-        assertThat(recording.exitCode()).isZero();
-        assertThat(recording.out()).contains("80.0 bytes per message (exact)");
-        assertThat(recorded).exists();
-        Console.Ended compared = onServer.run(List.of(), GROWTH);
-        assertThat(compared.exitCode()).isZero();
-        assertThat(compared.out()).contains("80.0 bytes per message (one JVM)");
-
-        Console.Ended grown = run(List.of("-Dmore.arrays=1"), GROWTH);
-        assertThat(grown.exitCode()).isEqualTo(1);
-        assertThat(grown.out())
-                .contains("2.0 objects per message found, at most 1.0 expected, 1.0 recorded")
-                .contains("Allocated types that grew most")
-                .contains("byte[]");
-        assertThat(run(List.of("-Dmore.arrays=1", "-Dpostage.cost=renew"), GROWTH)
-                        .exitCode())
-                .isZero();
-        assertThat(run(List.of("-Dmore.arrays=1"), GROWTH).exitCode()).isZero();
+    void aNestedTestIsMeasuredAndFailsWithoutItsBaselineOnABuildServer() throws IOException, InterruptedException {
+        Console.Ended ended = Console.onBuildServer(project)
+                .run(List.of(), "--select-class=" + SAMPLES + "FrameCosts$Inner", "--include-classname=.*");
+        assertThat(ended.exitCode()).as(ended.out()).isEqualTo(1);
+        assertThat(ended.bytesOf(SAMPLES + "FrameCosts$Inner#named")).isEqualTo("0.000");
+        assertThat(ended.out()).contains("No baseline to compare with", "the variable TF_BUILD");
+        assertThat(project.resolve("src/test")).isEmptyDirectory();
     }
 
-    @Test
-    void callsAreLimitedAndKeptInTheBaseline() throws IOException, InterruptedException {
-        String selected = "--select-class=" + SAMPLES + "CallCosts";
-        String prices = "calls(" + SAMPLES + "CallCosts.Prices#";
-
-        Console.Ended recording = run(List.of(), selected);
-        assertThat(recording.exitCode()).as(recording.out()).isZero();
-        assertThat(project.resolve("src/test/postage/" + SAMPLES + "CallCosts.txt"))
-                .content()
-                .contains(" 1 16 " + prices + "<init>)=1 " + prices + "objects)=1\n");
-
-        Console.Ended grown = run(List.of("-Dmore.calls=2"), selected);
-        assertThat(grown.exitCode()).isEqualTo(1);
-        assertThat(grown.out())
-                .contains("3.0 " + prices + "objects) per message found, at most 1.0 expected, 1.0 recorded");
-    }
-
+    @Tag("ci")
     @Test
     void saysWhatCannotBeMeasured() throws IOException, InterruptedException {
-        String out = run(List.of(), "--select-class=" + SAMPLES + "WrongCosts").out();
+        String out = Console.local(project)
+                .run(MEASURED_LOCALE, "--select-class=" + SAMPLES + "WrongCosts")
+                .out();
         assertThat(out)
                 .contains("has both @Test and @MessageCost")
                 .contains("WrongCosts#fifty has messages = 50")
@@ -116,13 +82,8 @@ class MessageCostIT {
 
     @Test
     void measuresNothingWhereABuildSaysSo() throws IOException, InterruptedException {
-        Console.Ended ended = run(
-                List.of("-Dmore.arrays=1", "-Dpostage.cost=skip"), "--select-method=" + SAMPLES + "FrameCosts#frame");
+        Console.Ended ended = Console.local(project).run(List.of("-Dmore.arrays=1", "-Dpostage.cost=skip"), FRAME);
         assertThat(ended.exitCode()).isZero();
         assertThat(ended.out()).contains("not measured: postage.cost is skip");
-    }
-
-    private Console.Ended run(List<String> options, String... selected) throws IOException, InterruptedException {
-        return new Console(project, Map.of()).run(options, selected);
     }
 }

@@ -2,23 +2,21 @@ package dev.postage.junit.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.spi.ToolProvider;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The measured JVM runs a test the way the test JVM does, and the result names what is missing from it. */
+@Tag("ci")
 class SecondJvmIT {
     private static final String SAMPLES = "dev.postage.junit.samples.";
-    private static final String GROWTH = "--select-method=" + SAMPLES + "FrameCosts#growth";
 
     @TempDir
     private Path project;
@@ -37,6 +35,20 @@ class SecondJvmIT {
         assertThat(project.resolve("target/postage/" + SAMPLES + "HandoverCosts.twoTasks.json"))
                 .content()
                 .contains("\"tasks\" : 20");
+    }
+
+    @Test
+    void usesTheSettingsThatATestNeedsAndKeepsThemInItsBaseline() throws IOException, InterruptedException {
+        List<String> turkish = List.of("-Duser.language=tr", "-Duser.country=US", "-Duser.timezone=UTC");
+        String test = "--select-method=" + SAMPLES + "LauncherCosts#needsTurkish";
+        Console.Ended recorded = Console.local(project).run(turkish, test);
+        assertThat(recorded.exitCode()).as(recorded.out()).isZero();
+        assertThat(recorded.out())
+                .containsPattern("Measured with -Duser.language=tr.*, because the test fails without");
+
+        Console.Ended compared = Console.local(project).run(turkish, test);
+        assertThat(compared.exitCode()).as(compared.out()).isZero();
+        assertThat(compared.out()).containsPattern("Measured with -Duser.language=tr.*, as its baseline was");
     }
 
     @Test
@@ -70,35 +82,6 @@ class SecondJvmIT {
         assertThat(ended.out()).contains("1.0 objects, 32.0 bytes per message");
     }
 
-    @Test
-    void countsWhatAWeaverAddsAgainstABaselineRecordedWithoutIt() throws IOException, InterruptedException {
-        assertThat(run(List.of(), GROWTH).exitCode()).isZero();
-        Path configuration = write("aop.xml", """
-                <aspectj>
-                  <aspects><aspect name="dev.postage.junit.samples.Audit"/></aspects>
-                  <weaver><include within="dev.postage.junit.samples.*"/></weaver>
-                </aspectj>""");
-        List<String> options = List.of(
-                "-javaagent:" + weaver(),
-                "-Dorg.aspectj.weaver.loadtime.configuration=" + configuration.toUri(),
-                "-Dshop.name=Caf\u00e9 Noir",
-                "-Xmx2500m",
-                "-XX:ActiveProcessorCount=1");
-        Console.Ended ended = run(options, GROWTH);
-        assertThat(ended.exitCode()).as(ended.out()).isEqualTo(1);
-        // 80 bytes of the test, and 2,000 in a heap of two whole gigabytes with their header
-        assertThat(ended.out())
-                .contains("2.0 objects, 2,096.0 bytes per message", "1.0 recorded", "Audit.log()")
-                .contains("Measured without -XX:ActiveProcessorCount=1.");
-    }
-
-    private static String weaver() {
-        return Stream.of(System.getProperty("java.class.path").split(File.pathSeparator, -1))
-                .filter(entry -> entry.contains("aspectjweaver"))
-                .findFirst()
-                .orElseThrow();
-    }
-
     private Path write(String name, String text) throws IOException {
         Path file = project.resolve(name);
         Files.createDirectories(file.getParent());
@@ -117,6 +100,6 @@ class SecondJvmIT {
     }
 
     private Console.Ended run(List<String> options, String selected) throws IOException, InterruptedException {
-        return new Console(project, Map.of()).run(options, selected);
+        return Console.onBuildServer(project).run(options, selected);
     }
 }

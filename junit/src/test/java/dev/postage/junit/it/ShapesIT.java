@@ -33,7 +33,7 @@ class ShapesIT {
     }
 
     @Test
-    void measuresEachValueOfAParameterizedClassOnJUnit6() throws IOException, InterruptedException {
+    void measuresAndRenewsEachValueOfAParameterizedClassOnJUnit6() throws IOException, InterruptedException {
         String source = """
                 package shop;
                 import org.junit.jupiter.params.*;
@@ -41,17 +41,22 @@ class ShapesIT {
                 class SizeTest {
                     static Object kept;
                     @Parameter int size;
-                    @dev.postage.junit.MessageCost(messages = 10) void adds() { kept = new int[size]; }
+                    @dev.postage.junit.MessageCost(messages = 10) void adds() { kept = new int[size]; %s }
                 }""";
-        Console.Ended ended = compileAndRun("SizeTest", source.formatted("1, 100"));
+        Console.Ended ended = compileAndRun("SizeTest", source.formatted("1, 100", ""));
         assertThat(ended.exitCode()).as(ended.out()).isZero();
         assertThat(ended.bytesOf("shop.SizeTest#adds[1]")).isEqualTo("24.0");
         assertThat(ended.bytesOf("shop.SizeTest#adds[100]")).isEqualTo("416.0");
 
-        assertThat(compileAndRun("SizeTest", source.formatted("100"), "-Dpostage.cost=renew")
-                        .out())
-                .contains("Removed from the baselines: shop.SizeTest#adds[1]:");
-        assertThat(baseline("SizeTest")).content().contains("#adds[100]").doesNotContain("#adds[1]");
+        Console.Ended renewed =
+                compileAndRun("SizeTest", source.formatted("100", "kept = new byte[64];"), "-Dpostage.cost=renew");
+        assertThat(renewed.exitCode()).as(renewed.out()).isZero();
+        assertThat(renewed.out()).contains("Removed from the baselines: shop.SizeTest#adds[1]:");
+        assertThat(baseline("SizeTest"))
+                .content()
+                .contains("#adds[100]")
+                .containsPattern("steady \\d+ 2 496\n")
+                .doesNotContain("#adds[1]");
     }
 
     @Test
