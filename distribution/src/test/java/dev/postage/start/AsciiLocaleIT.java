@@ -87,7 +87,7 @@ class AsciiLocaleIT {
     @ParameterizedTest
     @ValueSource(ints = {17, 21, 25})
     void aProgramThatIsGivenTheLocaleGetsThatOfTheUser(int release) throws Exception {
-        String[] words = "count --show-output --at 1,2 --env LC_ALL -- -cp classes Import {n}".split(" ");
+        String[] words = "count --show-output --varies --at 1,2 --env LC_ALL -- -cp classes Import {n}".split(" ");
         String home = home(release).toString();
         assertThat(script(Map.of("JAVA_HOME", home, "LC_ALL", "C"), words)).contains("LC_ALL is C\n");
     }

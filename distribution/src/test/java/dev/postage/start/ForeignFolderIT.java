@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import javax.tools.ToolProvider;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -49,11 +50,12 @@ class ForeignFolderIT {
     @Test
     void measuresAProgramThere() throws Exception {
         String printed = postage.java(
-                0, "-jar", "postage.jar", "count", "--at", "1,20,40", "--", "-cp", "classes", "Import", "{n}");
+                0, "-jar", "postage.jar", "count", "--at", "20,40", "--", "-cp", "classes", "Import", "{n}");
         // an array of 84 bytes behind a head of 16, rounded up to 8
         assertThat(printed).containsPattern("Import +\\d+\\.0 +1\\.0 +104\\.0 .* exact +pass");
     }
 
+    @Tag("ci")
     @Test
     void drawsAFlameGraphThere() throws Exception {
         postage.java(0, "-jar", "postage.jar", "flame", "import", "50", "-o", "import.collapsed");

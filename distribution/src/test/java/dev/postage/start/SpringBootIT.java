@@ -6,10 +6,12 @@ import dev.postage.start.program.Beans;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Spring Boot decides by what it finds on the class path, where the JVM puts the jar of an agent. */
+@Tag("ci")
 class SpringBootIT {
     @TempDir
     private Path parent;

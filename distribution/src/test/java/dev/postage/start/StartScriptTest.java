@@ -23,7 +23,7 @@ final class StartScriptTest {
             #!/bin/sh
             echo "mvn $*" >>"$CALLS"
             [ -z "${BROKEN:-}" ] || { echo 'line 3 is wrong'; exit 1; }
-            sleep 1
+            sleep "${BUILD_SECONDS:-0}"
             mkdir -p distribution/target fixtures/target
             cp "$START" distribution/target
             touch distribution/target/postage.jar fixtures/target/fixtures-bench.jar
@@ -120,7 +120,7 @@ final class StartScriptTest {
         script("ln", "#!/bin/sh\nshift\nexec cp \"$@\"\n");
         List<Process> processes = new ArrayList<>();
         for (int i = 0; i < 3; i++) {
-            processes.add(start(root.resolve("postage"), Map.of()));
+            processes.add(start(root.resolve("postage"), Map.of("BUILD_SECONDS", "1")));
         }
         for (Process process : processes) {
             ended(process, 3);
