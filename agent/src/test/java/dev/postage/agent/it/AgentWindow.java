@@ -33,6 +33,11 @@ record AgentWindow(Cost cost, SortedMap<String, Cost> methods) {
         return at(last, counts, thread).minus(at(early, counts, thread));
     }
 
+    /** What a thread took from its start to the end of the run. */
+    static AgentWindow whole(RawCounts counts, String thread) {
+        return at(counts.snapshots().get(counts.snapshots().size() - 1), counts, thread);
+    }
+
     /** Methods that took something else here than there, with what both took. */
     List<String> differencesTo(AgentWindow other) {
         TreeSet<String> names = new TreeSet<>(methods.keySet());

@@ -36,7 +36,6 @@ record AllocationsRun(AgentWindow counted, Map<String, Long> printed) {
             "-Xshare:off",
             "-Xms1g",
             "-Xmx1g",
-            "-Xverify:all",
             "-ea",
             "-XX:+UnlockExperimentalVMOptions",
             "-XX:hashCode=3",
@@ -52,8 +51,9 @@ record AllocationsRun(AgentWindow counted, Map<String, Long> printed) {
         Path out = folder.resolve("run.counts");
         List<String> command = flags(jdk, flags);
         command.add(PinnedBase.flag(jdk));
-        command.add("-javaagent:" + ChildRun.AGENT + "=out=" + out + ",pin=on,jdk=" + PinnedBase.woven(jdk)
-                + ",delivery=" + PROGRAM + "#unit,expect=" + UNITS);
+        command.add("-javaagent:" + ChildRun.AGENT + "=out=" + out + ",pin=on,"
+                + JdkCache.of(jdk, command, List.of("pin=on")).option() + ",delivery=" + PROGRAM + "#unit,expect="
+                + UNITS);
         run(jdk, command, folder, Integer.toString(UNITS));
         return AgentWindow.after(1, CountsReader.read(out), "units");
     }

@@ -4,15 +4,19 @@ import static dev.postage.agent.counts.Mark.Kind.DELIVERY_END;
 import static dev.postage.agent.counts.Mark.Kind.EXIT;
 import static dev.postage.agent.counts.Mark.Kind.FIRST_BEGIN;
 import static dev.postage.agent.counts.Mark.Kind.LAST_END;
+import static dev.postage.agent.it.CallsRun.PRICES;
+import static dev.postage.agent.it.CallsRun.PROGRAM;
+import static dev.postage.agent.it.CallsRun.UNITS;
+import static dev.postage.agent.it.CallsRun.WORK;
+import static dev.postage.agent.it.CallsRun.calls;
+import static dev.postage.agent.it.CallsRun.nested;
+import static dev.postage.agent.it.CallsRun.program;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.postage.agent.counts.CountedMetric;
-import dev.postage.agent.counts.CountsReader;
 import dev.postage.agent.counts.Mark;
-import dev.postage.agent.counts.PointCounts;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -25,11 +29,6 @@ import org.junit.jupiter.api.io.TempDir;
 /** The counting rules of {@code calls(Class#method)}. Most tests share one JVM, which counts all the metrics at once. */
 @Tag("each-jdk")
 class CallsIT {
-    private static final String PROGRAM = "dev.postage.agent.traces.CallsProgram";
-    private static final int UNITS = 3;
-    private static final String PRICES = nested("Prices#lookUp");
-    private static final String WORK = nested("Job#work");
-
     private static final List<String> LABELS = Stream.concat(
                     Stream.of(
                                     "Prices#lookUp",
@@ -54,7 +53,7 @@ class CallsIT {
                                     "Prices#<init>",
                                     "Child#onlyInParent",
                                     "Fixed#hashCode")
-                            .map(CallsIT::nested),
+                            .map(CallsRun::nested),
                     Stream.of(
                                     PROGRAM + ".Prices#lookUp",
                                     PROGRAM + ".NeverLoaded#idle",
@@ -67,20 +66,18 @@ class CallsIT {
                                     "java.lang.System#nanoTime",
                                     "shop.Prices#lookUp",
                                     "shop.Nothing#lookUp")
-                            .map(CallsIT::calls))
+                            .map(CallsRun::calls))
             .toList();
 
     @TempDir
     private static Path folder;
 
-    private static Run counted;
+    private static CallsRun counted;
     private static MetricTotals totals;
-
-    private record Run(MetricTotals totals, String printed) {}
 
     @BeforeAll
     static void countWithAnEmptyCache() throws IOException {
-        counted = run(program().keeping(folder.resolve("cache")), LABELS);
+        counted = CallsRun.of(program().beforehand().keeping(folder.resolve("cache")), LABELS, folder);
         totals = counted.totals();
     }
 
@@ -225,11 +222,11 @@ class CallsIT {
     /** The program prints the next identity hash code, which shows whether the agent has used up any. */
     @Test
     void changesNoOtherCountAndSharesTheClassCache() throws IOException {
-        ChildRun cached = program().keeping(folder.resolve("cache"));
-        Run warm = run(cached, LABELS);
-        Run without = run(cached, List.of());
+        ChildRun cached = program().beforehand().keeping(folder.resolve("cache"));
+        CallsRun warm = CallsRun.of(cached, LABELS, folder);
+        CallsRun without = CallsRun.of(cached, List.of(), folder);
 
-        for (Run other : List.of(warm, without)) {
+        for (CallsRun other : List.of(warm, without)) {
             assertThat(other.printed()).isEqualTo(counted.printed());
             assertThat(afterFirstDelivery(other.totals())).containsExactlyEntriesOf(afterFirstDelivery(totals));
             // On JDK 25 the cost of linking this program's first delivery depends on the class cache, with or without
@@ -254,60 +251,10 @@ class CallsIT {
         }
     }
 
-    @Test
-    void countsByCallPathAndForEachDeliveryPoint() throws IOException {
-        MetricTotals paths = run(withoutJdkCache().with("tree=on").with("apart=on"), List.of(WORK, PRICES))
-                .totals();
-
-        assertThat(paths.byCaller(PRICES, LAST_END))
-                .isEqualTo(Map.of(
-                        "rest > Fixed#lookUp", 1L,
-                        "CallsProgram#implementations > Fixed#lookUp", 3L,
-                        "CallsProgram#implementations > Failing#lookUp", 3L,
-                        "Fixed#lookUp > Fixed#lookUp", 3L,
-                        "Unrelated#lookUp > Fixed#lookUp", 3L));
-        assertThat(paths.total(WORK, EXIT)).isEqualTo(6);
-        assertThat(pointCosts(paths, PRICES)).containsExactly(4L, 8L, 4L, 4L);
-    }
-
-    @Test
-    void countsOutsideOfDeliveriesAsOneSumIfOnlyTheirPathsAreWanted() throws IOException {
-        MetricTotals paths = run(withoutJdkCache().with("tree=deliveries"), List.of(WORK, PRICES))
-                .totals();
-
-        assertThat(paths.byCaller(PRICES, FIRST_BEGIN)).isEqualTo(Map.of("rest", 1L));
-        assertThat(paths.byCaller(PRICES, EXIT))
-                .isEqualTo(Map.of(
-                        "rest", 2L,
-                        "CallsProgram#implementations > Fixed#lookUp", 3L,
-                        "CallsProgram#implementations > Failing#lookUp", 3L,
-                        "Fixed#lookUp > Fixed#lookUp", 3L,
-                        "Unrelated#lookUp > Fixed#lookUp", 3L));
-        assertThat(paths.byCaller(WORK, LAST_END)).isEqualTo(Map.of("Job#run > Job#work", 6L));
-    }
-
-    @Test
-    void countsOnlyInsideAMethodAndTheTasksItHandsOver() throws IOException {
-        ChildRun inside =
-                program().with("inside=" + PROGRAM + "#unit").with("follow=on").with("apart=on");
-        MetricTotals below = run(inside, List.of(WORK, PRICES)).totals();
-
-        assertThat(below.total(PRICES, EXIT)).isEqualTo(12);
-        assertThat(below.total(WORK, EXIT)).isEqualTo(6);
-        assertThat(pointCosts(below, PRICES)).containsExactly(4L, 8L, 4L, 4L);
-    }
-
     private static void assertPerUnit(String label, long calls) {
         assertThat(totals.inDeliveries(label)).as(label).isEqualTo(UNITS * calls);
     }
 
-    private static Stream<Long> pointCosts(MetricTotals totals, String label) {
-        PointCounts unit = totals.counts().points().get(0);
-        return Stream.of(unit.first(), unit.later(), unit.lowest(), unit.highest())
-                .map(cost -> totals.value(label, cost.extra()));
-    }
-
-    /** Instructions, objects and bytes of the main thread by method. */
     private static Map<String, Long> callsAfterFirstDelivery(MetricTotals totals, String label) {
         Map<String, Long> calls = new TreeMap<>(totals.byMethod(label, LAST_END));
         totals.byMethod(label, DELIVERY_END).forEach((method, first) -> calls.merge(method, -first, Long::sum));
@@ -324,6 +271,7 @@ class CallsIT {
         return counts;
     }
 
+    /** Instructions, objects and bytes of the main thread by method. */
     private static Map<String, List<Long>> standardCounts(MetricTotals totals, Mark.Kind mark) {
         Map<String, List<Long>> counts = new TreeMap<>();
         totals.snapshot(mark).threads().stream()
@@ -337,36 +285,5 @@ class CallsIT {
                 .removeIf(method ->
                         method.matches(".*=java\\.lang\\.(Thread, name=(join|isAlive|alive)|Object, name=wait),.*"));
         return counts;
-    }
-
-    private static ChildRun program() throws IOException {
-        return withoutJdkCache().beforehand();
-    }
-
-    private static ChildRun withoutJdkCache() throws IOException {
-        return ChildRun.ofProgram(TestJdk.tested(), Mode.FIRST_COMPILER, PROGRAM, UNITS);
-    }
-
-    private static Run run(ChildRun program, List<String> labels) throws IOException {
-        ChildRun run = program;
-        for (String label : labels) {
-            run = run.with("metrics=" + label);
-        }
-        Path out = folder.resolve("run.counts");
-        List<String> command = new ArrayList<>(run.command(out));
-        // sequential hash codes, as in users' measurements; the last flag wins
-        command.add(command.indexOf("-cp"), "-XX:hashCode=3");
-        ChildJvm.Ended ended = ChildJvm.run(run.jdk(), command, folder);
-        assertThat(ended.err()).isEmpty();
-        assertThat(ended.exitCode()).isZero();
-        return new Run(new MetricTotals(CountsReader.read(out)), ended.out());
-    }
-
-    private static String nested(String method) {
-        return calls(PROGRAM + "$" + method);
-    }
-
-    private static String calls(String method) {
-        return "calls(" + method + ")";
     }
 }

@@ -1,5 +1,7 @@
 package dev.postage.agent.it;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -48,6 +50,15 @@ final class ChildJvm {
         } catch (IOException failed) {
             throw new UncheckedIOException(failed);
         }
+    }
+
+    /** Runs a short program that prepares a test, and asserts that it succeeds. */
+    static void runTool(TestJdk jdk, List<String> arguments, Path folder) {
+        // C2 would double the processor time of so short a run
+        List<String> command = new ArrayList<>(List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"));
+        command.addAll(arguments);
+        Ended ended = run(jdk, command, folder);
+        assertThat(ended.exitCode()).as(ended.err()).isZero();
     }
 
     private static int await(Process process, List<String> command) {

@@ -14,22 +14,31 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Runs a program under the shaded agent, its instrumented classes verified.
+ * Runs a program under the shaded agent, by default with every class instrumented and verified.
  *
  * @param jdk which java
  * @param flags of the JVM
  * @param agentOptions besides {@code out}
  * @param program its main class
  * @param arguments of the program
+ * @param verified whether the JVM verifies the JDK's classes too; it always verifies the program's
  */
-record ChildRun(TestJdk jdk, List<String> flags, List<String> agentOptions, String program, List<String> arguments) {
+record ChildRun(
+        TestJdk jdk,
+        List<String> flags,
+        List<String> agentOptions,
+        String program,
+        List<String> arguments,
+        boolean verified) {
+    static final String VERIFY_ALL = "-Xverify:all";
+
     /**
      * The same for every run: what users' programs are measured with, every class verified, and one identity hash code for
      * all objects, because chains in hash tables hang on it, and the agent's own objects would shift it.
      */
     static final List<String> COMMON_FLAGS = Stream.concat(
                     Mode.words(MeasuredJvmFlags.of(List.of(), List.of())).stream(),
-                    Stream.of("-Xverify:all", "-XX:hashCode=2"))
+                    Stream.of(VERIFY_ALL, "-XX:hashCode=2"))
             .toList();
 
     static final Path AGENT = Path.of("target", "postage-agent.jar").toAbsolutePath();
@@ -38,6 +47,10 @@ record ChildRun(TestJdk jdk, List<String> flags, List<String> agentOptions, Stri
         flags = List.copyOf(flags);
         agentOptions = List.copyOf(agentOptions);
         arguments = List.copyOf(arguments);
+    }
+
+    ChildRun(TestJdk jdk, List<String> flags, List<String> agentOptions, String program, List<String> arguments) {
+        this(jdk, flags, agentOptions, program, arguments, true);
     }
 
     /** Counts each unit of the program as a delivery. */
@@ -59,18 +72,32 @@ record ChildRun(TestJdk jdk, List<String> flags, List<String> agentOptions, Stri
 
     /**
      * The same with JDK classes that are already instrumented, as in the JVMs that Postage starts. This halves the time of a
-     * short run. It needs {@code pin=on}, and the options {@code tree} and {@code clock} must have been added before.
+     * short run. The options {@code pin}, {@code unit}, {@code tree} and {@code clock} must have been added before.
+     *
+     * @see JdkCache#option
      */
     ChildRun beforehand() throws IOException {
-        boolean byPath = agentOptions.contains("tree=on") || agentOptions.contains("tree=deliveries");
-        return with("jdk=" + PinnedBase.woven(jdk, byPath, agentOptions.contains("clock=work")));
+        return with(JdkCache.of(jdk, allFlags(), agentOptions).option());
+    }
+
+    /**
+     * The same without verifying the JDK's classes, as in a user's JVM, which saves up to a second. Use it if another run
+     * verifies the same JDK classes, instrumented with the same options.
+     */
+    ChildRun unverified() {
+        return new ChildRun(jdk, flags, agentOptions, program, arguments, false);
+    }
+
+    /** Both {@link #unverified} and {@link #beforehand}. */
+    ChildRun quick() throws IOException {
+        return unverified().beforehand();
     }
 
     /** The same with one more option of the agent. */
     ChildRun with(String option) {
         List<String> options = new ArrayList<>(agentOptions);
         options.add(option);
-        return new ChildRun(jdk, flags, options, program, arguments);
+        return new ChildRun(jdk, flags, options, program, arguments, verified);
     }
 
     /**
@@ -90,14 +117,22 @@ record ChildRun(TestJdk jdk, List<String> flags, List<String> agentOptions, Stri
 
     /** Everything after {@code java}. */
     List<String> command(Path out) {
-        List<String> command = new ArrayList<>(flags);
-        command.addAll(COMMON_FLAGS);
+        List<String> command = allFlags();
         List<String> options = new ArrayList<>(List.of("out=" + out));
         options.addAll(agentOptions);
         command.add("-javaagent:" + AGENT + "=" + String.join(",", options));
         command.addAll(List.of("-cp", programClassPath(), program));
         command.addAll(arguments);
         return command;
+    }
+
+    private List<String> allFlags() {
+        List<String> all = new ArrayList<>(flags);
+        all.addAll(COMMON_FLAGS);
+        if (!verified) {
+            all.remove(VERIFY_ALL);
+        }
+        return all;
     }
 
     /** The programs and the one library they use; the agent must bring itself along. */

@@ -18,6 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A JVM that a counted program starts with the flags of its own leaves the program's counts file alone. */
 @Tag("each-jdk")
+@Tag("ci")
 class ClaimIT {
     private static final String PROGRAM = "dev.postage.agent.programs.StartingProgram";
     private static final long TIME_LIMIT_SECONDS = 60;
@@ -44,15 +45,10 @@ class ClaimIT {
     }
 
     @Test
-    void leavesNoCountsOfTheSecondInThePlaceOfTheFirst() throws Exception {
+    void leavesNoCountsOfTheSecondInThePlaceOfTheFirstAndTheNextJvmTakesTheFileOver() throws Exception {
         errors("second, first halted");
 
         assertThat(countsFile()).doesNotExist();
-    }
-
-    @Test
-    void takesTheFileOverFromAKilledProcess() throws Exception {
-        errors("second, first halted");
         assertThat(folder.resolve("run.counts.owner")).exists();
 
         errors("second");
@@ -62,7 +58,9 @@ class ClaimIT {
     /** What both have said when both have ended. */
     private String errors(String way) throws Exception {
         List<String> command = new ArrayList<>(List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Xmx256m"));
-        command.add("-javaagent:" + ChildRun.AGENT + "=out=" + countsFile());
+        command.add("-Xshare:off");
+        command.add("-javaagent:" + ChildRun.AGENT + "=out=" + countsFile() + ","
+                + JdkCache.of(jdk, command, List.of()).option());
         command.addAll(List.of("-cp", ChildRun.programClassPath(), PROGRAM, way));
         ChildJvm.Ended first = ChildJvm.run(jdk, command, folder);
         assertThat(first.exitCode()).as(first.err()).isZero();

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A damaged class cache only costs time: the agent says so, instruments every class again, and counts the same. */
+/** A damaged class cache only costs time: the agent says so, instruments its classes again, and counts the same. */
 @Tag("each-jdk")
 class ClassCacheIT {
     private static final String PROGRAM = "dev.postage.agent.programs.RegexProgram";
@@ -25,8 +25,9 @@ class ClassCacheIT {
     @Test
     void aDamagedCacheIsIgnored() throws IOException {
         Path woven = folder.resolve("woven");
-        ChildRun run =
-                ChildRun.ofProgram(jdk, Mode.FIRST_COMPILER, PROGRAM, UNITS).keeping(woven);
+        ChildRun run = ChildRun.ofProgram(jdk, Mode.FIRST_COMPILER, PROGRAM, UNITS)
+                .quick()
+                .keeping(woven);
         AgentWindow first = units(run.counts(folder));
         byte[] damaged = Files.readAllBytes(woven);
         // in the middle stand the bytes of a class

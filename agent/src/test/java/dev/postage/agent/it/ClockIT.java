@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -14,6 +13,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Time follows the work of threads that handle deliveries, and passes for all others. */
 @Tag("each-jdk")
+@Tag("ci")
 class ClockIT {
     private static final String PROGRAM = "dev.postage.agent.traces.ClockProgram";
 
@@ -21,6 +21,9 @@ class ClockIT {
     private static final long LOOK = 10;
 
     private static final long MILLISECOND = 1_000_000;
+
+    /** Between them, these ways load the JDK's classes that any of the others loads, so only their runs verify them. */
+    private static final List<String> VERIFIED = List.of("queue", "condition", "date");
 
     private final TestJdk jdk = TestJdk.tested();
 
@@ -92,7 +95,8 @@ class ClockIT {
                 List.of("delivery=" + PROGRAM + "#deliver", "pin=on", "clock=work"),
                 PROGRAM,
                 List.of(arguments));
-        List<String> command = new ArrayList<>(run.beforehand().command(folder.resolve("run.counts")));
+        List<String> command = (VERIFIED.contains(arguments[1]) ? run.beforehand() : run.quick())
+                .command(folder.resolve("run.counts"));
         ChildJvm.Ended ended = ChildJvm.run(jdk, command, folder);
         assertThat(ended.exitCode()).as(ended.err()).isZero();
         assertThat(ended.err()).isEmpty();

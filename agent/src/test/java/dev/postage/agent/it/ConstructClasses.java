@@ -16,7 +16,13 @@ final class ConstructClasses {
     /** @param folder for the class files */
     static void compile(TestJdk jdk, Path folder) throws IOException {
         List<String> command = new ArrayList<>(List.of(
-                jdk.home().resolve("bin").resolve("javac").toString(), "-nowarn", "-Xlint:none", "-d", "" + folder));
+                jdk.home().resolve("bin").resolve("javac").toString(),
+                "-J-XX:TieredStopAtLevel=1",
+                "-J-XX:+UseSerialGC",
+                "-nowarn",
+                "-Xlint:none",
+                "-d",
+                "" + folder));
         ConstructFile.sources(jdk.feature()).forEach(source -> command.add(source.toString()));
         Path messages = Files.createTempFile(folder, "javac", ".txt");
         Process javac = new ProcessBuilder(command)

@@ -26,13 +26,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** A program has the fixed date only as long as it keeps to itself. */
 @Tag("each-jdk")
+@Tag("ci")
 class ContactIT {
     private static final String PROGRAM = "dev.postage.agent.traces.ContactProgram";
     private static final long FIXED_MS = Instant.parse("2026-10-20T10:10:11Z").toEpochMilli();
-
-    /** Shared, so that only the first JVM instruments the JDK. */
-    @TempDir
-    private static Path cache;
 
     private final TestJdk jdk = TestJdk.tested();
 
@@ -58,7 +55,8 @@ class ContactIT {
 
     @Test
     void aProgramThatKeepsToItselfHasTheFixedDateInEveryClass() throws IOException {
-        ChildJvm.Ended ended = run(List.of(), true, "date own-socket own-files text read list random");
+        ChildJvm.Ended ended = run(program(List.of(), true, "date own-socket own-files text read list random")
+                .beforehand());
         assertThat(ended.exitCode()).as(ended.err()).isZero();
         assertThat(ended.out()).startsWith((FIXED_MS + " ").repeat(3) + FIXED_MS + "\nreceived 7\nresource true\n");
         assertThat(log())
@@ -80,7 +78,7 @@ class ContactIT {
     })
     void eachContactIsLoggedAndGivesEveryClassTheRealDate(String steps, String contacts) throws IOException {
         long beforeMs = System.currentTimeMillis();
-        ChildJvm.Ended ended = run(List.of(), true, steps + " date");
+        ChildJvm.Ended ended = run(program(List.of(), true, steps + " date").beforehand());
         assertThat(ended.exitCode()).as(ended.err()).isZero();
         assertThat(log().stream()
                         .map(entry -> entry.split(" ", -1)[0])
@@ -91,7 +89,7 @@ class ContactIT {
 
     @Test
     void theJvmIsHaltedBeforeTheFixedDateCanReachAPeer() throws IOException {
-        ChildJvm.Ended ended = run(List.of(), true, "date socket");
+        ChildJvm.Ended ended = run(program(List.of(), true, "date socket").beforehand());
         assertThat(ended.exitCode()).isEqualTo(75);
         assertThat(log()).containsExactly("date ", "connect ", "halt ");
         peer.setSoTimeout(1);
@@ -100,7 +98,7 @@ class ContactIT {
 
     @Test
     void theJvmIsHaltedBeforeTheFixedDateCanReachAFile() throws IOException {
-        assertThat(run(List.of(), true, "date nio").exitCode()).isEqualTo(75);
+        assertThat(run(program(List.of(), true, "date nio").quick()).exitCode()).isEqualTo(75);
         assertThat(log()).containsExactly("date ", "write " + folder.resolve("output"), "halt ");
         assertThat(folder.resolve("output")).doesNotExist();
     }
@@ -108,7 +106,7 @@ class ContactIT {
     @Test
     void aJvmThatNobodyStartsAgainJumpsToTheRealDateAndSaysSo() throws IOException {
         long beforeMs = System.currentTimeMillis();
-        ChildJvm.Ended ended = run(List.of(), false, "date socket date");
+        ChildJvm.Ended ended = run(program(List.of(), false, "date socket date").quick());
         assertThat(ended.exitCode()).isZero();
         assertThat(ended.err()).contains("its date jumps to the real one");
         assertRealDates(ended, beforeMs);
@@ -117,8 +115,10 @@ class ContactIT {
     @Test
     void secureRandomSeedGivesEveryGeneratorAnotherSeedInEachJvm() throws IOException {
         List<String> fresh = List.of("-Djava.util.secureRandomSeed=true");
-        List<String> first = List.of(run(fresh, true, "random").out().strip().split(" ", -1));
-        List<String> second = List.of(run(fresh, true, "random").out().strip().split(" ", -1));
+        List<String> first = List.of(
+                run(program(fresh, true, "random").quick()).out().strip().split(" ", -1));
+        List<String> second = List.of(
+                run(program(fresh, true, "random").quick()).out().strip().split(" ", -1));
         assertThat(first).hasSize(4).doesNotContainAnyElementsOf(second);
         assertThat(log()).isEmpty();
     }
@@ -138,18 +138,20 @@ class ContactIT {
                 .toList();
     }
 
-    private ChildJvm.Ended run(List<String> moreFlags, boolean logged, String steps) throws IOException {
+    private ChildJvm.Ended run(ChildRun program) {
+        return ChildJvm.run(jdk, program.command(folder.resolve("run.counts")), folder);
+    }
+
+    private ChildRun program(List<String> moreFlags, boolean logged, String steps) throws IOException {
         List<String> flags = new ArrayList<>(Mode.FIRST_COMPILER.flags(jdk.feature()));
         flags.addAll(moreFlags);
         flags.addAll(List.of(
                 "-Dcontact.folder=" + folder, "-Dcontact.port=" + peer.getLocalPort(), "-Dcontact.free=" + freePort()));
-        List<String> options = new ArrayList<>(List.of(
-                "delivery=" + PROGRAM + "#deliver", "pin=on", "clock=work", "woven=" + cache.resolve("classes")));
+        List<String> options = new ArrayList<>(List.of("delivery=" + PROGRAM + "#deliver", "pin=on", "clock=work"));
         if (logged) {
             options.add("contacts=" + folder.resolve("contacts"));
         }
-        ChildRun run = new ChildRun(jdk, flags, options, PROGRAM, List.of(steps.split(" ", -1)));
-        return ChildJvm.run(jdk, run.command(folder.resolve("run.counts")), folder);
+        return new ChildRun(jdk, flags, options, PROGRAM, List.of(steps.split(" ", -1)));
     }
 
     private static int freePort() throws IOException {

@@ -23,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A Kotlin suspend function is counted across its suspensions, and other coroutines on the same threads are not. */
 @Tag("each-jdk")
+@Tag("ci")
 class CoroutinesIT {
     private static final String PROGRAM = "dev.postage.agent.traces.CoroutineProgram";
 
@@ -37,6 +38,10 @@ class CoroutinesIT {
             "onPool", 3L,
             "inTailCall", 3L,
             "beforeFailure", 3L);
+
+    /** Runs with the same options share Kotlin's instrumented classes. */
+    @TempDir
+    private static Path cache;
 
     private final TestJdk jdk = TestJdk.tested();
 
@@ -91,9 +96,10 @@ class CoroutinesIT {
             List.of("handle", "tailCall", "fails").forEach(method -> options.add(key + "=" + PROGRAM + "#" + method));
         }
         Path out = folder.resolve("run.counts");
-        List<String> command = new ChildRun(jdk, Mode.FIRST_COMPILER.flags(jdk.feature()), options, PROGRAM, List.of())
-                .beforehand()
-                .command(out);
+        ChildRun run = new ChildRun(jdk, Mode.FIRST_COMPILER.flags(jdk.feature()), options, PROGRAM, List.of())
+                .keeping(cache.resolve(String.join("-", keys)));
+        // all runs load the same JDK classes, so one verifies them
+        List<String> command = (option.equals("follow=on") ? run.beforehand() : run.quick()).command(out);
         command.set(command.indexOf("-cp") + 1, System.getProperty("java.class.path"));
         ChildJvm.Ended ended = ChildJvm.run(jdk, command, folder);
         assertThat(ended.exitCode()).as(ended.err()).isZero();

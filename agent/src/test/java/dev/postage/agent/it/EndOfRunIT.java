@@ -22,6 +22,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** However a run ends, its counts file is complete or not there, and the ending is the program's own. */
 @Tag("each-jdk")
+@Tag("ci")
 class EndOfRunIT {
     private static final int TERMINATED = 128 + 15;
     private static final int KILLED = 128 + 9;
@@ -36,7 +37,7 @@ class EndOfRunIT {
     private Path folder;
 
     @ParameterizedTest(name = "{0}")
-    @CsvSource({"return, 0", "exit, 3", "interrupted, 5", "no properties, 0", "throwing properties, 0", "throw, 1"})
+    @CsvSource({"return, 0", "exit, 3", "interrupted, 5", "no properties, 0", "throwing properties, 0"})
     void writesTheFileAndKeepsTheExitCode(String way, int exitCode) throws Exception {
         assertThat(run(way, Process::pid)).isEqualTo(exitCode);
 
@@ -84,8 +85,10 @@ class EndOfRunIT {
     }
 
     @Test
-    void leavesAnUncaughtExceptionAsItIs() throws Exception {
-        run("throw", Process::pid);
+    void writesTheFileAndLeavesAnUncaughtExceptionAsItIs() throws Exception {
+        // the one run that instruments and verifies the JDK's classes
+        assertThat(start(program("throw").command(countsFile()), Process::pid)).isOne();
+        assertComplete(CountsReader.read(countsFile()));
         String counted = Files.readString(errors());
         runUncounted();
 
@@ -105,9 +108,11 @@ class EndOfRunIT {
     }
 
     private int run(String way, Consumer<Process> onceReady) throws Exception {
-        ChildRun run =
-                new ChildRun(jdk, ONE_COMPILER, List.of(), "dev.postage.agent.programs.EndingProgram", List.of(way));
-        return start(run.command(countsFile()), onceReady);
+        return start(program(way).quick().command(countsFile()), onceReady);
+    }
+
+    private ChildRun program(String way) {
+        return new ChildRun(jdk, ONE_COMPILER, List.of(), "dev.postage.agent.programs.EndingProgram", List.of(way));
     }
 
     private void runUncounted() throws Exception {

@@ -80,16 +80,17 @@ class EqualsOracleIT {
     }
 
     private void assertEqual(Mode mode, Subject subject) throws IOException {
-        Cost expected = oracle.of(subject);
         // the JDK's classes are already instrumented; a program's first run instruments the rest for all later runs
         Path woven = folder.resolve(subject.program() + ".woven");
-        AgentWindow once = run(mode, subject, subject.units(), woven);
-        assertThat(woven).isNotEmptyFile();
         AgentWindow twice = run(mode, subject, 2 * subject.units(), woven);
-        AgentWindow counted = twice.minus(once);
+        assertThat(woven).isNotEmptyFile();
+        // with a mark after unit n the window begins there, so that of a run of n units would be empty
+        AgentWindow counted =
+                subject.lastMark() == subject.units() ? twice : twice.minus(run(mode, subject, subject.units(), woven));
+
         assertThat(counted.cost())
                 .as(() -> "%s, %s, %s%n%s".formatted(subject, jdk, mode, differences(counted, subject)))
-                .isEqualTo(expected);
+                .isEqualTo(oracle.of(subject));
     }
 
     /** Asks the independent count, if it has not run, because only costs in total are kept. */

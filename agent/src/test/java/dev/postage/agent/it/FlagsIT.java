@@ -16,6 +16,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * itself says of the thread in a JVM without the agent.
  */
 @Tag("each-jdk")
+@Tag("ci")
 class FlagsIT {
     private static final String SERIAL = "-XX:+UseSerialGC";
 
@@ -26,10 +27,10 @@ class FlagsIT {
     @TempDir
     private Path folder;
 
-    /** What the same work takes under the first collector, without bytes. */
+    /** What the same work takes under the first collector, without bytes. This run also verifies the JDK's classes. */
     @BeforeAll
     static void countTheWork(@TempDir Path folder) throws IOException {
-        reference = AllocationsRun.count(TestJdk.tested(), SERIAL, folder);
+        reference = AllocationsRun.count(TestJdk.tested(), SERIAL + " " + ChildRun.VERIFY_ALL, folder);
     }
 
     @ParameterizedTest(name = "{0}")
@@ -38,7 +39,6 @@ class FlagsIT {
         check(flags);
     }
 
-    @Tag("ci")
     @Test
     void doesSoWithACollectorThatColoursPointers() throws IOException {
         check("-XX:+UseZGC");

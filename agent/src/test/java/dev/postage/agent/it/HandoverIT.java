@@ -10,28 +10,36 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.ToLongFunction;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a method hands to other threads counts where it runs, and what others hand to the same threads does not. */
 @Tag("each-jdk")
 class HandoverIT {
     private static final String PROGRAM = "dev.postage.agent.traces.HandoverProgram";
     private static final long WORK = 7;
+    private static final long ARRAY_HEADER = 16;
 
     private final TestJdk jdk = TestJdk.tested();
 
     @TempDir
     private Path folder;
 
-    @ParameterizedTest
-    @ValueSource(strings = {"execute", "cold", "submit", "schedule", "fork", "future", "thread", "twice"})
-    void countsWhatTheMethodHandsOver(String way) throws IOException {
-        RawCounts counts = counts(List.of(way), "follow=on");
-        assertThat(work(counts)).isEqualTo(WORK);
+    @Test
+    void countsWhatTheMethodHandsOver() throws IOException {
+        // "cold" only works as the first way
+        List<String> ways = List.of("cold", "execute", "submit", "schedule", "fork", "future", "thread", "twice");
+
+        RawCounts counts = program(ways, "follow=on").beforehand().counts(folder);
+
+        assertThat(work(counts)).isEqualTo(ways.size() * WORK);
+        assertThat(timesCounted(counts, ways))
+                .hasSameSizeAs(ways)
+                .allSatisfy((way, times) -> assertThat(times).as(way).isOne());
         assertThat(counts.fingerprint()).doesNotContainKey("program.pendingTasks");
     }
 
@@ -40,7 +48,7 @@ class HandoverIT {
         List<String> ways = furtherWays();
         long worked = ways.size() * WORK;
         ways.addAll(List.of("never", "never"));
-        RawCounts counts = counts(ways, "follow=on");
+        RawCounts counts = program(ways, "follow=on").beforehand().counts(folder);
         assertThat(work(counts)).isEqualTo(worked);
         assertThat(counts.fingerprint()).containsEntry("program.pendingTasks", "2");
         assertThat(handovers(counts)).isEqualTo(Handovers.NONE);
@@ -50,14 +58,14 @@ class HandoverIT {
     void countsNoneOfItOtherwiseAndSaysHowManyTasksThereWere() throws IOException {
         List<String> ways = furtherWays();
         ways.addAll(List.of("execute", "submit", "schedule", "fork", "thread", "twice"));
-        RawCounts counts = counts(ways, "follow=off");
+        RawCounts counts = program(ways, "follow=off").quick().counts(folder);
         assertThat(work(counts)).isZero();
         assertThat(handovers(counts)).isEqualTo(new Handovers(ways.size(), 0));
     }
 
     @Test
     void aTaskThatRunsOnTheCallersThreadIsNotHandedOver() throws IOException {
-        RawCounts counts = counts(List.of("direct"), "follow=off");
+        RawCounts counts = program(List.of("direct"), "follow=off").quick().counts(folder);
         assertThat(work(counts)).isEqualTo(WORK);
         assertThat(handovers(counts)).isEqualTo(Handovers.NONE);
     }
@@ -71,15 +79,13 @@ class HandoverIT {
         return ways;
     }
 
-    private RawCounts counts(List<String> ways, String option) throws IOException {
+    private ChildRun program(List<String> ways, String option) {
         return new ChildRun(
-                        jdk,
-                        Mode.FIRST_COMPILER.flags(jdk.feature()),
-                        List.of("pin=on", "inside=" + PROGRAM + "#handle", option),
-                        PROGRAM,
-                        ways)
-                .beforehand()
-                .counts(folder);
+                jdk,
+                Mode.FIRST_COMPILER.flags(jdk.feature()),
+                List.of("pin=on", "inside=" + PROGRAM + "#handle", option),
+                PROGRAM,
+                ways);
     }
 
     private static Handovers handovers(RawCounts counts) {
@@ -88,12 +94,28 @@ class HandoverIT {
 
     /** Instructions of the method {@code work}, on whatever thread. */
     private static long work(RawCounts counts) {
+        return ofWork(counts, MethodCounts::instructions);
+    }
+
+    /** The lengths of the arrays that {@code work} allocates are powers of four, so their sum has a digit for each way. */
+    private static Map<String, Long> timesCounted(RawCounts counts, List<String> ways) {
+        long lengths = (ofWork(counts, MethodCounts::bytes) - ARRAY_HEADER * ofWork(counts, MethodCounts::blocks))
+                / Long.BYTES;
+        Map<String, Long> times = new TreeMap<>();
+        for (String way : ways) {
+            times.put(way, lengths % 4);
+            lengths /= 4;
+        }
+        return times;
+    }
+
+    private static long ofWork(RawCounts counts, ToLongFunction<MethodCounts> amount) {
         Snapshot end = counts.snapshots().get(counts.snapshots().size() - 1);
         List<MethodCounts> methods = new ArrayList<>();
         end.threads().forEach(thread -> methods.addAll(thread.methods()));
         return methods.stream()
                 .filter(method -> counts.methods().get(method.method()).name().equals("work"))
-                .mapToLong(MethodCounts::instructions)
+                .mapToLong(amount)
                 .sum();
     }
 }

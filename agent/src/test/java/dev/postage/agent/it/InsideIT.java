@@ -17,6 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Only what runs below a method is counted, on its thread. */
 @Tag("each-jdk")
+@Tag("ci")
 class InsideIT {
     private static final String PROGRAM = "dev.postage.agent.traces.InsideProgram";
 
@@ -69,7 +70,7 @@ class InsideIT {
         List<String> options = new ArrayList<>(List.of("pin=on", "inside=" + PROGRAM + "#" + method));
         options.addAll(more);
         return new ChildRun(jdk, Mode.FIRST_COMPILER.flags(jdk.feature()), options, PROGRAM, List.of(ways))
-                .beforehand()
+                .quick()
                 .counts(folder);
     }
 

@@ -13,6 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Classes of the JDK that were instrumented beforehand count what those count that are instrumented when they are loaded. */
 @Tag("each-jdk")
+@Tag("ci")
 class JdkClassesIT {
     private static final String PROGRAM = "dev.postage.agent.programs.CollectionsProgram";
     private static final int UNITS = 20;
@@ -25,8 +26,9 @@ class JdkClassesIT {
     @Test
     void countTheSame() throws IOException {
         ChildRun plain = ChildRun.ofProgram(jdk, Mode.FIRST_COMPILER, PROGRAM, UNITS);
-        AgentWindow without = AgentWindow.after(10, plain.counts(newFolder()), "units");
         Path all = newFolder().resolve("woven");
+        AgentWindow without = AgentWindow.after(10, plain.keeping(all).counts(newFolder()), "units");
+
         Path record = newFolder().resolve("woven");
         RawCounts counts = plain.beforehand().keeping(record).counts(newFolder());
         AgentWindow with = AgentWindow.after(10, counts, "units");
@@ -34,7 +36,6 @@ class JdkClassesIT {
         assertThat(with.differencesTo(without)).isEmpty();
         assertThat(counts.coverage().failed()).isEmpty();
         // what is instrumented beforehand is not kept again
-        plain.keeping(all).counts(newFolder());
         assertThat(Files.size(record)).isPositive().isLessThan(Files.size(all) / 2);
     }
 

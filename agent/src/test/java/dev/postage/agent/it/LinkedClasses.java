@@ -9,7 +9,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
@@ -34,6 +36,9 @@ record LinkedClasses(TestJdk jdk, int step, List<String> sources, Path folder, S
     /** What of the class path of the tests stands for nothing but itself. */
     private static final List<String> USED = List.of(
             "spring-", "jackson-", "netty-", "hibernate-validator", "kotlin-stdlib", "scala-library", "groovy-");
+
+    /** The outcomes without the agent, which its options can't affect. */
+    private static final Map<List<Object>, List<String>> PLAIN = new HashMap<>();
 
     LinkedClasses {
         sources = List.copyOf(sources);
@@ -63,12 +68,12 @@ record LinkedClasses(TestJdk jdk, int step, List<String> sources, Path folder, S
     Outcome link() throws IOException {
         Path wrong = Files.createDirectories(folder.resolve("wrong"));
         Files.write(wrong.resolve("Wrong61.class"), OddClass.wrong("Wrong").bytes());
-        run(wrong, "plain").plain();
+        List<String> plain = plainOutcomes(wrong);
         Path log = folder.resolve("verified.log");
         BothWays counted = run(wrong, "counted", "-Xlog:class+init=info:file=" + log + ":none");
         counted.counted();
         List<String> outcomes = Files.readAllLines(folder.resolve("counted"));
-        assertThat(outcomes).isEqualTo(Files.readAllLines(folder.resolve("plain")));
+        assertThat(outcomes).isEqualTo(plain);
         List<String> linked = outcomes.stream()
                 .filter(line -> line.endsWith("\tlinked"))
                 .map(line -> line.substring(0, line.indexOf('\t')))
@@ -78,6 +83,15 @@ record LinkedClasses(TestJdk jdk, int step, List<String> sources, Path folder, S
         assertThat(unverified).allMatch(LinkedClasses::isTrusted);
         assertThat(outcomes).anySatisfy(line -> assertThat(line).startsWith("Wrong61\tjava.lang.VerifyError: "));
         return new Outcome(linked.size(), counted.counts().coverage().failed());
+    }
+
+    private List<String> plainOutcomes(Path wrong) throws IOException {
+        List<Object> key = List.of(jdk, step, sources);
+        if (!PLAIN.containsKey(key)) {
+            run(wrong, "plain").plain();
+            PLAIN.put(key, Files.readAllLines(folder.resolve("plain")));
+        }
+        return PLAIN.get(key);
     }
 
     private BothWays run(Path wrong, String out, String... flags) {

@@ -1,17 +1,20 @@
 package dev.postage.agent.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
 import dev.postage.agent.counts.CountsReader;
+import dev.postage.agent.counts.RawCounts;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * A loader of classes costs what it costs without the agent, and is asked for no other classes. The control is the same program
@@ -31,10 +34,18 @@ class LoadersIT {
     @TempDir
     private Path folder;
 
-    @ParameterizedTest
-    @ValueSource(strings = {"PARENT_FIRST", "OWN_FIRST", "WIRED", "WEB", "PARALLEL", "CONFINED", "URLS", "NESTED"})
-    void costWhatTheyCostWithoutTheAgent(String kind) throws IOException {
-        compare(List.of(), "LoadersProgram", kind, "PlugIn");
+    /** All kinds share the JVMs. Each prints its own sum, and has its own thread for the units that are compared. */
+    @TestFactory
+    Stream<DynamicTest> costWhatTheyCostWithoutTheAgent() throws IOException {
+        printedAnywhere(new Program(List.of(), "LoadersProgram", Integer.toString(SETTLED)), "PlugIn");
+        RawCounts counted = CountsReader.read(folder.resolve(WOVEN));
+        RawCounts expected = CountsReader.read(folder.resolve(UNWOVEN));
+
+        return Stream.of("PARENT_FIRST", "OWN_FIRST", "WIRED", "WEB", "PARALLEL", "CONFINED", "URLS", "NESTED")
+                .map(kind -> dynamicTest(
+                        kind,
+                        () -> assertSameButFor(
+                                "PlugIn", AgentWindow.whole(counted, kind), AgentWindow.whole(expected, kind))));
     }
 
     @Test
@@ -65,7 +76,7 @@ class LoadersIT {
     void areNotWhollyCountedWhereTheStackWasTooSmall() throws IOException {
         Program program = new Program(List.of(), "DeepProgram", "1000000");
         Path counts = folder.resolve("deep.counts");
-        assertThat(printed(program, counts, "tree=off"))
+        assertThat(printed(program, counted(program).quick(), counts))
                 .isEqualTo(printedAlone(program))
                 .isEqualTo("too deep\n");
         assertThat(CountsReader.read(counts).coverage().failed())
@@ -85,9 +96,11 @@ class LoadersIT {
     /** @param loaded how the names of the classes begin that the program's loaders define */
     private void compare(List<String> flags, String name, String argument, String loaded) throws IOException {
         printedAnywhere(new Program(flags, name, argument), loaded);
+        assertSameButFor(loaded, window(folder.resolve(WOVEN)), window(folder.resolve(UNWOVEN)));
+    }
+
+    private static void assertSameButFor(String loaded, AgentWindow counted, AgentWindow expected) {
         String own = PROGRAMS + loaded;
-        AgentWindow counted = window(folder.resolve(WOVEN));
-        AgentWindow expected = window(folder.resolve(UNWOVEN));
         assertThat(counted.differencesTo(expected)).allMatch(line -> line.startsWith(own));
         Cost ofLoaded = counted.methods().entrySet().stream()
                 .filter(method -> method.getKey().startsWith(own))
@@ -100,9 +113,10 @@ class LoadersIT {
 
     /** The same is printed with the loaded classes instrumented, with them uninstrumented, and without the agent. */
     private void printedAnywhere(Program program, String loaded) throws IOException {
-        String printed = printed(program, folder.resolve(WOVEN), "tree=off");
-        assertThat(printed(program, folder.resolve(UNWOVEN), "exclude=" + PROGRAMS + loaded + "*"))
-                .isEqualTo(printed);
+        String printed = printed(program, counted(program).beforehand(), folder.resolve(WOVEN));
+        ChildRun control =
+                counted(program).with("exclude=" + PROGRAMS + loaded + "*").quick();
+        assertThat(printed(program, control, folder.resolve(UNWOVEN))).isEqualTo(printed);
         assertThat(printedAlone(program)).isEqualTo(printed).isNotEmpty();
         assertThat(CountsReader.read(folder.resolve(WOVEN)).coverage().failed()).isEmpty();
     }
@@ -111,10 +125,11 @@ class LoadersIT {
         return AgentWindow.after(SETTLED, CountsReader.read(counts), "units");
     }
 
-    private String printed(Program program, Path out, String option) throws IOException {
-        ChildRun run = ChildRun.ofProgram(jdk, Mode.FIRST_COMPILER, PROGRAMS + program.name(), UNITS)
-                .with(option)
-                .beforehand();
+    private ChildRun counted(Program program) throws IOException {
+        return ChildRun.ofProgram(jdk, Mode.FIRST_COMPILER, PROGRAMS + program.name(), UNITS);
+    }
+
+    private String printed(Program program, ChildRun run, Path out) throws IOException {
         List<String> command = new ArrayList<>(program.flags());
         command.addAll(run.command(out));
         command.add(program.argument());

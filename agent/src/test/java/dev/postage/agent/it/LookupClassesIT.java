@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 @Tag("each-jdk")
+@Tag("ci")
 class LookupClassesIT {
     private static final String PROGRAM = "dev.postage.agent.traces.LookupProgram";
 
@@ -21,8 +22,9 @@ class LookupClassesIT {
     void aClassDefinedThroughALookupIsCountedOnce(@TempDir Path folder) throws IOException {
         TestJdk jdk = TestJdk.tested();
         List<String> options = List.of("pin=on", "inside=" + PROGRAM + "$Proxy#run");
-        RawCounts counts =
-                new ChildRun(jdk, Mode.FIRST_COMPILER.flags(jdk.feature()), options, PROGRAM, List.of()).counts(folder);
+        RawCounts counts = new ChildRun(jdk, Mode.FIRST_COMPILER.flags(jdk.feature()), options, PROGRAM, List.of())
+                .quick()
+                .counts(folder);
         assertThat(counts.snapshots().get(counts.snapshots().size() - 1).threads())
                 .flatExtracting(ThreadCounts::methods)
                 .filteredOn(method ->

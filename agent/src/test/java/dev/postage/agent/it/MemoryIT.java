@@ -14,6 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** What the agent needs on the heap for threads: a bounded amount for each that is alive, nothing for those that have ended. */
 @Tag("each-jdk")
+@Tag("ci")
 class MemoryIT {
     private static final String PROGRAM = "dev.postage.agent.programs.MemoryProgram";
     private static final int ALIVE = 1_000;
@@ -33,7 +34,6 @@ class MemoryIT {
     @TempDir
     private Path folder;
 
-    @Tag("ci")
     @Test
     void needsSomeKilobytesForEachThreadAliveAndNothingForThoseThatHaveEnded() throws IOException {
         check("platform");
@@ -49,7 +49,8 @@ class MemoryIT {
         List<String> arguments = List.of(kind, Integer.toString(ALIVE), Integer.toString(TIMES));
 
         Map<String, Long> with =
-                bytes(ThreadsRun.of(jdk, FLAGS, PROGRAM, arguments, folder).out());
+                bytes(ThreadsRun.of(ThreadsRun.prepare(jdk, PROGRAM, arguments).quick(), FLAGS, folder)
+                        .out());
         Map<String, Long> without = bytes(without(arguments));
 
         long each = (with.get("alive") - without.get("alive")) / ALIVE;
@@ -63,6 +64,7 @@ class MemoryIT {
     private String without(List<String> arguments) {
         List<String> command = new ArrayList<>(Mode.FIRST_COMPILER.flags(jdk.feature()));
         command.addAll(ChildRun.COMMON_FLAGS);
+        command.remove(ChildRun.VERIFY_ALL);
         command.addAll(FLAGS);
         command.addAll(List.of("-cp", ChildRun.programClassPath(), PROGRAM));
         command.addAll(arguments);

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Modules keep their walls under the agent, and a service behind them costs what is added up by hand and the VM reports. */
 @Tag("each-jdk")
+@Tag("ci")
 class ModulesIT {
     private static final int UNITS = 10;
     private static final Subject SUBJECT = new Subject("tea.shop.Shop", UNITS);
@@ -31,7 +32,6 @@ class ModulesIT {
     @TempDir
     private Path folder;
 
-    @Tag("ci")
     @Test
     void countsAServiceBehindStrongEncapsulation() throws IOException {
         ModuleJars jars = ModuleJars.made(folder);
@@ -64,13 +64,13 @@ class ModulesIT {
     }
 
     private String agent(TestJdk jdk, Path out) throws IOException {
-        return "-javaagent:%s=out=%s,delivery=%s#unit,expect=%d,pin=on,jdk=%s,woven=%s"
+        return "-javaagent:%s=out=%s,delivery=%s#unit,expect=%d,pin=on,%s,woven=%s"
                 .formatted(
                         ChildRun.AGENT,
                         out,
                         SUBJECT.program(),
                         2 * UNITS,
-                        PinnedBase.woven(jdk),
+                        JdkCache.pinned(jdk, true).option(),
                         folder.resolve("kept"));
     }
 

@@ -19,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
  * on that very thread; on JDK 25 it crashes when the thread has to wait for a monitor before that is done.
  */
 @Tag("each-jdk")
+@Tag("ci")
 class NativeThreadsIT {
     private static final String PROGRAM = "dev.postage.agent.programs.NativeThreadsProgram";
     private static final int THREADS = 8;
@@ -69,6 +70,6 @@ class NativeThreadsIT {
         for (int number : new int[] {THREADS, TIMES, OF_JAVA}) {
             arguments.add(Integer.toString(number));
         }
-        return ThreadsRun.of(jdk, flags, PROGRAM, arguments, folder);
+        return ThreadsRun.of(ThreadsRun.prepare(jdk, PROGRAM, arguments).beforehand(), flags, folder);
     }
 }

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Class files no compiler of today writes are verified, run as before, and cost what is added up by hand. */
 @Tag("each-jdk")
+@Tag("ci")
 class OddClassesIT {
     private final TestJdk jdk = TestJdk.tested();
 

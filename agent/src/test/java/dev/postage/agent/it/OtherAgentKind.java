@@ -44,6 +44,11 @@ enum OtherAgentKind {
         return printed;
     }
 
+    /** Whether it changes or adds classes of the JDK. */
+    boolean changesJdk() {
+        return !own();
+    }
+
     String jarName() {
         return own() ? OWN_JAR : Path.of(onClassPath(jar)).getFileName().toString();
     }

@@ -68,7 +68,7 @@ class OtherAgentsIT {
     @Test
     void namesAnAgentThatJoinsLater() throws IOException {
         Path out = folder.resolve("run.counts");
-        run(OtherAgentKind.MOCKITO, List.of("-Djdk.attach.allowAttachSelf=true", own(out)));
+        run(OtherAgentKind.MOCKITO, List.of("-Djdk.attach.allowAttachSelf=true", own(OtherAgentKind.MOCKITO, out)));
         assertThat(CountsReader.read(out).fingerprint().get("other.agents"))
                 .matches("byte-buddy-agent-[0-9.]+\\.jar \\(attached\\)");
     }
@@ -76,7 +76,7 @@ class OtherAgentsIT {
     private RawCounts both(OtherAgentKind kind, String place) throws IOException {
         Path out = folder.resolve("run.counts");
         String other = kind.word(folder);
-        run(kind, place.equals("before") ? List.of(other, own(out)) : List.of(own(out), other));
+        run(kind, place.equals("before") ? List.of(other, own(kind, out)) : List.of(own(kind, out), other));
         RawCounts counts = CountsReader.read(out);
         assertThat(counts.fingerprint())
                 .containsEntry("other.agents", kind.jarName() + " (" + place + ")")
@@ -87,13 +87,18 @@ class OtherAgentsIT {
         return counts;
     }
 
-    private String own(Path out) throws IOException {
-        return "-javaagent:" + ChildRun.AGENT + "=out=" + out + ",pin=on,jdk=" + PinnedBase.woven(jdk);
+    private String own(OtherAgentKind kind, Path out) throws IOException {
+        return "-javaagent:" + ChildRun.AGENT + "=out=" + out + ",pin=on,"
+                + JdkCache.pinned(jdk, kind.changesJdk()).option();
     }
 
     private void run(OtherAgentKind kind, List<String> agents) throws IOException {
         List<String> command = new ArrayList<>(Mode.FIRST_COMPILER.flags(jdk.feature()));
         command.addAll(ChildRun.COMMON_FLAGS);
+        if (!kind.changesJdk() || agents.size() == 1) {
+            // either the JDK's classes are as in other tests, or Postage is not there
+            command.remove(ChildRun.VERIFY_ALL);
+        }
         command.addAll(kind.flags());
         command.add(PinnedBase.flag(jdk));
         command.addAll(agents);

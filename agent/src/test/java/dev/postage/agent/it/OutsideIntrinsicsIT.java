@@ -7,13 +7,13 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** In the unit that leaves out intrinsics a count does not depend on what compilers have replaced, and when. */
 @Tag("each-jdk")
+@Tag("ci")
 class OutsideIntrinsicsIT {
     private static final String PROGRAM = "dev.postage.agent.programs.IntrinsicsProgram";
     private static final int FIRST = 100;
@@ -33,12 +33,12 @@ class OutsideIntrinsicsIT {
     @TempDir
     private Path folder;
 
-    @Tag("ci")
     @Test
     void aTurnCostsTheSameColdAndWarmAndInTheInterpreter() throws IOException {
-        AgentWindow interpreted = turns(List.of("-Xint"), List.of("unit=outside-intrinsics"), COLD);
-        AgentWindow cold = turns(BOTH_COMPILERS, List.of(), COLD);
-        AgentWindow warm = turns(BOTH_COMPILERS, List.of(), WARM);
+        // the first run instruments the classes for all three, which the interpreter would be slow at
+        AgentWindow cold = turns(program(BOTH_COMPILERS, COLD));
+        AgentWindow warm = turns(program(BOTH_COMPILERS, WARM));
+        AgentWindow interpreted = turns(program(List.of("-Xint"), COLD).with("unit=outside-intrinsics"));
 
         assertThat(cold.differencesTo(interpreted)).isEmpty();
         assertThat(warm.differencesTo(times(interpreted, WARM / COLD))).isEmpty();
@@ -52,7 +52,10 @@ class OutsideIntrinsicsIT {
         ChildRun run = new ChildRun(
                 jdk,
                 flags,
-                List.of("pin=on", "unit=outside-intrinsics", "jdk=" + PinnedBase.woven(jdk)),
+                List.of(
+                        "pin=on",
+                        "unit=outside-intrinsics",
+                        JdkCache.pinned(jdk, true).option()),
                 PROGRAM,
                 List.of("1"));
         ChildJvm.Ended ended = ChildJvm.run(jdk, run.command(folder.resolve("run.counts")), folder);
@@ -63,16 +66,15 @@ class OutsideIntrinsicsIT {
     }
 
     /** So many turns after the first hundred. */
-    private AgentWindow turns(List<String> flags, List<String> options, int turns) throws IOException {
+    private ChildRun program(List<String> flags, int turns) {
         int all = FIRST + turns;
-        ChildRun run = new ChildRun(
-                jdk,
-                flags,
-                Stream.concat(Stream.of("delivery=" + PROGRAM + "#unit", "expect=" + all), options.stream())
-                        .toList(),
-                PROGRAM,
-                List.of(Integer.toString(all)));
-        return AgentWindow.after(FIRST, run.counts(folder), "counted");
+        List<String> options = List.of("delivery=" + PROGRAM + "#unit", "expect=" + all);
+        return new ChildRun(jdk, flags, options, PROGRAM, List.of(Integer.toString(all)))
+                .keeping(folder.resolve("classes"));
+    }
+
+    private AgentWindow turns(ChildRun program) throws IOException {
+        return AgentWindow.after(FIRST, program.counts(folder), "counted");
     }
 
     private static AgentWindow times(AgentWindow window, int number) {

@@ -21,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Counters by call path are the same counts, told apart further. */
 @Tag("each-jdk")
+@Tag("ci")
 class PathsIT {
     private static final String PROGRAMS = "dev.postage.agent.programs.";
     private static final String THREADS = PROGRAMS + "ThreadsProgram";
@@ -125,7 +126,6 @@ class PathsIT {
     }
 
     /** The program goes more than 2,000,000 ways, each once; the heap is that of a measured program. */
-    @Tag("ci")
     @Test
     void tellNoPathsApartBeyondTheGreatestNumber() throws IOException {
         int deep = 20;
@@ -147,7 +147,6 @@ class PathsIT {
     }
 
     /** As with a large program that starts before its first message, in a method that is never left. */
-    @Tag("ci")
     @Test
     void tellPathsOfDeliveriesApartWhateverCameBefore() throws IOException {
         List<String> options = List.of("pin=on", "tree=on", "delivery=" + THREADS + "#message");
@@ -157,7 +156,7 @@ class PathsIT {
                         options,
                         THREADS,
                         List.of("paths before messages", "20"))
-                .beforehand()
+                .quick()
                 .counts(folder);
 
         assertThat(stacks(counts, "answer")).containsExactly("message;answer 40");
@@ -173,7 +172,7 @@ class PathsIT {
                         options,
                         THREADS,
                         List.of("paths before messages", "5"))
-                .beforehand()
+                .quick()
                 .counts(folder);
 
         assertThat(stacks(counts, "answer")).containsExactly("main;serve;message;answer 40");
@@ -187,7 +186,7 @@ class PathsIT {
         List<String> options = List.of("pin=on", "tree=deliveries");
         RawCounts counts = new ChildRun(
                         jdk, Mode.FIRST_COMPILER.flags(jdk.feature()), options, THREADS, List.of("paths", "0"))
-                .beforehand()
+                .quick()
                 .counts(folder);
 
         assertThat(stacks(counts, "left")).containsExactly("main;left 3");
@@ -225,7 +224,7 @@ class PathsIT {
     @Tag("not-on-17")
     @Test
     void areAddedUpForVirtualThreadsThatHaveEnded() throws IOException {
-        assertAddedUp(threads("virtual", "1000", "100"), 100_000 + 450_000);
+        assertAddedUp(program("virtual", "1000", "100").beforehand().counts(folder), 100_000 + 450_000);
     }
 
     private static void assertAddedUp(RawCounts counts, long expected) {
@@ -244,10 +243,12 @@ class PathsIT {
     }
 
     private RawCounts threads(String... arguments) throws IOException {
+        return program(arguments).quick().counts(folder);
+    }
+
+    private ChildRun program(String... arguments) {
         List<String> options = List.of("pin=on", "tree=on");
-        return new ChildRun(jdk, Mode.FIRST_COMPILER.flags(jdk.feature()), options, THREADS, List.of(arguments))
-                .beforehand()
-                .counts(folder);
+        return new ChildRun(jdk, Mode.FIRST_COMPILER.flags(jdk.feature()), options, THREADS, List.of(arguments));
     }
 
     private static SortedMap<String, Cost> sums(RawCounts counts, Mark.Kind mark) {

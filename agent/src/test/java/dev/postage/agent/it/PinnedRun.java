@@ -26,24 +26,26 @@ record PinnedRun(RawCounts counts, String printed) {
     /** Runs it with everything fixed. */
     static PinnedRun on(TestJdk jdk, Path folder) throws IOException {
         List<String> flags = List.of(NUMBERED_HASH_CODES, PinnedBase.flag(jdk));
-        return run(jdk, List.of("pin=on", "jdk=" + PinnedBase.woven(jdk)), flags, folder);
+        return run(program(jdk, "pin=on").beforehand(), flags, folder);
     }
 
     /** Runs it as it is. */
     static PinnedRun off(TestJdk jdk, Path folder) throws IOException {
-        return run(jdk, List.of("pin=off"), List.of(), folder);
+        return run(program(jdk, "pin=off").unverified(), List.of(), folder);
     }
 
-    private static PinnedRun run(TestJdk jdk, List<String> options, List<String> more, Path folder) throws IOException {
+    private static ChildRun program(TestJdk jdk, String pin) {
+        List<String> options = List.of("delivery=" + PROGRAM + "#unit", "expect=" + UNITS, pin);
+        return new ChildRun(
+                jdk, Mode.FIRST_COMPILER.flags(jdk.feature()), options, PROGRAM, List.of(Integer.toString(UNITS)));
+    }
+
+    private static PinnedRun run(ChildRun run, List<String> more, Path folder) throws IOException {
         Path out = folder.resolve("run.counts");
-        List<String> all = new ArrayList<>(List.of("delivery=" + PROGRAM + "#unit", "expect=" + UNITS));
-        all.addAll(options);
-        ChildRun run = new ChildRun(
-                jdk, Mode.FIRST_COMPILER.flags(jdk.feature()), all, PROGRAM, List.of(Integer.toString(UNITS)));
         List<String> command = new ArrayList<>(run.command(out));
         // behind the common flags: the last one wins
         command.addAll(command.indexOf("-cp"), more);
-        ChildJvm.Ended ended = ChildJvm.run(jdk, command, folder);
+        ChildJvm.Ended ended = ChildJvm.run(run.jdk(), command, folder);
         assertThat(ended.exitCode()).as(ended.err()).isZero();
         assertThat(ended.err()).as("standard error").isEmpty();
         return new PinnedRun(CountsReader.read(out), ended.out());

@@ -12,26 +12,31 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What each test and each other delivery point costs is told apart, unless the JVM is one that Postage starts. */
 @Tag("each-jdk")
+@Tag("ci")
 class PointsIT {
     private static final String PROGRAM = "dev.postage.agent.traces.PointsProgram";
     private static final PointCounts.Cost NOTHING = new PointCounts.Cost(0, 0, 0);
     private static final PointCounts.Cost CHEAP = new PointCounts.Cost(7, 1, 24);
     private static final PointCounts.Cost DEAR = new PointCounts.Cost(116, 10, 240);
 
-    /** Runs with the same options share their instrumented classes. */
-    @TempDir
-    private static Path cache;
+    private static final String[] MIXED = {"cheap", "outer", "recursive", "failing", "failing", "dear", "thread"};
 
-    private final TestJdk jdk = TestJdk.tested();
+    private static Map<String, PointCounts> mixed;
 
     @TempDir
     private Path folder;
+
+    @BeforeAll
+    static void countTestsOfEveryKind(@TempDir Path folder) throws IOException {
+        mixed = points(program(List.of(), MIXED).quick().counts(folder));
+    }
 
     @Test
     void countsEachTestByItself() throws IOException {
@@ -44,8 +49,9 @@ class PointsIT {
 
     @Test
     void countsTheSameByCallPath() throws IOException {
-        assertThat(points(List.of("tree=on"), "cheap", "outer", "recursive", "failing", "dear", "thread"))
-                .isEqualTo(points(List.of(), "cheap", "outer", "recursive", "failing", "dear", "thread"))
+        // instruments and verifies the JDK's classes too
+        assertThat(points(program(List.of("tree=on"), MIXED).counts(folder)))
+                .isEqualTo(mixed)
                 .hasSize(5);
     }
 
@@ -80,15 +86,15 @@ class PointsIT {
     }
 
     @Test
-    void countsRecursionOnce() throws IOException {
-        PointCounts recursive = points(List.of(), "recursive").get("PointsProgram.recursive");
+    void countsRecursionOnce() {
+        PointCounts recursive = mixed.get("PointsProgram.recursive");
         assertThat(recursive.runs()).isEqualTo(1);
         assertThat(recursive.first()).isEqualTo(new PointCounts.Cost(22, 0, 0));
     }
 
     @Test
-    void saysWhichRunsAnExceptionHasEnded() throws IOException {
-        PointCounts failing = points(List.of(), "failing", "failing").get("PointsProgram.failing");
+    void saysWhichRunsAnExceptionHasEnded() {
+        PointCounts failing = mixed.get("PointsProgram.failing");
         assertThat(List.of(failing.runs(), failing.thrown())).containsExactly(2L, 2L);
         assertThat(failing.later()).isEqualTo(new PointCounts.Cost(2, 0, 0));
     }
@@ -136,8 +142,12 @@ class PointsIT {
     }
 
     private Map<String, PointCounts> points(List<String> options, String... methods) throws IOException {
+        return points(counts(options, methods));
+    }
+
+    private static Map<String, PointCounts> points(RawCounts counts) {
         Map<String, PointCounts> points = new TreeMap<>();
-        counts(options, methods).points().forEach(point -> {
+        counts.points().forEach(point -> {
             String type = point.className();
             points.put(
                     type.substring(type.lastIndexOf('.') + 1) + "."
@@ -148,8 +158,13 @@ class PointsIT {
     }
 
     private RawCounts counts(List<String> options, String... methods) throws IOException {
-        return new ChildRun(jdk, Mode.FIRST_COMPILER.flags(jdk.feature()), options, PROGRAM, List.of(methods))
-                .keeping(cache.resolve(Integer.toHexString(options.hashCode())))
-                .counts(folder);
+        ChildRun run = program(options, methods);
+        // without pin=on, each of these options needs a class cache of its own
+        return (options.isEmpty() || options.contains("pin=on") ? run.quick() : run.unverified()).counts(folder);
+    }
+
+    private static ChildRun program(List<String> options, String... methods) {
+        TestJdk jdk = TestJdk.tested();
+        return new ChildRun(jdk, Mode.FIRST_COMPILER.flags(jdk.feature()), options, PROGRAM, List.of(methods));
     }
 }

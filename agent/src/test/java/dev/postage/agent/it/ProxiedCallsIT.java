@@ -20,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** {@code calls} with Spring, Mockito and Kotlin, all in one JVM that has default flags as a user's test JVM does. */
 @Tag("each-jdk")
+@Tag("ci")
 class ProxiedCallsIT {
     private static final String PROGRAM = "dev.postage.agent.traces.ProxiedCallsProgram";
     private static final String KOTLIN = "dev.postage.agent.traces.SuspendCallsProgram";
@@ -40,7 +41,11 @@ class ProxiedCallsIT {
         List<String> options = new ArrayList<>(List.of("out=" + out, "exclude=*$Excluded"));
         List.of(ORDERS, MAIL, CONNECT, AUDIT, QUOTES, SECRET, MAX, IN_OTHER_LOADER)
                 .forEach(label -> options.add("metrics=" + label));
+        options.add(JdkCache.of(TestJdk.tested(), List.of(), options).option());
         List<String> command = List.of(
+                // C2 gives up at once on the instrumenter, where it would spend most of the run's processor time
+                "-XX:CompileCommand=MaxNodeLimit,dev.postage.agent.*::*,1",
+                "-XX:CompileCommand=MaxNodeLimit,dev.postage.agent.traces.*::*,80000",
                 "-javaagent:" + ChildRun.AGENT + "=" + String.join(",", options),
                 "-cp",
                 System.getProperty("java.class.path"),

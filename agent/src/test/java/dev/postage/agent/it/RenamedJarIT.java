@@ -9,10 +9,12 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.jar.JarFile;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The agent is what it is in any folder and under any name. */
+@Tag("ci")
 class RenamedJarIT {
     @TempDir
     private Path folder;
@@ -26,9 +28,11 @@ class RenamedJarIT {
         OtherAgentKind other = OtherAgentKind.BYTE_BUDDY;
         TestJdk jdk = TestJdk.tested();
         List<String> command = new ArrayList<>(Mode.FIRST_COMPILER.flags(jdk.feature()));
+        command.add("-XX:+UseSerialGC");
         command.add(PinnedBase.flag(jdk));
         command.add(other.word(folder));
-        command.add("-javaagent:" + renamed + "=out=" + out + ",pin=on,jdk=" + PinnedBase.woven(jdk));
+        command.add("-javaagent:" + renamed + "=out=" + out + ",pin=on,"
+                + JdkCache.pinned(jdk, false).option());
         command.addAll(List.of("-cp", other.classPath(), other.program()));
         ChildJvm.Ended ended = ChildJvm.run(jdk, command, folder);
         assertThat(ended.exitCode()).as(ended.err()).isZero();

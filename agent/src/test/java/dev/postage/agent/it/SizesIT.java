@@ -20,6 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The bytes charged for objects and arrays of each type are what jol works out, under each layout of objects. */
 @Tag("each-jdk")
+@Tag("ci")
 class SizesIT {
     private static final String PROGRAM = "dev.postage.agent.programs.SizesProgram";
     private static final String JOL = "dev.postage.agent.programs.JolProgram";
@@ -73,7 +74,8 @@ class SizesIT {
     /** @param words flags, separated by blanks */
     private void check(String words) throws IOException {
         List<String> flags = words.isEmpty() ? List.of() : List.of(words.split(" ", -1));
-        Map<String, Long> charged = charged(ThreadsRun.of(jdk, flags, PROGRAM, List.of(), folder));
+        Map<String, Long> charged = charged(
+                ThreadsRun.of(ThreadsRun.prepare(jdk, PROGRAM, List.of()).quick(), flags, folder));
 
         assertThat(charged).hasSize(TYPES).isEqualTo(ofJol(flags));
     }
@@ -89,6 +91,8 @@ class SizesIT {
 
     private Map<String, Long> ofJol(List<String> flags) {
         List<String> command = new ArrayList<>(ChildRun.COMMON_FLAGS);
+        command.remove(ChildRun.VERIFY_ALL);
+        command.add("-XX:TieredStopAtLevel=1");
         command.addAll(flags);
         command.addAll(List.of("-cp", ChildRun.programClassPath() + File.pathSeparator + jolJar(), JOL));
         ChildJvm.Ended ended = ChildJvm.run(jdk, command, folder);

@@ -119,8 +119,8 @@ class SourceNamesIT {
                 classPath.add(entry);
             }
         }
-        List<String> command =
-                new ArrayList<>(List.of("-XX:TieredStopAtLevel=1", "-cp", String.join(File.pathSeparator, classPath)));
+        List<String> command = new ArrayList<>(List.of(
+                "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-cp", String.join(File.pathSeparator, classPath)));
         command.addAll(words);
         return ChildJvm.run(TestJdk.tested(), command, folder);
     }

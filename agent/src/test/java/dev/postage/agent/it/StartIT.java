@@ -11,6 +11,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Where the agent cannot start, the JVM ends before the program begins, and a sentence says why and what to do. */
 @Tag("each-jdk")
+@Tag("ci")
 class StartIT {
     private final TestJdk jdk = TestJdk.tested();
 

@@ -27,10 +27,11 @@ class ThreadsIT {
     @TempDir
     private Path folder;
 
+    @Tag("ci")
     @ParameterizedTest(name = "{0}")
     @ValueSource(strings = {"ended", "alive", "daemons"})
     void chargesEachOfAThousandThreads(String kind) throws IOException {
-        ThreadsRun run = run(List.of(), kind, "1000");
+        ThreadsRun run = run(program(kind, "1000").quick());
 
         Map<String, Cost> expected = IntStream.range(0, 1_000)
                 .boxed()
@@ -41,11 +42,15 @@ class ThreadsIT {
         assertThat(found).isEqualTo(expected);
     }
 
+    /** The thread that ends the VM comes from native code, and runs its constructor before it has a number. */
     @Test
-    void chargesThePoolThatSharesTheTasks() throws IOException {
-        ThreadsRun run = run(List.of(), "pool", "1000");
+    void chargesThePoolThatSharesTheTasksAndNamesTheThreadThatEndsTheVmOnce() throws IOException {
+        ThreadsRun run = run(program("pool", "1000").beforehand());
 
         assertThat(run.sum("work")).isEqualTo(work(1_000, 999 * 1_000 / 2));
+        assertThat(run.atExit())
+                .filteredOn(thread -> thread.name().equals("DestroyJavaVM"))
+                .hasSize(1);
     }
 
     /** 1,000 are alive at a time; the counters of all 100,000 would take many times the heap there is. */
@@ -53,7 +58,7 @@ class ThreadsIT {
     @Test
     void chargesVirtualThreadsAndKeepsNoneThatHasEnded() throws IOException {
         List<String> heap = List.of("-Xms256m", "-Xmx256m", "-Xmn64m");
-        ThreadsRun run = run(heap, "virtual", "1000", "100");
+        ThreadsRun run = ThreadsRun.of(program("virtual", "1000", "100").beforehand(), heap, folder);
 
         assertThat(run.sum("work")).isEqualTo(work(100_000, 450_000));
     }
@@ -62,7 +67,7 @@ class ThreadsIT {
     @Tag("not-on-17")
     @Test
     void chargesVirtualThreadsOfAFactory() throws IOException {
-        ThreadsRun run = run(List.of(), "virtual tasks", "100000");
+        ThreadsRun run = run(program("virtual tasks", "100000").beforehand());
 
         assertThat(run.sum("work")).isEqualTo(work(100_000, 450_000));
         assertThat(run.counts().methods())
@@ -70,21 +75,12 @@ class ThreadsIT {
                         && method.name().equals("newVirtualThread"));
     }
 
+    @Tag("ci")
     @Test
     void countsFurtherThanAnIntHolds() throws IOException {
-        ThreadsRun run = run(List.of(), "long", "500");
+        ThreadsRun run = run(program("long", "500").quick());
 
         assertThat(run.sum("loop").instructions()).isEqualTo(12 * 500_000_000L + 11);
-    }
-
-    /** The thread that ends the VM comes from native code, and runs its constructor before it has a number. */
-    @Test
-    void namesTheThreadThatEndsTheVmOnce() throws IOException {
-        ThreadsRun run = run(List.of(), "pool", "1");
-
-        assertThat(run.atExit())
-                .filteredOn(thread -> thread.name().equals("DestroyJavaVM"))
-                .hasSize(1);
     }
 
     /** What so many calls cost that are asked for so many objects in all. */
@@ -96,7 +92,11 @@ class ThreadsIT {
                 0);
     }
 
-    private ThreadsRun run(List<String> more, String... arguments) throws IOException {
-        return ThreadsRun.of(jdk, more, PROGRAM, List.of(arguments), folder);
+    private ChildRun program(String... arguments) throws IOException {
+        return ThreadsRun.prepare(jdk, PROGRAM, List.of(arguments));
+    }
+
+    private ThreadsRun run(ChildRun program) throws IOException {
+        return ThreadsRun.of(program, List.of(), folder);
     }
 }

@@ -21,22 +21,25 @@ import java.util.List;
  */
 record ThreadsRun(String program, RawCounts counts, String out) {
 
-    /** @param more flags of the JVM, stronger than those of every run */
-    static ThreadsRun of(TestJdk jdk, List<String> more, String program, List<String> arguments, Path folder)
-            throws IOException {
-        Path out = folder.resolve("run.counts");
+    /** A run of the program that instruments and verifies every class. */
+    static ChildRun prepare(TestJdk jdk, String program, List<String> arguments) throws IOException {
         List<String> flags = new ArrayList<>(Mode.FIRST_COMPILER.flags(jdk.feature()));
         flags.add(PinnedBase.flag(jdk));
-        List<String> options = List.of("pin=on", "jdk=" + PinnedBase.woven(jdk));
-        List<String> command = new ArrayList<>(new ChildRun(jdk, flags, options, program, arguments).command(out));
+        return new ChildRun(jdk, flags, List.of("pin=on"), program, arguments);
+    }
+
+    /** @param more flags of the JVM, stronger than those of every run */
+    static ThreadsRun of(ChildRun run, List<String> more, Path folder) throws IOException {
+        Path out = folder.resolve("run.counts");
+        List<String> command = new ArrayList<>(run.command(out));
         command.addAll(command.indexOf("-cp"), more);
-        ChildJvm.Ended ended = ChildJvm.run(jdk, command, folder);
+        ChildJvm.Ended ended = ChildJvm.run(run.jdk(), command, folder);
         assertThat(ended.exitCode()).as(ended.err()).isZero();
         // the VM may say that a flag grows old
         assertThat(ended.err().lines().filter(line -> !line.endsWith(" will likely be removed in a future release.")))
                 .as("standard error")
                 .isEmpty();
-        return new ThreadsRun(program, CountsReader.read(out), ended.out());
+        return new ThreadsRun(run.program(), CountsReader.read(out), ended.out());
     }
 
     List<ThreadCounts> atExit() {

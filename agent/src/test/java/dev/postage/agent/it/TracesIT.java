@@ -8,7 +8,6 @@ import dev.postage.agent.counts.ThreadCounts;
 import dev.postage.agent.counts.TypeCounts;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -28,7 +27,7 @@ class TracesIT {
     void printsTheSameAndNamesWhatLambdasMake() throws IOException {
         String program = PROGRAMS + "TracesProgram";
         ChildJvm.Ended alone = ChildJvm.run(jdk, List.of("-cp", ChildRun.programClassPath(), program), folder);
-        ChildJvm.Ended counted = counted(program, List.of());
+        ChildJvm.Ended counted = counted(run(program));
         assertThat(counted.out())
                 .isEqualTo(alone.out())
                 .contains("because \"<local", "depth 5000")
@@ -56,7 +55,7 @@ class TracesIT {
     /** Two fields of 9 bytes behind headers of 12, in eights. */
     @Test
     void knowsTheSizeOfObjectsWhoseClassHasFailed() throws IOException {
-        assertThat(counted(PROGRAMS + "GivenUp$Program", List.of()).out())
+        assertThat(counted(run(PROGRAMS + "GivenUp$Program").quick()).out())
                 .isEqualTo("the other library is not there\n");
         RawCounts counts = CountsReader.read(countsFile());
         assertThat(counts.coverage().failed()).isEmpty();
@@ -75,12 +74,15 @@ class TracesIT {
     @Tag("not-on-25")
     @Test
     void goesOnWhenThreadsAreStopped() throws IOException {
-        assertThat(counted(PROGRAMS + "StoppingProgram", List.of("300")).out()).isEqualTo("stopped 300\n");
+        assertThat(counted(run(PROGRAMS + "StoppingProgram", "300")).out()).isEqualTo("stopped 300\n");
     }
 
-    private ChildJvm.Ended counted(String program, List<String> arguments) throws IOException {
-        ChildRun run = new ChildRun(jdk, Mode.FIRST_COMPILER.flags(jdk.feature()), List.of(), program, arguments);
-        ChildJvm.Ended ended = ChildJvm.run(jdk, new ArrayList<>(run.command(countsFile())), folder);
+    private ChildRun run(String program, String... arguments) {
+        return new ChildRun(jdk, Mode.FIRST_COMPILER.flags(jdk.feature()), List.of(), program, List.of(arguments));
+    }
+
+    private ChildJvm.Ended counted(ChildRun run) {
+        ChildJvm.Ended ended = ChildJvm.run(jdk, run.command(countsFile()), folder);
         assertThat(ended.exitCode()).as(ended.err()).isZero();
         return ended;
     }

@@ -28,6 +28,9 @@ public final class HandoverProgram {
     private static CountDownLatch done;
     private static volatile int answer;
 
+    /** Of the array that the work allocates: 4 to the power of the way's position, repeating after eight ways. */
+    private static volatile int length;
+
     private HandoverProgram() {}
 
     /**
@@ -36,7 +39,9 @@ public final class HandoverProgram {
      * @param arguments the ways
      */
     public static void main(String[] arguments) throws InterruptedException {
-        for (String way : arguments) {
+        for (int i = 0; i < arguments.length; i++) {
+            String way = arguments[i];
+            length = 1 << (2 * (i % 8));
             done = new CountDownLatch(1);
             handOver(way);
             done.await();
@@ -137,7 +142,7 @@ public final class HandoverProgram {
 
     /** 7 instructions and one object. */
     private static void work() {
-        answer = new long[4].length;
+        answer = new long[length].length;
         done.countDown();
     }
 }

@@ -9,11 +9,12 @@ import java.security.ProtectionDomain;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
 
 /**
- * Loads a plug-in anew in each unit, by a loader of the kind that its second argument names, and runs it. The sum says which
+ * Loads a plug-in anew in each unit, by each kind of loader in turn, and runs it. A sum says which
  * classes the loader was asked for.
  */
 final class LoadersProgram {
@@ -22,6 +23,9 @@ final class LoadersProgram {
     private final Kind kind;
     private final byte[] code;
 
+    /** The sum of the last thread; empty if it failed. */
+    private OptionalLong total = OptionalLong.empty();
+
     private LoadersProgram(Kind kind) throws IOException {
         this.kind = kind;
         try (InputStream in = LoadersProgram.class.getResourceAsStream("PlugIn.class")) {
@@ -29,13 +33,24 @@ final class LoadersProgram {
         }
     }
 
-    /** Arguments: the number of units, and the kind of loader. */
+    /** Arguments: the number of units for each kind, and how many of them come before the thread named after the kind. */
     public static void main(String[] arguments) throws Exception {
-        LoadersProgram program = new LoadersProgram(Kind.valueOf(arguments[1]));
-        // in the main thread an agent has left thread-local variables behind
-        Thread units = new Thread(() -> program.run(Integer.parseInt(arguments[0])), "units");
+        int units = Integer.parseInt(arguments[0]);
+        int early = Integer.parseInt(arguments[1]);
+        for (Kind kind : Kind.values()) {
+            LoadersProgram program = new LoadersProgram(kind);
+            program.runOnThread("early", early);
+            program.runOnThread(kind.name(), units - early);
+        }
+    }
+
+    /** In the main thread an agent has left thread-local variables behind. */
+    private void runOnThread(String name, int number) throws InterruptedException {
+        Thread units = new Thread(() -> run(number), name);
+        total = OptionalLong.empty();
         units.start();
         units.join();
+        System.out.println(kind.name() + " " + total.orElseThrow());
     }
 
     private void run(int number) {
@@ -44,7 +59,7 @@ final class LoadersProgram {
             for (int i = 0; i < number; i++) {
                 sum = 31 * sum + unit();
             }
-            System.out.println(sum);
+            total = OptionalLong.of(sum);
         } catch (ReflectiveOperationException e) {
             throw new IllegalStateException(e);
         }
