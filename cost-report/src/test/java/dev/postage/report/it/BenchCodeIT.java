@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 final class BenchCodeIT {
     private static final String CONFIGURATION = """
             schema: 1
-            messages: 10
+            messages: 12
             classPath: %1$s
             brokers:
               good: {main: %2$s, arguments: ["ready amqp://127.0.0.1:1/", broker]}
@@ -43,10 +43,7 @@ final class BenchCodeIT {
     }
 
     private CommandLineRun bench(String... options) throws Exception {
-        String[] words = new String[options.length + 1];
-        words[0] = "bench-code";
-        System.arraycopy(options, 0, words, 1, options.length);
-        return CommandLineRun.start(folder, words);
+        return CommandLineRun.of(folder, with(new String[] {"bench-code"}, options));
     }
 
     @Test
@@ -72,12 +69,13 @@ final class BenchCodeIT {
                 .containsPattern("good +[0-9.,]+ +1.0 +32.0 ")
                 .contains("forgetful", "0 deliveries were handled, expected 1");
         List<String> orders = Files.readAllLines(folder.resolve("feeder"));
-        assertThat(orders).filteredOn(order -> order.startsWith("fill ")).hasSize(5);
-        assertThat(orders).filteredOn(order -> order.startsWith("delete ")).hasSize(5);
+        assertThat(orders).filteredOn(order -> order.startsWith("fill ")).hasSize(4);
+        assertThat(orders).filteredOn(order -> order.startsWith("delete ")).hasSize(4);
         assertThat(orders).last().isEqualTo("stop");
         assertThat(Files.readAllLines(folder.resolve("broker"))).containsExactly("stop");
     }
 
+    @Tag("ci")
     @Test
     void aHangingScenarioIsEndedInTimeAndItsQueueDeleted() throws Exception {
         CommandLineRun run =
@@ -89,10 +87,12 @@ final class BenchCodeIT {
                         assertThat(orders.get(1) + " 1").isEqualTo(orders.get(0).replace("fill", "delete")));
     }
 
+    @Tag("ci")
     @Test
     void whatWasMeasuredBeforeASignalIsWrittenWithWhatIsMissing() throws Exception {
-        String[] scenarios = {"--scenario", "good", "--scenario", "hanging"};
-        CommandLineRun run = bench(with(scenarios, "--json", "part.json", "--markdown", "part.md"));
+        String[] scenarios = {"bench-code", "--scenario", "good", "--scenario", "hanging"};
+        CommandLineProcess run =
+                CommandLineProcess.start(folder, with(scenarios, "--json", "part.json", "--markdown", "part.md"));
         Awaitility.await().atMost(Duration.ofMinutes(2)).until(run::err, text -> text.contains("2 of 2"));
         run.process().destroy();
         String missing = "not measured, because the command was stopped before: measure it again";
@@ -102,7 +102,7 @@ final class BenchCodeIT {
                 .endsWith("1 failed (stopped)\n");
         assertThat(run.err()).isEqualTo("scenario 1 of 2: good\nscenario 2 of 2: hanging\n");
         JsonNode part = new ObjectMapper().readTree(Files.readString(folder.resolve("part.json")));
-        assertThat(part.at("/scenarios/0/steady/blocks/difference").asLong()).isEqualTo(10);
+        assertThat(part.at("/scenarios/0/steady/blocks/difference").asLong()).isEqualTo(12);
         assertThat(part.at("/scenarios/1/failure").asText()).isEqualTo(missing);
         assertThat(folder.resolve("part.md")).content().contains("good", missing);
     }
@@ -127,7 +127,7 @@ final class BenchCodeIT {
 
     @Test
     void theTerminationSignalLeavesNoProcessQueueOrFile() throws Exception {
-        CommandLineRun run = bench("--scenario", "hanging");
+        CommandLineProcess run = CommandLineProcess.start(folder, "bench-code", "--scenario", "hanging");
         Awaitility.await()
                 .atMost(Duration.ofMinutes(1))
                 // broker, feeder and, once the queue is filled, the scenario; not by its command line, whose long list

@@ -10,10 +10,12 @@ import dev.postage.report.launch.programs.Till;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The first extra metric on its whole way, from a limit to the agent and back into baselines, reports and flame graphs. */
+@Tag("ci")
 final class CallsMetricIT {
     private static final String TILL = Till.class.getName();
     private static final String LOOK_UP = "calls(" + TILL + ".Prices#lookUp)";
@@ -39,9 +41,9 @@ final class CallsMetricIT {
         Measured till = ReportDocument.read(Files.readString(folder.resolve("cost.json")))
                 .measured("till")
                 .orElseThrow();
-        assertThat(till.steady().of(metric(LOOK_UP))).isEqualTo(new Amount(30, 10));
-        assertThat(till.before().orElseThrow().of(metric(LOOK_UP))).isEqualTo(new Amount(20, 10));
-        assertThat(till.steady().of(metric(DISCOUNT))).isEqualTo(new Amount(0, 10));
+        assertThat(till.steady().of(metric(LOOK_UP))).isEqualTo(new Amount(36, 12));
+        assertThat(till.before().orElseThrow().of(metric(LOOK_UP))).isEqualTo(new Amount(24, 12));
+        assertThat(till.steady().of(metric(DISCOUNT))).isEqualTo(new Amount(0, 12));
         assertThat(grown.out())
                 .contains(LOOK_UP + "<=2", LOOK_UP + "<=+0%", "ListPrices.lookUp", "--metric '" + LOOK_UP + "'");
         assertThat(folder.resolve("cost.md")).content().contains("Prices#lookUp)", "Prices#discount)");
@@ -51,7 +53,7 @@ final class CallsMetricIT {
                 .singleElement()
                 .asString()
                 .contains("Till.handle(")
-                .endsWith("Till$ListPrices.lookUp(int) 30");
+                .endsWith("Till$ListPrices.lookUp(int) 36");
     }
 
     @Test
@@ -65,7 +67,7 @@ final class CallsMetricIT {
     private void configure(int articles) throws IOException {
         Files.writeString(folder.resolve("postage.yaml"), """
                 schema: 2
-                messages: 10
+                messages: 12
                 classPath: %s
                 scenarios:
                   - name: till
@@ -79,7 +81,7 @@ final class CallsMetricIT {
     }
 
     private CommandLineRun run(String... arguments) throws IOException {
-        return CommandLineRun.start(folder, arguments);
+        return CommandLineRun.of(folder, arguments);
     }
 
     private static MetricId metric(String label) {

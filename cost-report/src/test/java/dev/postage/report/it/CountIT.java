@@ -17,20 +17,28 @@ final class CountIT {
     private static final String CLASSES =
             Path.of("target", "test-classes").toAbsolutePath().toString();
 
+    private static final String POINT = Messages.class.getName() + "#handle";
+
     @TempDir
     private Path folder;
 
     private CommandLineRun count(String kind, String... options) throws Exception {
+        return CommandLineRun.of(folder, words(kind, options));
+    }
+
+    private static String[] words(String kind, String... options) {
         List<String> words = new ArrayList<>(List.of("count"));
         words.addAll(List.of(options));
         words.addAll(List.of("--", "-Dnumber={n}", "-cp", CLASSES, Messages.class.getName(), kind, "{n}"));
-        return CommandLineRun.start(folder, words.toArray(String[]::new));
+        return words.toArray(String[]::new);
     }
 
+    /** In a process of its own, whose two streams are told apart. */
     @Test
     void countsABlockOf32BytesPerMessage() throws Exception {
         // which also calls itself as often as the stack of a JVM without the agent allows
-        CommandLineRun run = count("deep", "--at", "1,100,200", "--json", "-").ends(0);
+        CommandLineRun run = CommandLineProcess.start(folder, words("deep", "--at", "1,100,200", "--json", "-"))
+                .ends(0);
         JsonNode scenario = new ObjectMapper().readTree(run.out()).at("/scenarios/0");
         assertThat(scenario.at("/name").asText()).isEqualTo(Messages.class.getName());
         assertThat(scenario.at("/steady/blocks/difference").asLong()).isEqualTo(100);
@@ -47,15 +55,15 @@ final class CountIT {
 
     @Test
     void findsOneBlockMoreThanInTheBaseline() throws Exception {
-        String[] common = {"--at", "1,10,20", "--delivery", Messages.class.getName() + "#handle"};
-        String[] saving = {common[0], common[1], common[2], common[3], "--save-baseline", "main"};
-        count("plain", saving).ends(0);
+        count("plain", "--at", "12,24", "--delivery", POINT, "--save-baseline", "main")
+                .ends(0);
         assertThat(folder.resolve("baselines/main.txt"))
                 .content()
-                .contains("\nscenario " + Messages.class.getName() + "\n  messages 10\n")
+                .contains("\nscenario " + Messages.class.getName() + "\n  messages 12\n")
                 .containsPattern("\n  steady \\d+ 1 32\n");
-        String[] comparing = {common[0], common[1], common[2], common[3], "--baseline", "main", "--json", "b.json"};
-        CommandLineRun run = count("heavier", comparing).ends(3);
+        CommandLineRun run = count(
+                        "heavier", "--at", "12,24", "--delivery", POINT, "--baseline", "main", "--json", "b.json")
+                .ends(3);
         assertThat(run.out()).contains("handleMore");
         assertThat(Files.readString(folder.resolve("b.json"))).contains("\"breach\"");
     }
@@ -64,9 +72,9 @@ final class CountIT {
     @Tag("ci")
     @Test
     void measuresInTheModeOfTheBaseline() throws Exception {
-        count("plain", "--at", "1,10,20", "--mode", "xint", "--save-baseline", "main")
+        count("plain", "--at", "12,24", "--delivery", POINT, "--mode", "xint", "--save-baseline", "main")
                 .ends(0);
-        count("plain", "--at", "1,10,20", "--baseline", "main", "--json", "b.json")
+        count("plain", "--at", "12,24", "--delivery", POINT, "--baseline", "main", "--json", "b.json")
                 .ends(0);
         JsonNode report = new ObjectMapper().readTree(Files.readString(folder.resolve("b.json")));
         assertThat(report.at("/fingerprint/mode").asText()).isEqualTo("xint");

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The fixed date never leaves a measured JVM, and the report says which date a program had. */
+@Tag("ci")
 final class DateIT {
     private static final String PROGRAM = Stamps.class.getName();
     private static final String CLASSES =
@@ -24,7 +25,7 @@ final class DateIT {
     @TempDir
     private Path folder;
 
-    /** The runs of 1 and 3 messages keep to themselves, and are made again when that of 6 does not. */
+    /** The runs of 1 and 4 messages keep to themselves, and are made again when that of 8 does not. */
     @Test
     void aContactLateInOneRunGivesAllRunsTheRealDate() throws Exception {
         long beforeMs = System.currentTimeMillis();
@@ -39,7 +40,6 @@ final class DateIT {
                 .contains(PROGRAM + ": draws the same random numbers in every run, in " + PROGRAM + ".");
     }
 
-    @Tag("ci")
     @Test
     void aFileWithARecentDateNeedsTheRealOne() throws Exception {
         Files.writeString(
@@ -49,7 +49,6 @@ final class DateIT {
         assertThat(objects()).isEqualTo(2);
     }
 
-    @Tag("ci")
     @Test
     void anOlderBaselineSaysWhyItsNumbersMovedAndHowToRenewIt() throws Exception {
         Files.writeString(folder.resolve("lease.txt"), "expires=2020-01-01");
@@ -61,28 +60,27 @@ final class DateIT {
         assertThat(Files.readString(baseline)).contains("  condition program.date fixed\n");
         Files.writeString(baseline, Files.readString(baseline).replace("  condition program.date fixed\n", ""));
 
-        String out = count("store", "--baseline", "main", "--limit", "*:cold.objects<=+0%")
-                .ends(3)
-                .out();
-        assertThat(out).contains("recorded when Postage gave every program a fixed date", "--save-baseline main");
+        Measurement real = count("store", "--baseline", "main", "--limit", "*:cold.objects<=+0%");
+        assertThat(real.ends(3).out())
+                .contains("recorded when Postage gave every program a fixed date", "--save-baseline main");
         assertThat(result().at("/scenarios/0/baseline/dateCorrected").asBoolean())
                 .isTrue();
         assertThat(result().at("/scenarios/0/limits/0/outcome").asText()).isEqualTo("unchecked");
 
-        count("store", "--save-baseline", "main").ends(0);
+        real.judged(folder, "--save-baseline", "main").ends(0);
         assertThat(Files.readString(baseline)).contains("condition program.date real");
     }
 
-    private CommandLineRun count(String way, String... options) throws IOException {
-        List<String> words = new ArrayList<>(List.of("count", "--at", "1,3,6", "--json", "result.json"));
+    private Measurement count(String way, String... options) throws IOException {
+        List<String> words = new ArrayList<>(List.of("--at", "1,4,8", "--json", "result.json"));
         words.addAll(List.of("--delivery", PROGRAM + "#handle", "--inside", PROGRAM + "#handle"));
         words.addAll(List.of(options));
         words.addAll(List.of("--", "-cp", CLASSES, PROGRAM, way, "{n}"));
-        return CommandLineRun.start(folder, words.toArray(String[]::new));
+        return Measurement.of(folder, words);
     }
 
     private long objects() throws IOException {
-        return result().at("/scenarios/0/steady/blocks/difference").asLong() / 3;
+        return result().at("/scenarios/0/steady/blocks/difference").asLong() / 4;
     }
 
     private JsonNode result() throws IOException {

@@ -32,13 +32,13 @@ final class DefaultModeIT {
 
     /** The cost of the messages after the first, in all that is counted. */
     private JsonNode count(String mode, String... options) throws Exception {
-        List<String> words = new ArrayList<>(List.of("count", "--at", "1,100,200", "--json", "result.json"));
+        List<String> words = new ArrayList<>(List.of("count", "--at", "100,200", "--json", "result.json"));
         words.addAll(List.of("--java", TestedJava.home().toString()));
         words.addAll(List.of(options));
         words.addAll(List.of("--delivery", Growing.class.getName() + "#keep"));
         words.addAll(List.of("--", "-cp", CLASSES, Growing.class.getName(), "keep", "{n}"));
         CommandLineRun run =
-                CommandLineRun.start(folder, words.toArray(String[]::new)).ends(0);
+                CommandLineRun.of(folder, words.toArray(String[]::new)).ends(0);
         assertThat(run.err()).doesNotContain("note:");
         JsonNode result =
                 new ObjectMapper().readTree(folder.resolve("result.json").toFile());

@@ -77,7 +77,7 @@ final class FlameIT {
     private CommandLineRun flame(String... options) throws Exception {
         List<String> words = new ArrayList<>(List.of("flame"));
         words.addAll(List.of(options));
-        return CommandLineRun.start(folder, words.toArray(String[]::new));
+        return CommandLineRun.of(folder, words.toArray(String[]::new));
     }
 
     /** Lines of methods of the program itself, with short names; what the JDK calls in between stays. */
@@ -132,10 +132,12 @@ final class FlameIT {
 
     @Tag("ci")
     @Test
-    void addsUpToTheSteadyCost() throws Exception {
-        flame("plain", "--metric", "bytes", "-o", "one.collapsed").ends(0);
-        flame("plain", "--metric", "bytes", "-o", "two.collapsed").ends(0);
-        CommandLineRun.start(folder, "bench-code", "--scenario", "plain", "--json", "cost.json")
+    void addsUpToTheSteadyCostAndIsTheSameWithBothRunsAtOnce() throws Exception {
+        flame("plain", "--metric", "bytes", "-o", "one.collapsed", "--save-baseline", "one")
+                .ends(0);
+        flame("plain", "--metric", "bytes", "-o", "two.collapsed", "--save-baseline", "two", "--side-by-side")
+                .ends(0);
+        CommandLineRun.of(folder, "bench-code", "--scenario", "plain", "--json", "cost.json")
                 .ends(0);
         JsonNode steady = new ObjectMapper()
                 .readTree(folder.resolve("cost.json").toFile())
@@ -145,14 +147,18 @@ final class FlameIT {
                 .sum();
         assertThat(sum).isEqualTo(steady.asLong()).isEqualTo(320);
         assertThat(folder.resolve("two.collapsed")).hasSameBinaryContentAs(folder.resolve("one.collapsed"));
+        assertThat(folder.resolve("baselines/two.plain.tree"))
+                .hasSameTextualContentAs(folder.resolve("baselines/one.plain.tree"));
     }
 
     /** A lambda that captures something is made by native code, a proxy's array of arguments by bytecode. */
     @Tag("not-on-25")
+    @Tag("ci")
     @Test
     void namesWhatIsAllocatedAndComparesWithFilesThatDoNot() throws Exception {
-        flame("paths", "-o", "paths.tree", "--metric", "blocks").ends(0);
-        flame("paths", "-o", "blocks.collapsed", "--metric", "blocks").ends(0);
+        flame("paths", "-o", "blocks.collapsed", "--metric", "blocks", "--save-baseline", "main")
+                .ends(0);
+        Files.copy(folder.resolve("baselines/main.paths.tree"), folder.resolve("paths.tree"));
         assertThat(ownLines("blocks.collapsed")).isEmpty();
         assertThat(Files.readAllLines(folder.resolve("blocks.collapsed")))
                 .anyMatch(line -> line.contains("Paths.lambda(int);java.lang.invoke.")
@@ -202,14 +208,6 @@ final class FlameIT {
         assertThat(flame("--diff", "cut.tree", "whole.tree").ends(1).err()).contains(refusal);
         assertThat(flame("--diff", "whole.tree", "less.tree").ends(0).err()).contains("less.tree is in an old format");
         assertThat(flame("--diff", "whole.tree", "vouched.tree").ends(0).err()).doesNotContain("vouched.tree");
-    }
-
-    @Tag("ci")
-    @Test
-    void countsTheSameWithBothRunsAtOnce() throws Exception {
-        flame("heavier", "-o", "in-turn.tree").ends(0);
-        flame("heavier", "--side-by-side", "-o", "at-once.tree").ends(0);
-        assertThat(folder.resolve("at-once.tree")).hasSameTextualContentAs(folder.resolve("in-turn.tree"));
     }
 
     @Tag("ci")

@@ -26,7 +26,7 @@ final class HeapIT {
     private Path folder;
 
     private String counted(String variable, String option) throws Exception {
-        return CommandLineRun.start(
+        return CommandLineRun.of(
                         folder,
                         "count",
                         "--varies",

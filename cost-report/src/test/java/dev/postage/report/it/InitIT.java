@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.postage.report.launch.programs.Effort;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** From a program to a build that fails when it costs more. */
+@Tag("ci")
 final class InitIT {
     private static final String CLASSES =
             Path.of("target", "test-classes").toAbsolutePath().toString();
@@ -20,9 +22,9 @@ final class InitIT {
     @Test
     void writesLimitsThatHoldAndBreakWithOneMoreObject() throws Exception {
         String[] words = {
-            "init", "--at", "1,10,20", "--delivery", NAME + "#handle", "--", "-cp", CLASSES, NAME, "10", "1", "{n}"
+            "init", "--at", "1,4,8", "--delivery", NAME + "#handle", "--", "-cp", CLASSES, NAME, "10", "1", "{n}"
         };
-        CommandLineRun.start(folder, words).ends(0);
+        CommandLineRun.of(folder, words).ends(0);
         Path file = folder.resolve("postage.yaml");
         String text = Files.readString(file);
         assertThat(text.replace(CLASSES, "classes").replaceAll("Java .*", "Java"))
@@ -30,7 +32,7 @@ final class InitIT {
                         # What one message may cost. 'postage bench-code' measures it and fails when a limit is broken.
                         schema: 2
                         classPath: [classes]
-                        messages: 10  # each scenario runs with 1, 10 and 20
+                        messages: 4  # each scenario runs with 1, 4 and 8
 
                         scenarios:
                           - name: effort
@@ -40,14 +42,14 @@ final class InitIT {
                             limits:  # for one message, measured with Java
                               - objects<=1  # 1.0 objects, the same each time: one more breaks it
                               - bytes<=33.6  # 32.0 bytes, with room for 5 %% more
-                              - instructions<=127  # 120.6 instructions, with room for 5 %% more
+                              - instructions<=128  # 121.0 instructions, with room for 5 %% more
                         """.formatted(NAME));
 
-        assertThat(CommandLineRun.start(folder, "bench-code").ends(0).out()).contains("pass (3 limits)");
+        assertThat(CommandLineRun.of(folder, "bench-code").ends(0).out()).contains("pass (3 limits)");
         Files.writeString(file, text.replace("\"10\", \"1\"", "\"10\", \"2\""));
-        assertThat(CommandLineRun.start(folder, "bench-code").ends(3).out()).contains("objects<=1 ");
+        assertThat(CommandLineRun.of(folder, "bench-code").ends(3).out()).contains("objects<=1 ");
 
-        assertThat(CommandLineRun.start(folder, words).ends(2).err()).contains("--force");
+        assertThat(CommandLineRun.of(folder, words).ends(2).err()).contains("--force");
         assertThat(file).content().contains("\"10\", \"2\"");
     }
 }

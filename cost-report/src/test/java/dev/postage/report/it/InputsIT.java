@@ -11,10 +11,12 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A program that works on what its environment and its standard input say. */
+@Tag("ci")
 final class InputsIT {
     private static final String NAME = Orders.class.getName();
     private static final String CLASSES =
@@ -25,16 +27,16 @@ final class InputsIT {
 
     @BeforeEach
     void writeOrders() throws IOException {
-        for (int number : List.of(1, 10, 20)) {
+        for (int number : List.of(1, 12, 24)) {
             Files.writeString(folder.resolve("orders-" + number), "tea\n".repeat(number));
         }
     }
 
     private CommandLineRun count(String... options) throws Exception {
-        List<String> words = new ArrayList<>(List.of("count", "--at", "1,10,20", "--delivery", NAME + "#handle"));
+        List<String> words = new ArrayList<>(List.of("count", "--at", "1,12,24", "--delivery", NAME + "#handle"));
         words.addAll(List.of(options));
         words.addAll(List.of("--", "-cp", CLASSES, NAME, "{n}"));
-        return CommandLineRun.start(folder, words.toArray(String[]::new));
+        return CommandLineRun.of(folder, words.toArray(String[]::new));
     }
 
     @Test
@@ -51,9 +53,9 @@ final class InputsIT {
                         "--show-output")
                 .ends(0);
         JsonNode scenario = new ObjectMapper().readTree(run.out()).at("/scenarios/0");
-        assertThat(scenario.at("/steady/blocks/difference").asLong()).isEqualTo(10);
-        assertThat(scenario.at("/steady/bytes/difference").asLong()).isEqualTo(240);
-        assertThat(run.err()).contains("1 orders for corner, the last of 6 bytes", "20 orders for corner");
+        assertThat(scenario.at("/steady/blocks/difference").asLong()).isEqualTo(12);
+        assertThat(scenario.at("/steady/bytes/difference").asLong()).isEqualTo(288);
+        assertThat(run.err()).contains("1 orders for corner, the last of 6 bytes", "24 orders for corner");
         assertThat(count("--env", "SHOP_NAME=market", "--stdin", "orders-{n}", "--baseline", "main")
                         .ends(4)
                         .out())
@@ -75,7 +77,7 @@ final class InputsIT {
     void aConfigurationNamesThemToo() throws Exception {
         Files.writeString(folder.resolve("postage.yaml"), """
                 schema: 1
-                messages: 10
+                messages: 12
                 classPath: %s
                 scenarios:
                   - name: orders
@@ -85,6 +87,6 @@ final class InputsIT {
                     stdin: "orders-{n}"
                     limits: ["blocks<=1", "bytes<=24"]
                 """.formatted(CLASSES, NAME, NAME));
-        assertThat(CommandLineRun.start(folder, "bench-code").ends(0).out()).contains("orders");
+        assertThat(CommandLineRun.of(folder, "bench-code").ends(0).out()).contains("orders");
     }
 }

@@ -10,10 +10,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The command line on Ctrl-C, which reaches every process of its group. */
+@Tag("ci")
 final class InterruptIT {
     /** The main class of the JVM that weaves the classes of the JDK, which is done once on each machine. */
     private static final String WEAVER = "dev.postage.agent.JdkClassPreloader";
@@ -46,6 +48,7 @@ final class InterruptIT {
                         "--default-signal=INT",
                         "setsid",
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                        "-XX:TieredStopAtLevel=1",
                         "-Djava.io.tmpdir=" + temporary,
                         "-cp",
                         System.getProperty("java.class.path"),

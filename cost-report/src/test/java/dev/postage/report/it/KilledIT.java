@@ -26,7 +26,7 @@ final class KilledIT {
 
     @Test
     void nothingOfAKilledCommandStaysBehind() throws Exception {
-        CommandLineRun killed = count(Restless.class, "hang");
+        CommandLineProcess killed = CommandLineProcess.start(folder, count(Restless.class, "hang"));
         List<ProcessHandle> programs = Awaitility.await()
                 .atMost(Duration.ofMinutes(2))
                 // the measured one has started another one
@@ -39,12 +39,13 @@ final class KilledIT {
         }
         assertThat(folder.resolve("temporary")).isNotEmptyDirectory();
         // which finds its folder for temporary files empty in the end
-        count(Messages.class, "plain").ends(0);
+        CommandLineRun.of(folder, count(Messages.class, "plain")).ends(0);
     }
 
-    private CommandLineRun count(Class<?> program, String argument) throws IOException {
-        return CommandLineRun.start(
-                folder, "count", "--at", "1,10,20", "--", "-cp", CLASSES, program.getName(), argument, "{n}");
+    private static String[] count(Class<?> program, String argument) {
+        return new String[] {
+            "count", "--varies", "--at", "1,2", "--", "-cp", CLASSES, program.getName(), argument, "{n}"
+        };
     }
 
     /** The measured program and what it started. */

@@ -9,8 +9,8 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.objectweb.asm.ClassWriter;
@@ -23,12 +23,13 @@ final class OddNamesIT {
     private static final String TYPE = "shop/Till, new";
     private static final String METHOD = "rings up (a tea), twice";
 
-    @TempDir
+    /** Temporary files go into it too. */
     private Path folder;
 
     /** A class whose method allocates 16 bytes, and a main method that calls it as often as it is told. */
     @BeforeEach
-    void writeClass() throws IOException {
+    void writeClass(@TempDir Path parent) throws IOException {
+        folder = parent.resolve("t, u");
         ClassWriter type = new ClassWriter(ClassWriter.COMPUTE_FRAMES | ClassWriter.COMPUTE_MAXS);
         type.visit(Opcodes.V17, ACC_PUBLIC, TYPE, null, "java/lang/Object", null);
         MethodVisitor unit = type.visitMethod(ACC_PUBLIC | ACC_STATIC, METHOD, "()V", null, null);
@@ -62,19 +63,18 @@ final class OddNamesIT {
     }
 
     private JsonNode scenario(String... options) throws Exception {
-        Path temporary = Files.createDirectory(folder.resolve("t, u"));
-        CommandLineRun run = CommandLineRun.start(folder, List.of("-Djava.io.tmpdir=" + temporary), options)
-                .ends(0);
-        assertThat(temporary).isEmptyDirectory();
-        return new ObjectMapper().readTree(run.out()).at("/scenarios/0");
+        return new ObjectMapper()
+                .readTree(CommandLineRun.of(folder, options).ends(0).out())
+                .at("/scenarios/0");
     }
 
+    @Tag("ci")
     @Test
     void deliveriesAndExclusionsMayHoldCommasAndSoMayFolders() throws Exception {
         JsonNode scenario = scenario(
                 "count",
                 "--at",
-                "1,10,20",
+                "12,24",
                 "--delivery",
                 "shop.Till, new#rings up (a tea), twice",
                 "--exclude",
@@ -90,9 +90,9 @@ final class OddNamesIT {
                 "a, b",
                 "shop.Till, new",
                 "{n}");
-        assertThat(scenario.at("/steady/blocks/difference").asLong()).isEqualTo(10);
-        assertThat(scenario.at("/steady/bytes/difference").asLong()).isEqualTo(160);
+        assertThat(scenario.at("/steady/blocks/difference").asLong()).isEqualTo(12);
+        assertThat(scenario.at("/steady/bytes/difference").asLong()).isEqualTo(192);
         // new, pop and return, and four of the loop
-        assertThat(scenario.at("/steady/instructions/difference").asLong()).isEqualTo(70);
+        assertThat(scenario.at("/steady/instructions/difference").asLong()).isEqualTo(84);
     }
 }

@@ -21,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
  * A stored baseline stops a build for what messages cost, whichever release has written it. Nobody edits these files. Each
  * holds messages of 1000 steps and one block.
  */
+@Tag("ci")
 final class OldBaselineIT {
     private static final Path SAVED = Path.of("src", "test", "resources", "baselines");
     private static final String CLASSES =
@@ -39,7 +40,6 @@ final class OldBaselineIT {
         assertThat(count(java, baseline, 1, "--threads", "main").ends(4).out()).contains("counted.threads");
     }
 
-    @Tag("ci")
     @Test
     void gatesAsItDidOnTheNewerJdk() throws Exception {
         Optional<Path> java25 = Java25.find();
@@ -59,7 +59,7 @@ final class OldBaselineIT {
         words.addAll(List.of("--delivery", Effort.class.getName() + "#handle", "--baseline", baseline));
         words.addAll(List.of(options));
         words.addAll(List.of("--", "-cp", CLASSES, Effort.class.getName(), "1000", Integer.toString(blocks), "{n}"));
-        return CommandLineRun.start(folder, words.toArray(String[]::new));
+        return CommandLineRun.of(folder, words.toArray(String[]::new));
     }
 
     /** Another JDK is a reason not to compare, and this machine may have another update. */

@@ -24,13 +24,13 @@ final class OtherAgentsIT {
 
     /** With a delivery point: the start of another agent need not cost the same in each JVM. */
     private CommandLineRun count(List<String> jvm, String... options) throws Exception {
-        List<String> words = new ArrayList<>(List.of("count", "--at", "1,2", "--json", "result.json"));
+        List<String> words = new ArrayList<>(List.of("count", "--at", "4,8", "--json", "result.json"));
         words.addAll(List.of("--delivery", Growing.class.getName() + "#even"));
         words.addAll(List.of(options));
         words.add("--");
         words.addAll(jvm);
         words.addAll(List.of("-cp", CLASSES, Growing.class.getName(), "even", "{n}"));
-        return CommandLineRun.start(folder, words.toArray(String[]::new));
+        return CommandLineRun.of(folder, words.toArray(String[]::new));
     }
 
     @Tag("ci")
@@ -46,7 +46,7 @@ final class OtherAgentsIT {
         assertThat(result.at("/fingerprint/other.agents").asText()).isEqualTo(jacoco.getFileName() + " (after)");
         assertThat(result.at("/fingerprint/other.agents.arguments").asText())
                 .isEqualTo("-javaagent:" + jacoco.getFileName() + "=destfile={n}.exec");
-        assertThat(folder.resolve("2.exec")).isNotEmptyFile();
+        assertThat(folder.resolve("8.exec")).isNotEmptyFile();
 
         assertThat(count(List.of(), "--baseline", "main").ends(4).out())
                 .contains("    other.agents: " + jacoco.getFileName() + " (after) -> (none)\n")

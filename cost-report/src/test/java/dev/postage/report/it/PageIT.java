@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.postage.report.launch.programs.Effort;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A page without a file to make it from: the scenarios are measured first. */
+@Tag("ci")
 final class PageIT {
     @TempDir
     private Path folder;
@@ -22,7 +24,7 @@ final class PageIT {
                 scenarios:
                   - {name: steps, main: %s, arguments: ["10", "1", "{n}"], delivery: "%2$s#handle", limits: ["blocks<=0"]}
                 """.formatted(classes, Effort.class.getName()));
-        CommandLineRun run = CommandLineRun.start(folder, "report", "10", "--scenario", "steps", "-o", "page.html")
+        CommandLineRun run = CommandLineRun.of(folder, "report", "4", "--scenario", "steps", "-o", "page.html")
                 .ends(3);
         assertThat(run.out()).contains("broke 1 limit");
         assertThat(folder.resolve("page.html"))

@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.BeforeEach;
@@ -21,27 +22,30 @@ import org.junit.jupiter.api.io.TempDir;
 final class ProfileIT {
     private static final String CONFIGURATION = """
             schema: 1
-            messages: 10
+            messages: 12
             classPath: %1$s
             scenarios:
               - {name: hot, main: %2$s, arguments: ["{n}"], delivery: %2$s#handle, threads: [main]}
             """;
+
+    /** About a second of work. A number spares the runs that find out how many messages fit into a time. */
+    private static final String MESSAGES = "300000";
+
+    private static final String CLASSES =
+            Path.of("target", "test-classes").toAbsolutePath().toString();
 
     @TempDir
     private Path folder;
 
     @BeforeEach
     void writeConfiguration() throws IOException {
-        Path classes = Path.of("target", "test-classes").toAbsolutePath();
-        Files.writeString(folder.resolve("postage.yaml"), CONFIGURATION.formatted(classes, Hot.class.getName()));
+        Files.writeString(folder.resolve("postage.yaml"), CONFIGURATION.formatted(CLASSES, Hot.class.getName()));
     }
 
     private String profile(String... options) throws Exception {
-        List<String> words = new ArrayList<>(List.of("profile", "hot", "--seconds", "1", "-o", "hot.collapsed"));
+        List<String> words = new ArrayList<>(List.of("profile", "hot", MESSAGES, "-o", "hot.collapsed"));
         words.addAll(List.of(options));
-        return CommandLineRun.start(folder, words.toArray(String[]::new))
-                .ends(0)
-                .out();
+        return CommandLineRun.of(folder, words.toArray(String[]::new)).ends(0).out();
     }
 
     private String hottest() throws IOException {
@@ -58,8 +62,25 @@ final class ProfileIT {
 
     @Tag("ci")
     @Test
-    void findsWhereTimeIsSpent() throws Exception {
-        assertThat(profile("--sampled-only")).contains("Sampled, not exact: ").doesNotContain("What the JIT removed");
+    void findsWhereAProgramSpendsItsTime() throws Exception {
+        String[] words = {
+            "profile",
+            "--seconds",
+            "1",
+            "--sampled-only",
+            "--threads",
+            "main",
+            "-o",
+            "hot.collapsed",
+            "--",
+            "-cp",
+            CLASSES,
+            Hot.class.getName(),
+            "{n}"
+        };
+        CommandLineRun run = CommandLineRun.of(folder, words).ends(0);
+        assertThat(run.err()).endsWith("Wrote hot.collapsed\n");
+        assertThat(run.out()).contains("Sampled, not exact: ").doesNotContain("What the JIT removed");
         assertThat(hottest()).isEqualTo(Hot.class.getName() + ".spins(long)");
     }
 
@@ -93,13 +114,14 @@ final class ProfileIT {
     /** Runs the command as if this machine had another processor. */
     private String profileOn(String processor) throws Exception {
         List<String> option = List.of("-Dos.arch=" + processor);
-        String[] words = {"profile", "hot", "--seconds", "1", "--sampled-only", "-o", "hot.collapsed"};
-        return CommandLineRun.start(folder, option, words).ends(0).out();
+        String[] words = {"profile", "hot", MESSAGES, "--sampled-only", "-o", "hot.collapsed"};
+        return CommandLineProcess.start(folder, option, Map.of(), words).ends(0).out();
     }
 
+    @Tag("ci")
     @Test
     void theTerminationSignalLeavesNoProcessOrFile() throws Exception {
-        CommandLineRun run = CommandLineRun.start(folder, "profile", "hot", "1000000000", "-o", "hot.svg");
+        CommandLineProcess run = CommandLineProcess.start(folder, "profile", "hot", "1000000000", "-o", "hot.svg");
         Awaitility.await()
                 .atMost(Duration.ofMinutes(1))
                 // the recording of the warm-up is there, and the JVM that would run for days has begun

@@ -2,7 +2,6 @@ package dev.postage.report.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.postage.report.launch.programs.Hot;
 import dev.postage.report.launch.programs.Messages;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,6 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Programs that no configuration knows: each command takes them as {@code count} does. */
+@Tag("ci")
 final class ProgramIT {
     private static final String CLASSES =
             Path.of("target", "test-classes").toAbsolutePath().toString();
@@ -25,7 +25,7 @@ final class ProgramIT {
         List<String> words = new ArrayList<>(options);
         words.addAll(List.of("--", "-cp", CLASSES));
         words.addAll(List.of(program));
-        return CommandLineRun.start(folder, words.toArray(String[]::new));
+        return CommandLineRun.of(folder, words.toArray(String[]::new));
     }
 
     @Test
@@ -52,7 +52,7 @@ final class ProgramIT {
     @Test
     void aPageIsWrittenOfAProgramAndItsLimitsHold() throws Exception {
         List<String> options =
-                List.of("report", "--at", "10,20", "--limit", "*:blocks<=0", "--delivery", MESSAGES + "#handle");
+                List.of("report", "--at", "12,24", "--limit", "*:blocks<=0", "--delivery", MESSAGES + "#handle");
         assertThat(run(options, MESSAGES, "plain", "{n}").ends(3).out()).contains("broke 1 limit");
         assertThat(folder.resolve("report.html"))
                 .content()
@@ -72,7 +72,14 @@ final class ProgramIT {
     @Test
     void aMisspeltMethodBesideARightOneIsNamed() throws Exception {
         List<String> options = List.of(
-                "count", "--at", "10,20", "--inside", MESSAGES + "#handle", "--inside", MESSAGES + "#handleMor");
+                "count",
+                "--varies",
+                "--at",
+                "10,20",
+                "--inside",
+                MESSAGES + "#handle",
+                "--inside",
+                MESSAGES + "#handleMor");
         assertThat(run(options, MESSAGES, "heavier", "{n}").ends(0).err())
                 .containsOnlyOnce("may count too little")
                 .contains("inside '" + MESSAGES + "#handleMor' found", "write '" + MESSAGES + "#handleMore'\n");
@@ -82,13 +89,5 @@ final class ProgramIT {
     void whatTheSystemHasEndedIsSaidToHaveRunOutOfMemory() throws Exception {
         assertThat(run(List.of("count"), MESSAGES, "killed", "{n}").ends(1).out())
                 .contains("was ended by the system (exit code 137), which does so when memory runs out");
-    }
-
-    @Tag("ci")
-    @Test
-    void samplesAreTakenOfAProgram() throws Exception {
-        List<String> options = List.of("profile", "--seconds", "1", "--sampled-only", "-o", "hot.collapsed");
-        assertThat(run(options, Hot.class.getName(), "{n}").ends(0).err()).endsWith("Wrote hot.collapsed\n");
-        assertThat(folder.resolve("hot.collapsed")).content().contains(Hot.class.getName() + ".spins(long)");
     }
 }

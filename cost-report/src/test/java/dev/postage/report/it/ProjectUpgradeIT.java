@@ -64,7 +64,7 @@ final class ProjectUpgradeIT {
 
     private static final String SCENARIOS = """
             schema: 2
-            messages: 10
+            messages: 12
             scenarios:
               - name: notes
                 main: com.acme.Notes
@@ -112,7 +112,7 @@ final class ProjectUpgradeIT {
     @Test
     void comparesAnUpgradeWithTheCommitBeforeIt() throws Exception {
         write("text/pom.xml", MODULE.formatted("text", "org.yaml", "snakeyaml", "2.3"));
-        CommandLineRun run = CommandLineRun.start(
+        CommandLineRun run = CommandLineRun.of(
                 project, "upgrade", "--base", "HEAD", "--markdown", "../comparison.md", "-o", "../comparison.html");
         assertThat(run.ends(3).out())
                 .startsWith("  snakeyaml 2.2 -> 2.3\n")
@@ -142,7 +142,7 @@ final class ProjectUpgradeIT {
         git("add", ".");
         git("commit", "--quiet", "--message", "Build with Gradle");
         write("text/build.gradle", GRADLE.formatted("'org.yaml:snakeyaml:2.3'"));
-        assertThat(CommandLineRun.start(project, "upgrade", "--base", "HEAD")
+        assertThat(CommandLineRun.of(project, "upgrade", "--base", "HEAD")
                         .ends(3)
                         .out())
                 .startsWith("  snakeyaml 2.2 -> 2.3\n")
@@ -153,7 +153,7 @@ final class ProjectUpgradeIT {
 
     @Test
     void aCommitThatIsNotThereIsToldAtOnce() throws Exception {
-        assertThat(CommandLineRun.start(project, "upgrade", "--base", "origin/main")
+        assertThat(CommandLineRun.of(project, "upgrade", "--base", "origin/main")
                         .ends(1)
                         .err())
                 .contains("no commit 'origin/main' found");

@@ -13,24 +13,31 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What {@code --prove} says of programs whose cost is known to the instruction. */
+@Tag("ci")
 final class ProveIT {
     private static final String CLASSES =
             Path.of("target", "test-classes").toAbsolutePath().toString();
     private static final String PROGRAM = Growing.class.getName();
+
+    /** Checks the instrumented classes of the JDK too. They are the same in each test, so one test asks for it. */
+    private static final List<String> VERIFIED = List.of("-Xverify:all");
 
     @TempDir
     private Path folder;
 
     /** Leaves out the run of one message, which one test asks for. */
     private CommandLineRun count(String kind, String... options) throws Exception {
-        return countAt("10,20", kind, options);
+        return countAt("10,20", List.of(), kind, options);
     }
 
-    private CommandLineRun countAt(String numbers, String kind, String... options) throws Exception {
+    private CommandLineRun countAt(String numbers, List<String> flags, String kind, String... options)
+            throws Exception {
         List<String> words = new ArrayList<>(List.of("count", "--at", numbers, "--json", "result.json"));
         words.addAll(List.of(options));
-        words.addAll(List.of("--", "-Xverify:all", "-cp", CLASSES, PROGRAM, kind, "{n}"));
-        return CommandLineRun.start(folder, words.toArray(String[]::new));
+        words.add("--");
+        words.addAll(flags);
+        words.addAll(List.of("-cp", CLASSES, PROGRAM, kind, "{n}"));
+        return CommandLineRun.of(folder, words.toArray(String[]::new));
     }
 
     private JsonNode scenario() throws Exception {
@@ -43,10 +50,9 @@ final class ProveIT {
         return scenario().at("/proof/linearity");
     }
 
-    @Tag("ci")
     @Test
     void whatCostsTheSameForEachMessageIsProved() throws Exception {
-        CommandLineRun run = countAt("1,10,20", "even", "--prove", "--delivery", PROGRAM + "#even")
+        CommandLineRun run = countAt("1,10,20", VERIFIED, "even", "--prove", "--delivery", PROGRAM + "#even")
                 .ends(0);
         assertThat(run.out())
                 .contains("What one message costs over 10 messages, unit: instructions\n")
@@ -63,7 +69,6 @@ final class ProveIT {
                         + "\"later\":{\"instructions\":240,\"blocks\":10,\"bytes\":160},\"methods\":[]}");
     }
 
-    @Tag("ci")
     @Test
     void whatWalksOverAllEarlierMessagesIsNotExactHoweverOftenItIsRepeated() throws Exception {
         String point = PROGRAM + "#chain";
@@ -84,7 +89,6 @@ final class ProveIT {
         assertThat(linearity().at("/methods")).hasSize(1);
     }
 
-    @Tag("ci")
     @Test
     void anArrayAndAHashTableThatGrowNowAndThenAreNamed() throws Exception {
         CommandLineRun run =
@@ -98,7 +102,6 @@ final class ProveIT {
         assertThat(bytes("java.util.HashMap", "resize")).containsExactly(144L, 272L);
     }
 
-    @Tag("ci")
     @Test
     void whatTheClockSteersDiffersFromJvmToJvmAndIsNamed() throws Exception {
         CommandLineRun run = count("clock", "--prove", "--clock", "real", "--delivery", PROGRAM + "#clock")
@@ -114,14 +117,13 @@ final class ProveIT {
 
     @Test
     void fewerDeliveriesThanAskedAreRefused() throws Exception {
-        CommandLineRun run = countAt("2,10,20", "lazy", "--prove", "--delivery", PROGRAM + "#even")
+        CommandLineRun run = countAt("2,10,20", List.of(), "lazy", "--prove", "--delivery", PROGRAM + "#even")
                 .ends(1);
         assertThat(run.out())
                 .contains("1 deliveries were handled, expected 2: the scenario must handle exactly the number on its"
                         + " command line");
     }
 
-    @Tag("ci")
     @Test
     void wholeRunsThatAllWeaveAnewAreProvedWithoutADeliveryPoint() throws Exception {
         CommandLineRun run = count("even", "--prove").ends(0);

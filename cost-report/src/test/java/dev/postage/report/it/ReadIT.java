@@ -6,12 +6,16 @@ import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.postage.report.launch.AgentJar;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.RepeatedTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
@@ -20,8 +24,16 @@ import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
 
 /** Tests that JUnit runs in a JVM with the agent each have their own cost, as compiled as users' tests are. */
 final class ReadIT {
+    /** What a JVM has left that ran the tests once. */
+    private static Path once;
+
     @TempDir
     private Path folder;
+
+    @BeforeAll
+    static void runTestsOnce(@TempDir Path shared) throws Exception {
+        once = runTests(shared, List.of(), "", "once");
+    }
 
     /** Run by the launcher in another JVM. */
     static final class Shop {
@@ -59,26 +71,38 @@ final class ReadIT {
         }
     }
 
-    private void runTests(String options, String... times) throws Exception {
-        List<String> words = new ArrayList<>(List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-javaagent:" + AgentJar.find() + "=out=" + folder.resolve("made/{pid}.counts") + options,
-                "-cp",
-                System.getProperty("java.class.path"),
-                Launch.class.getName()));
+    /** Runs the tests of the shop, and returns the folder of their counts file. */
+    private static Path runTests(Path place, List<String> flags, String options, String... times) throws Exception {
+        Path made = Files.createTempDirectory(place, "jvm");
+        List<String> words = new ArrayList<>(
+                List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString()));
+        words.addAll(flags);
+        words.add("-javaagent:" + AgentJar.find() + "=out=" + made.resolve("counts/{pid}.counts") + options);
+        words.addAll(List.of("-cp", System.getProperty("java.class.path"), Launch.class.getName()));
         words.addAll(List.of(times));
         Process process = new ProcessBuilder(words)
                 .redirectErrorStream(true)
-                .redirectOutput(folder.resolve("tests.txt").toFile())
+                .redirectOutput(made.resolve("tests.txt").toFile())
                 .start();
         assertThat(process.waitFor(5, TimeUnit.MINUTES)).isTrue();
-        assertThat(Files.readString(folder.resolve("tests.txt"))).contains(times[0] + ": 4 passed");
+        assertThat(Files.readString(made.resolve("tests.txt"))).contains(times[0] + ": 4 passed");
+        return made.resolve("counts");
+    }
+
+    /** Adds what a JVM has left to the folder that is read. */
+    private void add(Path counts) throws IOException {
+        Path made = Files.createDirectories(folder.resolve("made"));
+        try (Stream<Path> files = Files.list(counts)) {
+            for (Path file : files.toList()) {
+                Files.copy(file, made.resolve(file.getFileName()));
+            }
+        }
     }
 
     private CommandLineRun read(int exitCode, String... options) throws Exception {
         List<String> words = new ArrayList<>(List.of("read", "made"));
         words.addAll(List.of(options));
-        return CommandLineRun.start(folder, words.toArray(String[]::new)).ends(exitCode);
+        return CommandLineRun.of(folder, words.toArray(String[]::new)).ends(exitCode);
     }
 
     private static JsonNode json(CommandLineRun run) throws Exception {
@@ -87,7 +111,7 @@ final class ReadIT {
 
     @Test
     void eachTestHasItsOwnCost() throws Exception {
-        runTests("", "once");
+        add(once);
 
         JsonNode report = json(read(0, "--json", "-"));
         assertThat(report.at("/unit").asText()).isEqualTo("instructions outside intrinsics");
@@ -106,13 +130,14 @@ final class ReadIT {
                         .formatted(runs, total, each, each));
     }
 
+    @Tag("ci")
     @Test
     void forksAreAddedUpAndHeldAgainstLimitsAndABaseline() throws Exception {
-        runTests("", "once");
+        add(once);
         CommandLineRun first = read(0, "--baseline", "main", "--save-baseline", "main", "--limit", "*:blocks<=+0%");
         assertThat(first.err()).contains("growth was NOT CHECKED", "Saved baselines/main.tests");
         assertThat(first.out()).endsWith(": 2 not checked (exit code 0)\n");
-        runTests("", "once", "again");
+        add(runTests(folder, List.of(), "", "once", "again"));
 
         assertThat(json(read(0, "--json", "-", "--baseline", "main"))
                         .at("/points/0/first/runs")
@@ -125,10 +150,11 @@ final class ReadIT {
         assertThat(read(0, "--limit", "*.dear:blocks<=100").out()).contains("within limits (exit code 0)");
     }
 
+    @Tag("ci")
     @Test
     void callPathsBeginWithTests() throws Exception {
         String calls = "calls(" + Shop.class.getName() + "#dear)";
-        runTests(",tree=on,metrics=" + calls, "once");
+        add(runTests(folder, CommandLineProcess.FLAGS, ",tree=on,metrics=" + calls, "once"));
 
         read(0, "--flame", "tests.collapsed");
         assertThat(Files.readAllLines(folder.resolve("tests.collapsed")))
@@ -141,7 +167,7 @@ final class ReadIT {
 
     @Test
     void aJvmThatWasKilledIsMissed() throws Exception {
-        runTests("", "once");
+        add(once);
         Files.writeString(folder.resolve("made/1.counts.owner"), "1 0");
 
         assertThat(read(0).out()).contains("Missing: 1.counts.");

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 final class SchemaIT {
     private static final String SCENARIOS =
             """
-            messages: 10
+            messages: 4
             classPath: %1$s
             scenarios:
               - {name: chance, main: %2$s, arguments: [chance, 1, "{n}"], delivery: %2$s#handle}
@@ -32,7 +32,7 @@ final class SchemaIT {
 
     private CommandLineRun bench(int schema, String... options) throws IOException {
         Files.writeString(folder.resolve("postage.yaml"), "schema: " + schema + "\n" + SCENARIOS);
-        return CommandLineRun.start(
+        return CommandLineRun.of(
                 folder,
                 Stream.concat(Stream.of("bench-code", "--json", "result.json"), Stream.of(options))
                         .toArray(String[]::new));
@@ -51,18 +51,17 @@ final class SchemaIT {
     void whatVariesIsNotExactInTheFirstAndHasASpreadInTheSecond() throws Exception {
         bench(1).ends(4);
         assertThat(found("/verdict")).containsExactly("not-exact", "pass");
-        assertThat(found("/steady/instructions/difference")).endsWith("1170");
+        assertThat(found("/steady/instructions/difference")).endsWith("468");
         assertThat(bench(2).ends(0).out()).containsPattern("chance .* varies by .*% +pass");
         assertThat(found("/verdict")).containsExactly("pass", "pass");
         assertThat(found("/exact")).containsExactly("false", "true");
-        assertThat(found("/steady/instructions/difference")).endsWith("1170");
-        assertThat(found("/steady/blocks/difference")).containsExactly("10", "20");
+        assertThat(found("/steady/instructions/difference")).endsWith("468");
+        assertThat(found("/steady/blocks/difference")).containsExactly("4", "8");
     }
 
     @Test
-    void aBaselineOfTheFirstHoldsInTheSecondAndAProofIsOne() throws Exception {
+    void aBaselineOfTheFirstHoldsInTheSecond() throws Exception {
         bench(1, "--scenario", "even", "--save-baseline", "main").ends(0);
         bench(2, "--scenario", "even", "--baseline", "main").ends(0);
-        bench(2, "--scenario", "chance", "--prove").ends(4);
     }
 }

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Scenarios of a configuration that does not say how many run at once. */
+@Tag("ci")
 final class SideBySideIT {
     private static final String CONFIGURATION = """
             schema: 2
@@ -47,7 +48,6 @@ final class SideBySideIT {
                 .endsWith(" had no exact result beside other scenarios\nscenario 3 of 3: varying\n");
     }
 
-    @Tag("ci")
     @Test
     void whatFailsAloneTooIsToldOnce() throws Exception {
         CommandLineRun run = bench(Messages.class, "broken").ends(1);
@@ -64,6 +64,6 @@ final class SideBySideIT {
         Files.writeString(
                 folder.resolve("postage.yaml"),
                 CONFIGURATION.formatted(classes, main.getName(), Messages.class.getName(), way));
-        return CommandLineRun.start(folder, "bench-code");
+        return CommandLineRun.of(folder, "bench-code");
     }
 }

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A program that does as much as the time says: its messages cost the same in every JVM whose time follows the work. */
+@Tag("ci")
 final class TimeIT {
     private static final String PROGRAM = UnfixedProgram.class.getName();
     private static final String CLASSES =
@@ -23,41 +24,38 @@ final class TimeIT {
     @TempDir
     private Path folder;
 
-    @Tag("ci")
     @Test
-    void timeFollowsTheWorkUnlessTheMachinesClockIsAskedFor() throws Exception {
+    void timeFollowsTheWork() throws Exception {
         count(List.of("--exact", "--save-baseline", "timed"), List.of()).ends(0);
         JsonNode timed = result();
         assertThat(timed.at("/fingerprint/clock").asText()).isEqualTo("work");
         assertThat(timed.at("/fingerprint/pinned").asText()).contains("clock", "thread-locals");
-
-        count(List.of("--exact", "--clock", "real"), List.of()).ends(4);
-        assertThat(result().at("/fingerprint/clock").isMissingNode()).isTrue();
 
         count(List.of("--exact", "--baseline", "timed", "--limit", "*:instructions<=+0%"), List.of())
                 .ends(0);
         assertThat(result().at("/scenarios/0/steady")).isEqualTo(timed.at("/scenarios/0/steady"));
     }
 
-    /** As one does that was recorded before there was another. */
-    @Tag("ci")
+    /** So does a baseline that was recorded before there was another clock. */
     @Test
-    void aBaselineKeepsItsClock() throws Exception {
-        count(List.of("--clock", "real", "--save-baseline", "real"), List.of()).ends(0);
-        assertThat(Files.readString(folder.resolve("baselines").resolve("real.txt")))
-                .doesNotContain("clock work");
-        count(
-                List.of("--baseline", "real", "--limit", "*:instructions<=+1000%", "--limit", "*:blocks<=+100%"),
-                List.of());
+    void theMachinesClockIsNotExactAndABaselineKeepsIt() throws Exception {
+        Measurement real =
+                count(List.of("--exact", "--clock", "real"), List.of()).ends(4);
+        assertThat(result().at("/fingerprint/clock").isMissingNode()).isTrue();
+
+        real.withoutExact().judged(folder, "--save-baseline", "real").ends(0);
+        assertThat(folder.resolve("baselines/real.txt")).content().doesNotContain("clock work");
+        Files.delete(folder.resolve("result.json"));
+
+        count(List.of("--varies", "--baseline", "real"), List.of());
         assertThat(result().at("/fingerprint/clock").isMissingNode()).isTrue();
     }
 
-    @Tag("ci")
     @Test
     void aProgramWithClassesOfJavaBaseHasTheMachinesClockAndTheReportSaysSo() throws Exception {
         Path own = Files.createDirectories(folder.resolve("own"));
-        CommandLineRun run =
-                count(List.of(), List.of("--patch-module=java.base=" + own)).ends(0);
+        Measurement run = count(List.of("--varies"), List.of("--patch-module=java.base=" + own))
+                .ends(0);
         assertThat(run.out())
                 .contains("The clock of " + PROGRAM
                         + " was real, because the program replaces classes of java.base: what depends on the time may"
@@ -65,14 +63,14 @@ final class TimeIT {
         assertThat(result().at("/fingerprint/pinned").asText()).doesNotContain("thread-locals");
     }
 
-    private CommandLineRun count(List<String> options, List<String> flags) throws IOException, InterruptedException {
-        List<String> words = new ArrayList<>(List.of("count", "--at", "1,3,6", "--json", "result.json"));
+    private Measurement count(List<String> options, List<String> flags) throws IOException, InterruptedException {
+        List<String> words = new ArrayList<>(List.of("--at", "4,8", "--json", "result.json"));
         words.addAll(List.of("--delivery", PROGRAM + "#unit"));
         words.addAll(options);
         words.add("--");
         words.addAll(flags);
         words.addAll(List.of("-Xverify:all", "-cp", CLASSES, PROGRAM, "milliseconds", "{n}"));
-        return CommandLineRun.start(folder, words.toArray(String[]::new));
+        return Measurement.of(folder, words);
     }
 
     private JsonNode result() throws IOException {

@@ -6,10 +6,12 @@ import dev.postage.report.document.ReportDocument;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.zip.CRC32C;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Work that even the interpreter leaves to machine code is named in the report. */
+@Tag("ci")
 final class UncountedCallsIT {
     static final class Checksums {
         private static final byte[] PAYLOAD = new byte[1024];
@@ -32,7 +34,7 @@ final class UncountedCallsIT {
     @Test
     void namesWhatMessagesCallButNotWhatTheStartCalls(@TempDir Path folder) throws Exception {
         String classes = Path.of("target", "test-classes").toAbsolutePath().toString();
-        CommandLineRun run = CommandLineRun.start(
+        CommandLineRun run = CommandLineRun.of(
                 folder,
                 "count",
                 "--varies",

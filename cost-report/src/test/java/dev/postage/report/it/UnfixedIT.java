@@ -69,7 +69,7 @@ final class UnfixedIT {
         words.addAll(List.of("--java", java.toString(), "--delivery", PROGRAM + "#unit", "--exact", "--threads", "*"));
         words.addAll(List.of("--clock", "real"));
         words.addAll(List.of("--", "-Xverify:all", "-cp", CLASSES, PROGRAM, "all", "{n}"));
-        return CommandLineRun.start(folder, words.toArray(String[]::new));
+        return CommandLineRun.of(folder, words.toArray(String[]::new));
     }
 
     private JsonNode scenario() throws Exception {

@@ -28,12 +28,13 @@ final class UnitIT {
 
     /** Counts with JVM flags of the program's own. */
     private CommandLineRun count(String flags, String... options) throws Exception {
-        List<String> words = new ArrayList<>(List.of("count", "--at", "1,2", "--json", "result.json"));
+        List<String> words = new ArrayList<>(List.of("count", "--at", "4,8", "--json", "result.json"));
+        words.addAll(List.of("--delivery", Growing.class.getName() + "#even"));
         words.addAll(List.of(options));
         words.add("--");
         words.addAll(Arrays.asList(flags.split(" ", -1)));
         words.addAll(List.of("-cp", CLASSES, Growing.class.getName(), "even", "{n}"));
-        return CommandLineRun.start(folder, words.toArray(String[]::new));
+        return CommandLineRun.of(folder, words.toArray(String[]::new));
     }
 
     private JsonNode result() throws Exception {
@@ -46,12 +47,12 @@ final class UnitIT {
         assertThat(count("-XX:+UseParallelGC", "--save-baseline", "main")
                         .ends(0)
                         .out())
-                .startsWith("What one message costs over 1 message, unit: instructions\n");
+                .startsWith("What one message costs over 4 messages, unit: instructions\n");
         assertRanWith("fast", "instructions");
         String[] judged = {"--baseline", "main", "--limit", "*:instructions<=1000000"};
         CommandLineRun run = count(WITH_C2, judged).ends(4);
         assertThat(run.out())
-                .startsWith("What one message costs over 1 message, unit: " + OUTSIDE + "\n")
+                .startsWith("What one message costs over 4 messages, unit: " + OUTSIDE + "\n")
                 .contains("  Limits are in instructions, this run counted " + OUTSIDE + ": ")
                 .contains("  Baseline main counts instructions, this run " + OUTSIDE + ": run both with the same JIT"
                         + " flags.\n");

@@ -6,6 +6,7 @@ import com.sun.net.httpserver.HttpServer;
 import dev.postage.report.document.JarChange;
 import dev.postage.report.document.ReportDocument;
 import dev.postage.report.releases.YamlProgram;
+import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
@@ -13,7 +14,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -29,14 +32,25 @@ final class UpgradeIT {
             .toString();
     private static final String PROGRAM = YamlProgram.class.getName();
 
+    private static Map<String, String> variables;
+
     @TempDir
     private Path folder;
 
+    @BeforeAll
+    static void rememberWhatMavenResolves(@TempDir Path home) throws IOException {
+        variables = RememberingMaven.install(home);
+    }
+
+    private CommandLineRun run(String... arguments) throws IOException {
+        return CommandLineRun.of(folder, variables, console -> console.execute(arguments));
+    }
+
     private CommandLineRun upgrade(String... words) throws Exception {
-        List<String> all = new ArrayList<>(List.of("upgrade", "--at", "1,10,20", "--delivery", PROGRAM + "#write"));
+        List<String> all = new ArrayList<>(List.of("upgrade", "--at", "12,24", "--delivery", PROGRAM + "#write"));
         all.addAll(List.of(words));
         all.addAll(List.of("--", "-cp", CLASSES, PROGRAM, "{n}"));
-        return CommandLineRun.start(folder, all.toArray(String[]::new));
+        return run(all.toArray(String[]::new));
     }
 
     @Test
@@ -60,37 +74,43 @@ final class UpgradeIT {
     }
 
     @Test
-    void findsTheReleaseThatDidIt() throws Exception {
+    void findsTheReleaseThatDidItWithSuggestedCommandsThatRunAsPrinted() throws Exception {
         // the limit has these calls counted, and no other metric changes as much
         String calls = "calls(java.util.regex.Pattern#matcher)";
-        CommandLineRun run = upgrade("--limit", "*:" + calls + "<=+0%", "org.yaml:snakeyaml", "2.0..2.2")
-                .ends(0);
-        assertThat(run.err())
-                .contains("2.0: 7.0 " + calls + " per message\n", "\n2.1: 5.0 " + calls + " per message\n")
-                .contains("org.yaml:snakeyaml 2.1 did it.\n");
-    }
-
-    @Test
-    void suggestsCommandsThatRunAsPrinted() throws Exception {
-        String reversed = upgrade("--limit", "*:instructions<=1", "org.yaml:snakeyaml", "2.2..2.1")
+        String reversed = upgrade(
+                        "--limit",
+                        "*:" + calls + "<=+0%",
+                        "--limit",
+                        "*:instructions<=1",
+                        "org.yaml:snakeyaml",
+                        "2.2..2.0")
                 .ends(1)
                 .err();
+
         String report = runSuggestion(reversed, "first: ");
+        assertThat(report)
+                .contains("2.0: 7.0 " + calls + " per message\n", "\n2.1: 5.0 " + calls + " per message\n")
+                .contains("org.yaml:snakeyaml 2.1 did it.\n")
+                .contains("broke 1 limit");
+
         runSuggestion(report, "of the change with: ");
         assertThat(folder.resolve("upgrade-flame.html")).content().contains("representScalar");
     }
 
-    /** Has a shell run the rest of the line after the marker, and returns its output. The limit is always broken. */
+    /** Has a shell run the rest of the line after the marker, and returns its output. One limit is always broken. */
     private String runSuggestion(String output, String marker) throws Exception {
         assertThat(output).contains(marker);
         String command = output.substring(output.indexOf(marker) + marker.length())
                 .lines()
                 .findFirst()
                 .orElseThrow();
-        Process shell = new ProcessBuilder("sh", "-c", command)
+        ProcessBuilder builder = new ProcessBuilder("sh", "-c", command)
                 .directory(folder.toFile())
-                .redirectErrorStream(true)
-                .start();
+                .redirectErrorStream(true);
+        builder.environment().putAll(variables);
+        builder.environment().put("JDK_JAVA_OPTIONS", String.join(" ", CommandLineProcess.FLAGS));
+        builder.environment().remove("GITHUB_STEP_SUMMARY");
+        Process shell = builder.start();
         String printed = new String(shell.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         assertThat(shell.waitFor()).as(printed).isEqualTo(3);
         return printed;
@@ -98,8 +118,7 @@ final class UpgradeIT {
 
     @Test
     void compilesAndPreparesForEachReleaseOfAHistory() throws Exception {
-        CommandLineRun run = CommandLineRun.start(
-                folder,
+        CommandLineRun run = run(
                 "upgrade",
                 "--history",
                 "--at",
@@ -131,8 +150,7 @@ final class UpgradeIT {
         assertThat(upgrade("org.yaml:snakeyaml", "2.1", "99.9").ends(1).err())
                 .contains("no org.yaml:snakeyaml 99.9 found in the repositories of your Maven");
         Files.createFile(folder.resolve("snakeyaml-2.0.jar"));
-        CommandLineRun twice = CommandLineRun.start(
-                folder,
+        CommandLineRun twice = run(
                 "upgrade",
                 "org.yaml:snakeyaml",
                 "2.1",
@@ -159,10 +177,12 @@ final class UpgradeIT {
                     + repository.getAddress().getPort() + "</url></mirror></mirrors></settings>";
             Path home = Files.createDirectories(folder.resolve(Path.of("home", ".m2")));
             Files.writeString(home.resolve("settings.xml"), settings);
-            CommandLineRun run = CommandLineRun.startWith(
+            CommandLineProcess run = CommandLineProcess.start(
                     folder,
-                    "MAVEN_OPTS",
-                    "-Duser.home=" + home.getParent(),
+                    List.of(),
+                    Map.of(
+                            "MAVEN_OPTS",
+                            String.join(" ", CommandLineProcess.FLAGS) + " -Duser.home=" + home.getParent()),
                     "upgrade",
                     "org.yaml:snakeyaml",
                     "2.1",

@@ -52,7 +52,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** The engine as a build tool or a test calls it: by its public entry, with real JVMs. */
 @Timeout(value = 3, unit = TimeUnit.MINUTES)
 final class EngineIT {
-    private static final int MESSAGES = 10;
+    /** A multiple of four needs no control run. */
+    private static final int MESSAGES = 4;
 
     private final ExecutorService threads = Executors.newFixedThreadPool(2);
     private final Heard heard = new Heard();
@@ -113,16 +114,7 @@ final class EngineIT {
         assertThat(blocks(two.get())).isEqualTo(new Amount(2 * MESSAGES, MESSAGES));
         assertThat(two.get().exitCode()).isEqualTo(ExitCode.LIMIT_BREACHED);
         assertThat(heard.events())
-                .containsExactly(
-                        "4 runs",
-                        "5 with 1",
-                        "5 ended",
-                        "5 with 10",
-                        "5 ended",
-                        "5 with 20",
-                        "5 ended",
-                        "5 with 20",
-                        "5 ended");
+                .containsExactly("4 runs", "5 with 1", "5 ended", "5 with 4", "5 ended", "5 with 8", "5 ended");
     }
 
     private static Amount blocks(Report report) {
@@ -138,6 +130,7 @@ final class EngineIT {
         assertThat(heard.events().get(2)).startsWith("broken failed").contains("no message number 1");
     }
 
+    @Tag("ci")
     @Test
     void callPathsAddUpToTheExactCost() throws Exception {
         ScenarioPlan plan = plan(Effort.class, "5", "1");
@@ -145,9 +138,10 @@ final class EngineIT {
         assertThat(tree.messages()).isEqualTo(MESSAGES);
         assertThat(tree.tree().total())
                 .isEqualTo(engine.exactCost(plan, MESSAGES, new Heard()).counts());
-        assertThat(heard.events()).containsExactly("2 runs", "5 with 10", "5 ended", "5 with 20", "5 ended");
+        assertThat(heard.events()).containsExactly("2 runs", "5 with 4", "5 ended", "5 with 8", "5 ended");
     }
 
+    @Tag("ci")
     @Test
     void aColdStartCostsTheSameWithClassesOfEarlierCommandsWithoutThemAndWithDamagedOnes(@TempDir Path cache)
             throws Exception {
