@@ -23,6 +23,7 @@ import org.junit.platform.launcher.core.LauncherFactory;
 import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
 
 /** Tests that JUnit runs in a JVM with the agent each have their own cost, as compiled as users' tests are. */
+@Tag("ci")
 final class ReadIT {
     /** What a JVM has left that ran the tests once. */
     private static Path once;
@@ -130,7 +131,6 @@ final class ReadIT {
                         .formatted(runs, total, each, each));
     }
 
-    @Tag("ci")
     @Test
     void forksAreAddedUpAndHeldAgainstLimitsAndABaseline() throws Exception {
         add(once);
@@ -150,7 +150,6 @@ final class ReadIT {
         assertThat(read(0, "--limit", "*.dear:blocks<=100").out()).contains("within limits (exit code 0)");
     }
 
-    @Tag("ci")
     @Test
     void callPathsBeginWithTests() throws Exception {
         String calls = "calls(" + Shop.class.getName() + "#dear)";
