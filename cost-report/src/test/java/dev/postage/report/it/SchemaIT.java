@@ -60,8 +60,9 @@ final class SchemaIT {
     }
 
     @Test
-    void aBaselineOfTheFirstHoldsInTheSecond() throws Exception {
+    void aBaselineOfTheFirstHoldsInTheSecondAndAProofIsOne() throws Exception {
         bench(1, "--scenario", "even", "--save-baseline", "main").ends(0);
         bench(2, "--scenario", "even", "--baseline", "main").ends(0);
+        bench(2, "--scenario", "chance", "--prove").ends(4);
     }
 }
