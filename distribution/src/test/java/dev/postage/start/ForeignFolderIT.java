@@ -47,6 +47,7 @@ class ForeignFolderIT {
         Files.writeString(postage.folder().resolve("postage.yaml"), CONFIGURATION);
     }
 
+    @Tag("ci")
     @Test
     void measuresAProgramThere() throws Exception {
         String printed = postage.java(

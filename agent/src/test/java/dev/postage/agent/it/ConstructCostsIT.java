@@ -22,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
  * compiled, and by the VM's own; {@code -Dgolden.refresh=true} writes them anew where the two counts agree. The VM is asked
  * where they were written for something else.
  */
+@Tag("ci")
 @Tag("each-jdk")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
@@ -58,7 +59,6 @@ class ConstructCostsIT {
         assertEqual(Mode.FIRST_COMPILER);
     }
 
-    @Tag("ci")
     @Test
     void equalsTheIndependentCountInTheInterpreter() throws IOException {
         assertEqual(Mode.INTERPRETER);

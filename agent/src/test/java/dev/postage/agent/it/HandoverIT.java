@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What a method hands to other threads counts where it runs, and what others hand to the same threads does not. */
+@Tag("ci")
 @Tag("each-jdk")
 class HandoverIT {
     private static final String PROGRAM = "dev.postage.agent.traces.HandoverProgram";

@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A program prints the same under the agent, and objects that native code makes have the name of their class. */
+@Tag("ci")
 @Tag("each-jdk")
 class TracesIT {
     private static final String PROGRAMS = "dev.postage.agent.traces.";

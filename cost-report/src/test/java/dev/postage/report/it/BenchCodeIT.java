@@ -46,6 +46,7 @@ final class BenchCodeIT {
         return CommandLineRun.of(folder, with(new String[] {"bench-code"}, options));
     }
 
+    @Tag("ci")
     @Test
     void aScenarioThatFailsLeavesTheOthersTheirRow() throws Exception {
         measuresTheOthers(bench().ends(1));

@@ -95,6 +95,7 @@ final class FlameIT {
     }
 
     @Tag("not-on-25")
+    @Tag("ci")
     @Test
     void showsEachPathWithWhatItCost() throws Exception {
         flame("paths", "-o", "paths.collapsed").ends(0);
