@@ -24,8 +24,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("each-jdk")
 class LoadersIT {
     private static final String PROGRAMS = "dev.postage.agent.traces.";
-    private static final String WOVEN = "woven.counts";
-    private static final String UNWOVEN = "unwoven.counts";
+    private static final String COUNTED = "counted.counts";
+    private static final String CONTROL = "control.counts";
     private static final int UNITS = 40;
     private static final int SETTLED = 10;
 
@@ -38,8 +38,8 @@ class LoadersIT {
     @TestFactory
     Stream<DynamicTest> costWhatTheyCostWithoutTheAgent() throws IOException {
         printedAnywhere(new Program(List.of(), "LoadersProgram", Integer.toString(SETTLED)), "PlugIn");
-        RawCounts counted = CountsReader.read(folder.resolve(WOVEN));
-        RawCounts expected = CountsReader.read(folder.resolve(UNWOVEN));
+        RawCounts counted = CountsReader.read(folder.resolve(COUNTED));
+        RawCounts expected = CountsReader.read(folder.resolve(CONTROL));
 
         return Stream.of("PARENT_FIRST", "OWN_FIRST", "WIRED", "WEB", "PARALLEL", "CONFINED", "URLS", "NESTED")
                 .map(kind -> dynamicTest(
@@ -96,7 +96,7 @@ class LoadersIT {
     /** @param loaded how the names of the classes begin that the program's loaders define */
     private void compare(List<String> flags, String name, String argument, String loaded) throws IOException {
         printedAnywhere(new Program(flags, name, argument), loaded);
-        assertSameButFor(loaded, window(folder.resolve(WOVEN)), window(folder.resolve(UNWOVEN)));
+        assertSameButFor(loaded, window(folder.resolve(COUNTED)), window(folder.resolve(CONTROL)));
     }
 
     private static void assertSameButFor(String loaded, AgentWindow counted, AgentWindow expected) {
@@ -113,12 +113,12 @@ class LoadersIT {
 
     /** The same is printed with the loaded classes instrumented, with them uninstrumented, and without the agent. */
     private void printedAnywhere(Program program, String loaded) throws IOException {
-        String printed = printed(program, counted(program).beforehand(), folder.resolve(WOVEN));
+        String printed = printed(program, counted(program).beforehand(), folder.resolve(COUNTED));
         ChildRun control =
                 counted(program).with("exclude=" + PROGRAMS + loaded + "*").quick();
-        assertThat(printed(program, control, folder.resolve(UNWOVEN))).isEqualTo(printed);
+        assertThat(printed(program, control, folder.resolve(CONTROL))).isEqualTo(printed);
         assertThat(printedAlone(program)).isEqualTo(printed).isNotEmpty();
-        assertThat(CountsReader.read(folder.resolve(WOVEN)).coverage().failed()).isEmpty();
+        assertThat(CountsReader.read(folder.resolve(COUNTED)).coverage().failed()).isEmpty();
     }
 
     private static AgentWindow window(Path counts) throws IOException {
