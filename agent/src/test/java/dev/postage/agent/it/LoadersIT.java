@@ -118,7 +118,8 @@ class LoadersIT {
                 counted(program).with("exclude=" + PROGRAMS + loaded + "*").quick();
         assertThat(printed(program, control, folder.resolve(CONTROL))).isEqualTo(printed);
         assertThat(printedAlone(program)).isEqualTo(printed).isNotEmpty();
-        assertThat(CountsReader.read(folder.resolve(COUNTED)).coverage().failed()).isEmpty();
+        assertThat(CountsReader.read(folder.resolve(COUNTED)).coverage().failed())
+                .isEmpty();
     }
 
     private static AgentWindow window(Path counts) throws IOException {
