@@ -23,8 +23,10 @@ import dev.postage.agent.instrument.ClassFilter;
 import dev.postage.agent.instrument.ClassInstrumenter;
 import dev.postage.agent.instrument.CountingUnit;
 import dev.postage.agent.instrument.DeliveryPoints;
+import dev.postage.agent.instrument.Probe;
 import dev.postage.agent.instrument.TestMethods;
 import dev.postage.agent.library.LibraryCheck;
+import dev.postage.agent.probe.Probes;
 import dev.postage.agent.sites.SiteRegistry;
 import java.io.IOException;
 import java.lang.instrument.Instrumentation;
@@ -59,7 +61,8 @@ final class AgentInstaller {
         PostageClock.on = options.timed();
         VmLayout.measure(instrumentation);
         AllocatedBytes allocated = new AllocatedBytes();
-        SiteRegistry registry = new SiteRegistry(options.metrics());
+        List<Probe> probes = Probes.all();
+        SiteRegistry registry = new SiteRegistry(Probes.numbered(probes, options.metrics()));
         CoverageLog coverage = new CoverageLog();
         SnapshotRecorder marks = new SnapshotRecorder(allocated, options.treeOfDeliveries());
         InvocationCosts points = new InvocationCosts(instrumentation, registry, coverage);
@@ -70,7 +73,8 @@ final class AgentInstaller {
                 unit,
                 options.tree(),
                 options.timed(),
-                options.tracksContacts());
+                options.tracksContacts(),
+                probes);
         ConstantPatcher patcher = options.pinned() ? ConstantPatcher.on() : ConstantPatcher.off();
         InstrumentedClassCache cache = openCache(options, unit);
         LibraryCheck libraries = new LibraryCheck(options.pinned());

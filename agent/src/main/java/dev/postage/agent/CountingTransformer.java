@@ -102,7 +102,7 @@ final class CountingTransformer implements ClassFileTransformer {
         for (String cache : BOXES) {
             Class.forName(cache, false, null);
         }
-        ClassInstrumenter.initializeRecordSupport();
+        ClassInstrumenter.initializeRarelyUsed();
         try (InputStream in = CountingTransformer.class.getResourceAsStream("CountingTransformer.class")) {
             if (in == null) {
                 throw new IOException("CountingTransformer.class is missing from the agent's jar");

@@ -28,6 +28,8 @@ class LayersTest {
     private static final String UNSAFE = "jdk.internal.misc";
     private static final String ASM = "net.bytebuddy.jar.asm..";
 
+    private static final List<String> PROBES = List.of(JDK, UNSAFE, ASM, ".boot", ".instrument", ".library", ".sites");
+
     /** What each package may use besides itself. A leading dot stands for {@link #ROOT}, and two trailing dots include subpackages. */
     private static final Map<String, List<String>> ALLOWED = Map.ofEntries(
             entry(
@@ -43,6 +45,7 @@ class LayersTest {
                             ".instrument",
                             ".library",
                             ".metrics",
+                            ".probe",
                             ".sites")),
             entry(".boot", List.of("java.lang", "java.lang.ref", UNSAFE, "jdk.internal.vm.annotation")),
             entry(".cache", List.of(JDK, UNSAFE, ".instrument", ".sites")),
@@ -54,6 +57,11 @@ class LayersTest {
             entry(".instrument", List.of(JDK, ASM, ".contact", ".library", ".sites")),
             entry(".library", List.of(JDK, ASM)),
             entry(".metrics", List.of(JDK, UNSAFE, ASM, ".boot", ".counts", ".instrument", ".library", ".sites")),
+            entry(".probe", List.of(JDK, ".instrument", ".probe..", ".sites")),
+            entry(".probe.io", PROBES),
+            entry(".probe.sql", PROBES),
+            entry(".probe.threads", PROBES),
+            entry(".probe.vm", PROBES),
             entry(".sites", List.of(JDK)));
 
     private static final JavaClasses MAIN =

@@ -114,6 +114,7 @@ final class CacheOutput {
             number(metrics.get(i).method());
             number(metrics.get(i).metric());
             number(metrics.get(i).slot());
+            text(metrics.get(i).item());
         }
     }
 }

@@ -57,7 +57,7 @@ final class CachedSites implements SiteSource {
     private static List<MetricSite> metricSites(CacheInput in) throws IOException {
         List<MetricSite> sites = new ArrayList<>();
         for (int left = in.number(); left > 0; left--) {
-            sites.add(new MetricSite(in.number(), in.number(), in.number()));
+            sites.add(new MetricSite(in.number(), in.number(), in.number(), in.text()));
         }
         return sites;
     }

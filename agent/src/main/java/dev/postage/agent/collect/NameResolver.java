@@ -96,6 +96,9 @@ final class NameResolver {
         for (MetricSite site : named.metrics) {
             if (page[site.slot()] != 0) {
                 sums.counted(method(named, site.method()), site.metric(), page[site.slot()]);
+                if (!site.item().isEmpty()) {
+                    sums.itemized(site.metric(), site.item(), page[site.slot()]);
+                }
             }
         }
     }
@@ -114,7 +117,7 @@ final class NameResolver {
         long[] values = new long[metrics];
         for (MetricSite site : named.metrics) {
             if (named.slots[site.method()] == path.method) {
-                values[site.metric()] = counts[first + site.slot() - path.method];
+                values[site.metric()] += counts[first + site.slot() - path.method];
             }
         }
         return MetricCount.nonZero(values, 0);

@@ -1,5 +1,6 @@
 package dev.postage.agent.collect;
 
+import dev.postage.agent.counts.ItemCount;
 import dev.postage.agent.counts.MethodCounts;
 import dev.postage.agent.counts.MetricCount;
 import dev.postage.agent.counts.ThreadCounts;
@@ -7,6 +8,8 @@ import dev.postage.agent.counts.TypeCounts;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 
 /**
  * Adds up one thread's counts by method and type. It uses arrays because the JDK's collections are instrumented and
@@ -19,6 +22,9 @@ final class ThreadCountsBuilder {
     private long[][] methods = {};
 
     private long[][] types = {};
+
+    /** For each extra metric, the counts of its items by name. */
+    private final Map<Integer, Map<String, long[]>> items = new TreeMap<>();
 
     /** @param metrics how many extra metrics there are */
     ThreadCountsBuilder(int metrics) {
@@ -33,6 +39,17 @@ final class ThreadCountsBuilder {
     void counted(int method, int metric, long value) {
         methods = with(methods, method);
         methods[method][CounterTotals.STANDARD + metric] += value;
+    }
+
+    void itemized(int metric, String item, long value) {
+        if (!items.containsKey(metric)) {
+            items.put(metric, new TreeMap<>());
+        }
+        Map<String, long[]> ofMetric = items.get(metric);
+        if (!ofMetric.containsKey(item)) {
+            ofMetric.put(item, new long[1]);
+        }
+        ofMetric.get(item)[0] += value;
     }
 
     void madeBy(int method, long blocks, long bytes) {
@@ -74,7 +91,18 @@ final class ThreadCountsBuilder {
         long vm = thread.allocated == ThreadCounts.VM_BYTES_UNKNOWN
                 ? ThreadCounts.VM_BYTES_UNKNOWN
                 : thread.allocated - total[2];
-        return new ThreadCounts(thread.name, total[0], total[1], total[2], vm, methodCounts, typeCounts());
+        return new ThreadCounts(
+                thread.name, total[0], total[1], total[2], vm, methodCounts, typeCounts(), itemCounts());
+    }
+
+    private List<ItemCount> itemCounts() {
+        List<ItemCount> counts = new ArrayList<>();
+        for (Map.Entry<Integer, Map<String, long[]>> metric : items.entrySet()) {
+            for (Map.Entry<String, long[]> item : metric.getValue().entrySet()) {
+                counts.add(new ItemCount(metric.getKey(), item.getKey(), item.getValue()[0]));
+            }
+        }
+        return counts;
     }
 
     private List<TypeCounts> typeCounts() {

@@ -31,10 +31,12 @@ package dev.postage.agent.counts;
  *                      together, and the lowest and the highest among these); none where costs of delivery points were not told apart
  *   10    handovers    tasks, dispatches; belongs to the last snapshot before it, and is left out if both are 0
  *   11    source names one text for each point of block 9, which comes before it; left out if all are the method names
- *   12    metrics      count, then count x (label text, problem text); left out if no extra metric was requested
+ *   12    metrics      count, then count x (label text, problem text); left out if there is no extra metric
  *   13    extra counts count, then count x (row step, count, then count x (metric step, value)); comes after block 12 and belongs
  *                      to the last block 6, 7 or 9 before it; left out if all values are 0. The rows of a snapshot are the methods
  *                      of all its threads, those of call paths the three marks of each path, those of points the four costs of each
+ *   14    items        for each thread of the last snapshot before it: count, then count x (metric, name text, value); comes after
+ *                      block 12, and is left out if no thread has any
  *
  *   thread             name text, instructions, blocks, bytes, VM bytes,
  *                      count, then count x (method step, instructions, blocks, bytes),
@@ -78,6 +80,7 @@ final class CountsFormat {
     static final int SOURCE_NAMES = 11;
     static final int METRICS = 12;
     static final int EXTRA_COUNTS = 13;
+    static final int ITEMS = 14;
 
     static final int MAGIC_LENGTH = 8;
     static final int VERSION_LENGTH = 2;

@@ -62,10 +62,8 @@ public final class CountsWriter {
         List<Snapshot> snapshots = counts.snapshots();
         for (int i = 0; i < snapshots.size(); i++) {
             snapshot(snapshots.get(i));
-            // looking at every method takes long at exit, where the JDK's lists are instrumented
-            if (metrics > 0) {
-                extraCounts(ExtraCounts.of(snapshots.get(i)), metrics);
-            }
+            extraCounts(ExtraCounts.of(snapshots.get(i)), metrics);
+            items(snapshots.get(i));
         }
         for (int i = 0; i < counts.paths().size(); i++) {
             paths(counts.paths().get(i));
@@ -146,6 +144,13 @@ public final class CountsWriter {
         if (!rows.isEmpty()) {
             ExtraCounts.write(rows, metrics, payload);
             block(CountsFormat.EXTRA_COUNTS);
+        }
+    }
+
+    private void items(Snapshot snapshot) throws IOException {
+        if (ItemCounts.any(snapshot)) {
+            ItemCounts.write(snapshot, payload);
+            block(CountsFormat.ITEMS);
         }
     }
 

@@ -20,7 +20,8 @@ final class ExtraCounts {
         Map<Integer, List<MetricCount>> rows = new TreeMap<>();
         int row = 0;
         for (ThreadCounts thread : snapshot.threads()) {
-            for (MethodCounts method : thread.methods()) {
+            // an array, because the JDK's iterators are instrumented and slow
+            for (MethodCounts method : thread.methods().toArray(new MethodCounts[0])) {
                 put(rows, row++, method.extra());
             }
         }
@@ -113,14 +114,7 @@ final class ExtraCounts {
                 methods.add(new MethodCounts(
                         method.method(), method.instructions(), method.blocks(), method.bytes(), extra));
             }
-            threads.add(new ThreadCounts(
-                    thread.name(),
-                    thread.instructions(),
-                    thread.blocks(),
-                    thread.bytes(),
-                    thread.vmBytes(),
-                    methods,
-                    thread.types()));
+            threads.add(thread.with(methods, thread.items()));
         }
         return new Snapshot(snapshot.mark(), threads, snapshot.handovers());
     }

@@ -10,13 +10,19 @@ import java.util.List;
  * @param value the count, at least 1, in the metric's unit
  */
 public record MetricCount(int metric, long value) {
+    private static final List<MetricCount> NONE = List.of();
+
     /** The non-zero elements of {@code values}, in which metric 0 is at index {@code first} and the others follow it. */
     public static List<MetricCount> nonZero(long[] values, int first) {
-        if (first == values.length) {
-            return List.of();
+        int start = first;
+        while (start < values.length && values[start] == 0) {
+            start++;
+        }
+        if (start == values.length) {
+            return NONE;
         }
         List<MetricCount> counts = new ArrayList<>();
-        for (int i = first; i < values.length; i++) {
+        for (int i = start; i < values.length; i++) {
             if (values[i] != 0) {
                 counts.add(new MetricCount(i - first, values[i]));
             }

@@ -42,6 +42,7 @@ final class RawCountsBuilder {
             case CountsFormat.SOURCE_NAMES -> sourceNames(payload, present(points, "points", start));
             case CountsFormat.METRICS -> metrics = once(metrics, metrics(payload), start);
             case CountsFormat.EXTRA_COUNTS -> extraCounts(payload, start);
+            case CountsFormat.ITEMS -> items(payload, start);
             default -> payload.slice(payload.remaining());
         }
         if (type == CountsFormat.SNAPSHOT || type == CountsFormat.PATHS || type == CountsFormat.POINTS) {
@@ -74,11 +75,20 @@ final class RawCountsBuilder {
         return new SnapshotReader(payload, methodCount, typeCount).snapshot();
     }
 
-    private void handovers(BlockInput payload, int start) throws CountsFormatException {
+    private Snapshot removeLastSnapshot(int start) throws CountsFormatException {
         if (snapshots.isEmpty()) {
             throw new CountsFormatException(start, "no snapshot block found before this point");
         }
-        Snapshot last = snapshots.remove(snapshots.size() - 1);
+        return snapshots.remove(snapshots.size() - 1);
+    }
+
+    private void items(BlockInput payload, int start) throws CountsFormatException {
+        int metricCount = present(metrics, "metrics", start).size();
+        snapshots.add(ItemCounts.addedTo(removeLastSnapshot(start), payload, metricCount));
+    }
+
+    private void handovers(BlockInput payload, int start) throws CountsFormatException {
+        Snapshot last = removeLastSnapshot(start);
         Handovers handovers = new Handovers(payload.number("tasks"), payload.number("dispatches"));
         snapshots.add(new Snapshot(last.mark(), last.threads(), handovers));
     }

@@ -13,6 +13,7 @@ import java.util.List;
  *     what the agent itself allocated on this thread; {@link #VM_BYTES_UNKNOWN} when the VM keeps no such number
  * @param methods per method, ascending by index, only those not all zero
  * @param types per allocated type, ascending by index, only those not all zero
+ * @param items the named parts of its extra metrics
  */
 public record ThreadCounts(
         String name,
@@ -21,7 +22,8 @@ public record ThreadCounts(
         long bytes,
         long vmBytes,
         List<MethodCounts> methods,
-        List<TypeCounts> types) {
+        List<TypeCounts> types,
+        List<ItemCount> items) {
 
     /** Stands for "the VM keeps no number", as for virtual threads. */
     public static final long VM_BYTES_UNKNOWN = Long.MIN_VALUE;
@@ -29,5 +31,22 @@ public record ThreadCounts(
     public ThreadCounts {
         methods = List.copyOf(methods);
         types = List.copyOf(types);
+        items = List.copyOf(items);
+    }
+
+    /** The counters of a thread without items. */
+    public ThreadCounts(
+            String name,
+            long instructions,
+            long blocks,
+            long bytes,
+            long vmBytes,
+            List<MethodCounts> methods,
+            List<TypeCounts> types) {
+        this(name, instructions, blocks, bytes, vmBytes, methods, types, List.of());
+    }
+
+    ThreadCounts with(List<MethodCounts> otherMethods, List<ItemCount> otherItems) {
+        return new ThreadCounts(name, instructions, blocks, bytes, vmBytes, otherMethods, types, otherItems);
     }
 }

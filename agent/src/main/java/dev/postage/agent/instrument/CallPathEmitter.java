@@ -17,7 +17,7 @@ final class CallPathEmitter {
     private final int slots;
     private boolean caught;
 
-    /** @param metricSlots how many slots the method may need for extra metrics */
+    /** @param metricSlots how many slots the method may need for requested metrics */
     CallPathEmitter(MethodVisitor mv, MethodPlan plan, int metricSlots) {
         this.mv = mv;
         this.plan = plan;

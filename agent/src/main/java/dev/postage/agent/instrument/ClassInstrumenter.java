@@ -4,6 +4,7 @@ import dev.postage.agent.sites.ClassSites;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import net.bytebuddy.jar.asm.ClassReader;
 import net.bytebuddy.jar.asm.ClassTooLargeException;
@@ -22,26 +23,35 @@ public final class ClassInstrumenter {
     private final boolean byPath;
     private final boolean timed;
     private final boolean tracksContacts;
+    private final List<Probe> probes;
 
     /**
      * @param byPath whether to count by call path
      * @param timed whether clock reads go to the virtual clock
      * @param tracksContacts whether contacts with the outside world are reported
+     * @param probes what counts the built-in metrics
      */
     public ClassInstrumenter(
-            DeliveryPoints deliveries, CountingUnit unit, boolean byPath, boolean timed, boolean tracksContacts) {
+            DeliveryPoints deliveries,
+            CountingUnit unit,
+            boolean byPath,
+            boolean timed,
+            boolean tracksContacts,
+            List<Probe> probes) {
         this.deliveries = deliveries;
         this.unit = unit;
         this.byPath = byPath;
         this.timed = timed;
         this.tracksContacts = tracksContacts;
+        this.probes = List.copyOf(probes);
     }
 
     /**
-     * Initialises the classes that ASM needs only for records. Doing that while the program runs would use up its identity hash
-     * codes, but only in a JVM that doesn't find the record in the class cache.
+     * Initialises the classes that only some class files need, such as records. Doing that while the program runs would use up its identity hash
+     * codes, but only in a JVM that doesn't find such a class in the class cache.
      */
-    public static void initializeRecordSupport() throws ClassNotFoundException {
+    public static void initializeRarelyUsed() throws ClassNotFoundException {
+        Class.forName(StartupRaceCalls.class.getName());
         Class.forName(ClassWriter.class.getPackageName().concat(".RecordComponentWriter"));
     }
 
@@ -87,7 +97,7 @@ public final class ClassInstrumenter {
 
     private InstrumentedClass instrument(
             OffsetReader reader, ClockCalls clock, ClassMetrics metrics, Set<String> left, List<String> tooLarge) {
-        ClassScanner scan = new ClassScanner(deliveries, unit, byPath, clock, reader);
+        ClassScanner scan = new ClassScanner(deliveries, unit, byPath, clock, reader, emitters(reader));
         // reading frames is slow, and only version 50 leaves it open whether there are any
         boolean look = reader.readUnsignedShort(VERSION) == Opcodes.V1_6;
         reader.accept(scan, ClassReader.SKIP_DEBUG | (look ? 0 : ClassReader.SKIP_FRAMES));
@@ -99,6 +109,18 @@ public final class ClassInstrumenter {
         InstrumentedClass.Extent extent =
                 new InstrumentedClass.Extent(sites.slots(), sites.methods().size());
         return new InstrumentedClass(writer.toByteArray(), numberOffset, extent, sites, tooLarge);
+    }
+
+    private MetricEmitter[] emitters(ClassReader reader) {
+        ProbedClass type = new ProbedClass(reader.getClassName(), reader, unit);
+        List<MetricEmitter> emitters = new ArrayList<>();
+        for (Probe probe : probes) {
+            Optional<MetricEmitter> emitter = probe.emitterFor(type);
+            if (emitter.isPresent()) {
+                emitters.add(emitter.get());
+            }
+        }
+        return emitters.toArray(new MetricEmitter[0]);
     }
 
     /**
@@ -189,7 +211,10 @@ public final class ClassInstrumenter {
             Intrinsics.Body body = scan.context().body(name, facts);
             if (body == Intrinsics.Body.COUNTED) {
                 return new CountingMethodVisitor(
-                        written, new MethodPlan(scan.context(), facts, access, name, descriptor, false), metrics);
+                        written,
+                        new MethodPlan(scan.context(), facts, access, name, descriptor, false),
+                        metrics,
+                        scan.probes());
             }
             if (body == Intrinsics.Body.MUTED) {
                 return new MutingMethodVisitor(next, CounterCalls.COUNTERS);
@@ -198,7 +223,8 @@ public final class ClassInstrumenter {
                     ? new CountingMethodVisitor(
                             written,
                             new MethodPlan(scan.context(), facts, access, name, descriptor, true),
-                            ClassMetrics.NONE)
+                            ClassMetrics.NONE,
+                            new MetricEmitter[0])
                     : next;
         }
     }

@@ -1,5 +1,6 @@
 package dev.postage.agent.instrument;
 
+import dev.postage.agent.sites.BuiltInMetric;
 import dev.postage.agent.sites.ClassSites;
 import dev.postage.agent.sites.MethodSite;
 import dev.postage.agent.sites.MetricSite;
@@ -11,7 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import net.bytebuddy.jar.asm.MethodVisitor;
 
-/** The extra metrics that add code to one class. */
+/** The requested metrics that add code to one class. */
 public final class ClassMetrics {
     /** For a class that no extra metric affects. */
     public static final ClassMetrics NONE = new ClassMetrics(new MetricEmitter[0], "");
@@ -75,7 +76,7 @@ public final class ClassMetrics {
     public void instrumented(SiteSource source) {
         for (int i = 0; i < emitters.length; i++) {
             if (emitters[i] != null) {
-                emitters[i].instrumented(methodsCounting(source.sites(), i));
+                emitters[i].instrumented(methodsCounting(source.sites(), BuiltInMetric.COUNT + i));
             }
         }
     }
@@ -90,7 +91,8 @@ public final class ClassMetrics {
         return methods;
     }
 
-    MethodMetrics ofMethod(MethodVisitor mv, MethodPlan plan) {
-        return MethodMetrics.of(emitters, mv, plan);
+    /** @param probes the class's emitters of built-in metrics */
+    MethodMetrics ofMethod(MethodVisitor mv, MethodPlan plan, MetricEmitter[] probes) {
+        return new MethodMetrics(new MetricMethod(mv, plan), probes, emitters);
     }
 }

@@ -16,19 +16,32 @@ final class ClassScanner extends ClassVisitor {
     private final boolean byPath;
     private final ClockCalls clock;
     private final ClassReader reader;
+    private final MetricEmitter[] probes;
     private ClassContext context;
 
-    ClassScanner(DeliveryPoints deliveries, CountingUnit unit, boolean byPath, ClockCalls clock, ClassReader reader) {
+    ClassScanner(
+            DeliveryPoints deliveries,
+            CountingUnit unit,
+            boolean byPath,
+            ClockCalls clock,
+            ClassReader reader,
+            MetricEmitter[] probes) {
         super(Opcodes.ASM9);
         this.deliveries = deliveries;
         this.unit = unit;
         this.byPath = byPath;
         this.clock = clock;
         this.reader = reader;
+        this.probes = probes;
     }
 
     ClassContext context() {
         return context;
+    }
+
+    /** The emitters of the probes that instrument the class. */
+    MetricEmitter[] probes() {
+        return probes;
     }
 
     /** Whether the method has a body. */
@@ -63,7 +76,9 @@ final class ClassScanner extends ClassVisitor {
         facts.add(found);
         boolean isStatic = (access & Opcodes.ACC_STATIC) != 0;
         MethodScanner scan = new MethodScanner(found, isStatic, context.constructorScan(name));
-        return byPath ? new CallPathEmitter.Scan(found, scan) : scan;
+        return byPath
+                ? new ProbeSlotScan(new CallPathEmitter.Scan(found, scan), found, probes, access, name, descriptor)
+                : scan;
     }
 
     @Override

@@ -29,14 +29,14 @@ final class CountingMethodVisitor extends MethodVisitor {
     private int labelOffset = -1;
     private boolean afterThis;
 
-    CountingMethodVisitor(MethodVisitor next, MethodPlan plan, ClassMetrics ofClass) {
+    CountingMethodVisitor(MethodVisitor next, MethodPlan plan, ClassMetrics requested, MetricEmitter[] probes) {
         super(Opcodes.ASM9, next);
         this.plan = plan;
         this.frames = new StackMapFrames(plan);
         this.superCall = plan.superCall();
         this.count = new InstructionCounter(next, plan);
-        this.metrics = ofClass.ofMethod(next, plan);
-        this.paths = new CallPathEmitter(next, plan, metrics.slots());
+        this.metrics = requested.ofMethod(next, plan, probes);
+        this.paths = new CallPathEmitter(next, plan, metrics.requestedSlots());
         this.lambdaTests = new LambdaTestCalls(next, plan);
         this.catchAll = new CatchAllHandler(next, plan, frames, count, paths, lambdaTests, metrics);
         this.call = new CallSiteEmitter(next, plan, catchAll);
@@ -207,9 +207,10 @@ final class CountingMethodVisitor extends MethodVisitor {
         count(1 + UninstrumentedCallee.instructions(opcode, owner, name, descriptor));
         settle();
         lambdaTests.before(owner, name);
-        metrics.beforeCall(opcode, owner, name, descriptor, initialises);
+        MetricEmitter.Call measured = new MetricEmitter.Call(opcode, owner, name, descriptor, initialises);
+        metrics.beforeCall(measured);
         call.emit(opcode, owner, name, descriptor, isInterface, initialises);
-        metrics.afterCall(opcode, owner, name, descriptor, initialises);
+        metrics.afterCall(measured);
         lambdaTests.after(owner);
     }
 
@@ -266,6 +267,6 @@ final class CountingMethodVisitor extends MethodVisitor {
     public void visitMaxs(int maxStack, int maxLocals) {
         catchAll.end();
         paths.end();
-        mv.visitMaxs(plan.stack(maxStack), maxLocals + plan.inserted());
+        mv.visitMaxs(plan.stack(maxStack), maxLocals + plan.inserted() + metrics.locals());
     }
 }

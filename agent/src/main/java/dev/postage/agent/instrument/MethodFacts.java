@@ -62,7 +62,7 @@ final class MethodFacts {
      * Whether instrumenting would exceed the limit on locals, stack or handlers. Code size is only known afterwards.
      */
     boolean full() {
-        return maxLocals + MethodPlan.MOST_INSERTED > LIMIT
+        return maxLocals + MethodPlan.MOST_INSERTED + SavedOperands.MOST_LOCALS > LIMIT
                 || maxStack + CounterCalls.STACK + 1 > LIMIT
                 || handlers + CatchAllHandler.HANDLERS > LIMIT;
     }

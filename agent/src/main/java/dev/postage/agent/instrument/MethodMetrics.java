@@ -1,71 +1,77 @@
 package dev.postage.agent.instrument;
 
-import net.bytebuddy.jar.asm.MethodVisitor;
+import dev.postage.agent.sites.BuiltInMetric;
 
-/** Passes the events of one method to the emitters of the extra metrics that instrument it. Most methods have none. */
+/** Passes the events of one method to the emitters that instrument it. */
 final class MethodMetrics {
-    static final MethodMetrics NONE = new MethodMetrics(new MetricEmitter[0], new MetricCode[0]);
-
+    private final MetricMethod method;
     private final MetricEmitter[] emitters;
     private final MetricCode[] code;
+    private final int requestedCount;
+    private int count;
 
-    private MethodMetrics(MetricEmitter[] emitters, MetricCode[] code) {
-        this.emitters = emitters;
-        this.code = code;
-    }
-
-    /** @param ofClass the emitters of the class by metric; null for a metric that leaves it alone */
-    static MethodMetrics of(MetricEmitter[] ofClass, MethodVisitor mv, MethodPlan plan) {
-        MethodMetrics metrics = NONE;
-        for (int i = 0; i < ofClass.length; i++) {
-            if (ofClass[i] != null && ofClass[i].instruments(plan.access(), plan.name(), plan.descriptor())) {
-                metrics = metrics.with(ofClass[i], new MetricCode(mv, plan, i));
-            }
+    /**
+     * @param probes the class's emitters of built-in metrics
+     * @param requested its emitters of requested metrics, in their order; null for a metric that leaves the class alone
+     */
+    MethodMetrics(MetricMethod method, MetricEmitter[] probes, MetricEmitter[] requested) {
+        this.method = method;
+        this.emitters = new MetricEmitter[probes.length + requested.length];
+        this.code = new MetricCode[emitters.length];
+        for (MetricEmitter probe : probes) {
+            include(probe, MetricCode.NO_METRIC);
         }
-        return metrics;
+        int probeCount = count;
+        for (int i = 0; i < requested.length; i++) {
+            include(requested[i], BuiltInMetric.COUNT + i);
+        }
+        this.requestedCount = count - probeCount;
     }
 
-    private MethodMetrics with(MetricEmitter emitter, MetricCode target) {
-        int size = emitters.length;
-        MethodMetrics more = new MethodMetrics(new MetricEmitter[size + 1], new MetricCode[size + 1]);
-        System.arraycopy(emitters, 0, more.emitters, 0, size);
-        System.arraycopy(code, 0, more.code, 0, size);
-        more.emitters[size] = emitter;
-        more.code[size] = target;
-        return more;
+    private void include(MetricEmitter emitter, int metric) {
+        if (emitter != null && emitter.instruments(method.access, method.name, method.descriptor)) {
+            emitters[count] = emitter;
+            code[count++] = new MetricCode(method, metric);
+        }
     }
 
-    /** How many slots the method needs for extra metrics at most. */
-    int slots() {
-        return emitters.length;
+    /** How many slots the method needs for requested metrics at most. Those of probes are counted by {@link ProbeSlotScan}. */
+    int requestedSlots() {
+        return requestedCount;
+    }
+
+    /** How many local variable slots the emitters have used. */
+    int locals() {
+        return method.operands.locals();
     }
 
     void onEntry() {
-        for (int i = 0; i < emitters.length; i++) {
+        for (int i = 0; i < count; i++) {
             emitters[i].onEntry(code[i]);
         }
     }
 
-    void beforeCall(int opcode, String owner, String name, String descriptor, boolean initialisesThis) {
-        for (int i = 0; i < emitters.length; i++) {
-            emitters[i].beforeCall(code[i], new MetricEmitter.Call(opcode, owner, name, descriptor, initialisesThis));
+    void beforeCall(MetricEmitter.Call call) {
+        for (int i = 0; i < count; i++) {
+            emitters[i].beforeCall(code[i], call);
         }
     }
 
-    void afterCall(int opcode, String owner, String name, String descriptor, boolean initialisesThis) {
-        for (int i = 0; i < emitters.length; i++) {
-            emitters[i].afterCall(code[i], new MetricEmitter.Call(opcode, owner, name, descriptor, initialisesThis));
+    void afterCall(MetricEmitter.Call call) {
+        for (int i = 0; i < count; i++) {
+            emitters[i].afterCall(code[i], call);
         }
+        method.operands.release(method.mv);
     }
 
     void beforeInstruction(int opcode) {
-        for (int i = 0; i < emitters.length; i++) {
+        for (int i = 0; i < count; i++) {
             emitters[i].beforeInstruction(code[i], opcode);
         }
     }
 
     void onExit(boolean thrown) {
-        for (int i = 0; i < emitters.length; i++) {
+        for (int i = 0; i < count; i++) {
             emitters[i].onExit(code[i], thrown);
         }
     }

@@ -1,21 +1,22 @@
 package dev.postage.agent.instrument;
 
+import dev.postage.agent.sites.BuiltInMetric;
 import net.bytebuddy.jar.asm.MethodVisitor;
 import net.bytebuddy.jar.asm.Opcodes;
 
 /** The method into which a {@link MetricEmitter} writes its code. */
 public final class MetricCode {
-    private static final int NO_SLOT = -1;
+    /** The number of an emitter that belongs to a {@link Probe}, and names its metrics itself. */
+    static final int NO_METRIC = -1;
 
+    private final MetricMethod method;
     private final MethodVisitor mv;
-    private final MethodPlan plan;
-    private final int metric;
-    private int slot = NO_SLOT;
+    private final int requested;
 
-    MetricCode(MethodVisitor mv, MethodPlan plan, int metric) {
-        this.mv = mv;
-        this.plan = plan;
-        this.metric = metric;
+    MetricCode(MetricMethod method, int requested) {
+        this.method = method;
+        this.mv = method.mv;
+        this.requested = requested;
     }
 
     /** Takes the emitted instructions. */
@@ -25,17 +26,17 @@ public final class MetricCode {
 
     /** The method's access flags. */
     public int access() {
-        return plan.access();
+        return method.access;
     }
 
     /** The method's name. */
     public String name() {
-        return plan.name();
+        return method.name;
     }
 
     /** The method's descriptor. */
     public String descriptor() {
-        return plan.descriptor();
+        return method.descriptor;
     }
 
     /** Stack: ... -> ..., int. */
@@ -44,14 +45,57 @@ public final class MetricCode {
     }
 
     /**
-     * Stack: ..., long -> ...; adds that amount, which must not be negative, to the method's count. The method gets its slot for
-     * the metric on the first call.
+     * Stack: ..., long -> ...; adds that amount, which must not be negative, to the emitter's {@link ExtraMetric}.
+     *
+     * @throws IllegalStateException if the emitter belongs to a probe
      */
     public void add() {
-        if (slot == NO_SLOT) {
-            slot = plan.sites().metric(metric);
+        if (requested == NO_METRIC) {
+            throw new IllegalStateException("a probe must name the metric that it adds to");
         }
-        mv.visitVarInsn(Opcodes.ALOAD, plan.pageLocal()); // amount, page
+        addTo(method.slot(requested, ""));
+    }
+
+    /** Stack: ..., long -> ...; adds that amount, which must not be negative, to a metric. */
+    public void add(BuiltInMetric metric) {
+        addTo(method.slot(metric.number(), ""));
+    }
+
+    /** Stack: unchanged; adds 1 to a metric. */
+    public void increment(BuiltInMetric metric) {
+        increment(metric, "");
+    }
+
+    /** Stack: unchanged; adds 1 to a metric and to one of its items, which reports list by name. */
+    public void increment(BuiltInMetric metric, String item) {
+        CounterCalls.add(mv, method.pageLocal, method.slot(metric.number(), item), 1);
+    }
+
+    /** Stack: ... -> ..., long[], int; the counters and the index of a metric in them, for a boot method that adds to it. */
+    public void pushCounter(BuiltInMetric metric) {
+        mv.visitVarInsn(Opcodes.ALOAD, method.pageLocal);
+        push(method.slot(metric.number(), ""));
+    }
+
+    /**
+     * Stack: unchanged. Copies the receiver and arguments of a call, so that {@link #pushOperand} can read them until the end of
+     * {@link MetricEmitter#afterCall}. Only valid in {@link MetricEmitter#beforeCall}, and not for a constructor.
+     */
+    public void saveOperands(MetricEmitter.Call call) {
+        method.operands.save(mv, call);
+    }
+
+    /**
+     * Stack: ... -> ..., operand.
+     *
+     * @param index from 0; the receiver, if there is one, comes first
+     */
+    public void pushOperand(int index) {
+        method.operands.push(mv, index);
+    }
+
+    private void addTo(int slot) {
+        mv.visitVarInsn(Opcodes.ALOAD, method.pageLocal); // amount, page
         push(slot); // amount, page, slot
         mv.visitInsn(Opcodes.DUP2_X2); // page, slot, amount, page, slot
         mv.visitInsn(Opcodes.LALOAD); // page, slot, amount, count

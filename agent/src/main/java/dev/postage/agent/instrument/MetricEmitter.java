@@ -4,7 +4,7 @@ import dev.postage.agent.sites.MethodSite;
 import java.util.List;
 
 /**
- * Emits the code that counts one {@link ExtraMetric} in one class. The code is not counted itself. It must not branch, must leave
+ * Emits the code that counts a requested {@link ExtraMetric}, or the metrics of a {@link Probe}, in one class. The code is not counted itself. It must not branch, must leave
  * the operand stack as it found it, and may use six more stack slots.
  */
 public interface MetricEmitter {
@@ -29,7 +29,7 @@ public interface MetricEmitter {
     default void onExit(MetricCode code, boolean thrown) {}
 
     /**
-     * Reports that the class has been instrumented or found in the class cache. Never called for an excluded class.
+     * Reports that the class has been instrumented or found in the class cache. Never called for an excluded class or for a probe.
      *
      * @param counting the methods that count the metric. Methods that are too large, or that the JVM may replace with an
      *     intrinsic, are missing

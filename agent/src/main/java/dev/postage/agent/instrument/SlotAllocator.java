@@ -15,6 +15,7 @@ final class SlotAllocator {
     private final boolean byPath;
     private int slots;
     private int methodStart;
+    private int firstMetricOfMethod;
 
     /** @param byPath whether each method has counters of its own, in which its slots begin with 1 */
     SlotAllocator(boolean byPath) {
@@ -25,6 +26,7 @@ final class SlotAllocator {
     int method(String name, String descriptor) {
         methods.add(new MethodSite(name, descriptor, slots));
         methodStart = slots++;
+        firstMetricOfMethod = metrics.size();
         return emitted(methodStart);
     }
 
@@ -60,9 +62,15 @@ final class SlotAllocator {
         return emitted(slot);
     }
 
-    /** A slot in which the method counts an extra metric. */
-    int metric(int metric) {
-        metrics.add(new MetricSite(methods.size() - 1, metric, slots));
+    /** The slot in which the method counts an extra metric or one of its items; the same one each time it asks. */
+    int metric(int metric, String item) {
+        for (int i = firstMetricOfMethod; i < metrics.size(); i++) {
+            MetricSite known = metrics.get(i);
+            if (known.metric() == metric && known.item().equals(item)) {
+                return emitted(known.slot());
+            }
+        }
+        metrics.add(new MetricSite(methods.size() - 1, metric, slots, item));
         return emitted(slots++);
     }
 

@@ -1,10 +1,11 @@
 package dev.postage.agent.sites;
 
 /**
- * The slot in which a method counts one extra metric. Methods that do not count the metric have none.
+ * The slot in which a method counts an extra metric, or one item of it. Methods that do not count the metric have none.
  *
  * @param method index into {@link ClassSites#methods()}
  * @param metric index into {@link SiteRegistry#metrics()}
  * @param slot index into the counter page of the class
+ * @param item the part of the metric that is counted here, such as the name of a native method; empty if it has no name
  */
-public record MetricSite(int method, int metric, int slot) {}
+public record MetricSite(int method, int metric, int slot, String item) {}

@@ -196,7 +196,8 @@ class InstrumentedClassCacheTest {
                         CountingUnit.INSTRUCTIONS,
                         false,
                         false,
-                        false)
+                        false,
+                        List.of())
                 .instrument(bytes(type));
     }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.postage.agent.boot.PostageCounters;
 import dev.postage.agent.boot.PostagePages;
+import dev.postage.agent.sites.BuiltInMetric;
 import dev.postage.agent.sites.ClassSites;
 import dev.postage.agent.sites.MetricSite;
 import java.io.ByteArrayOutputStream;
@@ -29,7 +30,8 @@ class ExtraMetricTest {
         byte[] classFile = classFile();
         ClassMetrics metrics = ClassMetrics.of(List.of(new BytesWritten(), new Locks()), NAME, classFile);
         DeliveryPoints none = new DeliveryPoints(List.of(), List.of(), TestMethods.NONE);
-        InstrumentedClass instrumented = new ClassInstrumenter(none, CountingUnit.INSTRUCTIONS, false, false, false)
+        InstrumentedClass instrumented = new ClassInstrumenter(
+                        none, CountingUnit.INSTRUCTIONS, false, false, false, List.of())
                 .instrument(classFile, metrics);
         ClassSites sites = instrumented.sites().sites();
         PostagePages.reserve(CLASS_NUMBER, sites.slots());
@@ -39,7 +41,9 @@ class ExtraMetricTest {
         Map<String, Long> counts = new TreeMap<>();
         for (MetricSite site : sites.metrics()) {
             String method = sites.methods().get(site.method()).name();
-            counts.put(method + " " + site.metric(), PostageCounters.page(CLASS_NUMBER)[site.slot()]);
+            counts.put(
+                    method + " " + (site.metric() - BuiltInMetric.COUNT),
+                    PostageCounters.page(CLASS_NUMBER)[site.slot()]);
         }
         assertThat(counts).isEqualTo(Map.of("run 0", 2L * (3 + 40), "run 1", 2L));
     }

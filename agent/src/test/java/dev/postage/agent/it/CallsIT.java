@@ -15,6 +15,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.postage.agent.counts.CountedMetric;
 import dev.postage.agent.counts.Mark;
+import dev.postage.agent.sites.BuiltInMetric;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -83,7 +84,7 @@ class CallsIT {
 
     @Test
     void listsTheMetricsAsTheyWereRequested() {
-        assertThat(totals.counts().metrics()).map(CountedMetric::label).isEqualTo(LABELS);
+        assertThat(totals.counts().metrics()).map(CountedMetric::label).endsWith(LABELS.toArray(String[]::new));
     }
 
     @Test
@@ -238,7 +239,7 @@ class CallsIT {
                 assertThat(standardCounts(other.totals(), mark)).containsExactlyEntriesOf(standardCounts(totals, mark));
             }
         }
-        assertThat(without.totals().counts().metrics()).isEmpty();
+        assertThat(without.totals().counts().metrics()).hasSize(BuiltInMetric.COUNT);
         assertThat(without.totals().counts().fingerprint())
                 .isEqualTo(totals.counts().fingerprint());
         assertThat(warm.totals().counts().metrics()).isEqualTo(totals.counts().metrics());

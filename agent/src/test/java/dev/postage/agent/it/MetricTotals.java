@@ -45,6 +45,23 @@ record MetricTotals(RawCounts counts) {
         return total(label, Mark.Kind.LAST_END) - total(label, Mark.Kind.FIRST_BEGIN);
     }
 
+    /** The items of a metric from the start of the first delivery to the end of the last, by name. */
+    Map<String, Long> itemsInDeliveries(String label) {
+        Map<String, Long> items = items(label, Mark.Kind.LAST_END);
+        items(label, Mark.Kind.FIRST_BEGIN).forEach((item, value) -> items.merge(item, -value, Long::sum));
+        items.values().removeIf(value -> value == 0);
+        return items;
+    }
+
+    private Map<String, Long> items(String label, Mark.Kind mark) {
+        Map<String, Long> items = new TreeMap<>();
+        snapshot(mark).threads().stream()
+                .flatMap(thread -> thread.items().stream())
+                .filter(count -> counts.metrics().get(count.metric()).label().equals(label))
+                .forEach(count -> items.merge(count.item(), count.value(), Long::sum));
+        return items;
+    }
+
     /** The counts up to the mark by the last two methods of their call paths; {@code rest} stands for unnamed paths. */
     Map<String, Long> byCaller(String label, Mark.Kind mark) {
         Map<String, Long> totals = new TreeMap<>();

@@ -47,9 +47,12 @@ public sealed interface MetricId permits Metric, ExtraMetric {
         return metrics.stream().filter(metric -> metric instanceof ExtraMetric).toList();
     }
 
-    /** The labels of the extra metrics among these, which the agent only counts on request. */
+    /** The labels of those among these metrics that the agent only counts on request. */
     static List<String> requested(Collection<MetricId> metrics) {
-        return extras(metrics).stream().map(MetricId::label).toList();
+        return metrics.stream()
+                .filter(metric -> metric.type().onRequest())
+                .map(MetricId::label)
+                .toList();
     }
 
     /** The error message for a text that {@link #parse} rejects. */

@@ -13,6 +13,52 @@ public enum MetricType {
     OBJECTS("blocks", "objects", Argument.NONE, "+0%"),
     /** The size of the allocated objects. */
     BYTES("bytes", "bytes", Argument.NONE, ""),
+    /** Objects that are still reachable after the message, by type. */
+    RETAINED_OBJECTS("retained.objects", "objects retained", Argument.NONE, ""),
+    /** The size of those objects, by type. */
+    RETAINED_BYTES("retained.bytes", "bytes retained", Argument.NONE, ""),
+    /** Memory outside the heap that is still allocated after the message. */
+    RETAINED_DIRECT("retained.direct", "bytes of direct memory retained", Argument.NONE, ""),
+    /** System calls that write to a socket. */
+    SOCKET_WRITES("socket.writes", "socket writes", Argument.NONE, ""),
+    /** Bytes written to sockets. */
+    SOCKET_BYTES_WRITTEN("socket.bytes.written", "bytes sent", Argument.NONE, ""),
+    /** Bytes read from sockets. */
+    SOCKET_BYTES_READ("socket.bytes.read", "bytes received", Argument.NONE, ""),
+    /** Connections opened. */
+    SOCKET_CONNECTIONS("socket.connections", "connections opened", Argument.NONE, ""),
+    /** System calls that write to a file. */
+    FILE_WRITES("file.writes", "file writes", Argument.NONE, ""),
+    /** Bytes written to files. */
+    FILE_BYTES_WRITTEN("file.bytes.written", "bytes written to files", Argument.NONE, ""),
+    /** Bytes read from files. */
+    FILE_BYTES_READ("file.bytes.read", "bytes read from files", Argument.NONE, ""),
+    /** System calls that force a file to the disk. */
+    FILE_SYNCS("file.syncs", "file syncs", Argument.NONE, ""),
+    /** Other calls to the file system, such as open, stat and rename. */
+    FILE_OPERATIONS("file.operations", "other file operations", Argument.NONE, ""),
+    /** SQL statements executed through JDBC, by their text without literals. */
+    SQL_STATEMENTS("sql.statements", "SQL statements", Argument.NONE, ""),
+    /** Transactions committed through JDBC. */
+    SQL_COMMITS("sql.commits", "SQL commits", Argument.NONE, ""),
+    /** Sleeps, and waits that ran into their timeout. */
+    WAITS("waits", "waits", Argument.NONE, ""),
+    /** The time that those waits asked for. */
+    WAIT_MICROS("waits.micros", "microseconds of waiting", Argument.NONE, ""),
+    /** Tasks handed to another thread. */
+    HANDOFFS("handoffs", "task handoffs", Argument.NONE, ""),
+    /** Threads started. */
+    THREADS_STARTED("threads.started", "threads started", Argument.NONE, ""),
+    /** Monitors entered and {@code java.util.concurrent} locks acquired, by kind. */
+    LOCKS("locks", "locks taken", Argument.NONE, ""),
+    /** Exceptions created. */
+    EXCEPTIONS("exceptions", "exceptions", Argument.NONE, ""),
+    /** The frames in the stack traces of those exceptions. */
+    EXCEPTION_FRAMES("exceptions.frames", "stack frames captured", Argument.NONE, ""),
+    /** Calls of native methods, by method. */
+    NATIVE_CALLS("native.calls", "native calls", Argument.NONE, ""),
+    /** Bytes copied by {@code System.arraycopy} and similar native methods. */
+    BYTES_COPIED("bytes.copied", "bytes copied", Argument.NONE, ""),
     /** Calls of one method, or of any implementation of it. */
     CALLS("calls", "calls", Argument.METHOD, "");
 
@@ -57,6 +103,11 @@ public enum MetricType {
     /** The growth that a newly saved baseline allows unless the user sets a limit, such as {@code +5%}; empty for any growth. */
     public Optional<String> defaultLimit() {
         return Optional.of(defaultLimit).filter(limit -> !limit.isEmpty());
+    }
+
+    /** Whether the agent only counts it on request. */
+    public boolean onRequest() {
+        return argument != Argument.NONE;
     }
 
     /** How users write it, such as {@code calls(package.Class#method)}. */

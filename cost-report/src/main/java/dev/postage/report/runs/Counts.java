@@ -19,7 +19,7 @@ import java.util.function.LongUnaryOperator;
  * @param instructions bytecode instructions executed
  * @param blocks objects and arrays allocated
  * @param bytes the size of those objects, as the JVM lays them out
- * @param extra the other metrics by label, such as {@code calls(com.acme.Prices#lookUp)}; zeros are dropped
+ * @param extra the other metrics by label, such as {@code calls(com.acme.Prices#lookUp)}, and their {@link Items}; zeros are dropped
  */
 public record Counts(long instructions, long blocks, long bytes, SortedMap<String, Long> extra) {
     private static final SortedMap<String, Long> NO_EXTRA = Collections.emptySortedMap();
@@ -105,13 +105,13 @@ public record Counts(long instructions, long blocks, long bytes, SortedMap<Strin
         return map(value -> Math.max(0, value));
     }
 
-    /** These counts with only the standard metrics and the extra metrics that have one of these labels. */
+    /** These counts with only the standard metrics and the extra metrics that have one of these labels, with their items. */
     public Counts retaining(Collection<String> labels) {
         if (extra.isEmpty()) {
             return this;
         }
         TreeMap<String, Long> retained = new TreeMap<>(extra);
-        retained.keySet().retainAll(labels);
+        retained.keySet().removeIf(key -> !labels.contains(Items.metricOf(key)));
         return new Counts(instructions, blocks, bytes, retained);
     }
 

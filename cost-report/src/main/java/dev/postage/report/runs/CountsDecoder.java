@@ -1,6 +1,7 @@
 package dev.postage.report.runs;
 
 import dev.postage.agent.counts.CountedMetric;
+import dev.postage.agent.counts.ItemCount;
 import dev.postage.agent.counts.MethodCounts;
 import dev.postage.agent.counts.MethodName;
 import dev.postage.agent.counts.MetricCount;
@@ -44,6 +45,15 @@ public final class CountsDecoder {
                         .flatMap(method -> method.extra().stream())
                         .toList();
         return new Counts(thread.instructions(), thread.blocks(), thread.bytes(), labelled(extra));
+    }
+
+    /** The {@link Items} of one thread; zero in every metric itself. */
+    Counts items(ThreadCounts thread) {
+        SortedMap<String, Long> items = new TreeMap<>();
+        for (ItemCount count : thread.items()) {
+            items.merge(Items.key(labels.get(count.metric()), count.item()), count.value(), Math::addExact);
+        }
+        return new Counts(0, 0, 0, items);
     }
 
     /** The key of a method that the file names. */

@@ -130,7 +130,7 @@ final class RunReader {
     }
 
     private static void requireEqual(Counts byPath, Counts byMethod) throws RunException {
-        if (!byPath.equals(byMethod)) {
+        if (!byPath.equals(Items.removedFrom(byMethod))) {
             throw SnapshotSums.inconsistent(
                     "call paths add up to " + byPath + ", expected what methods add up to, " + byMethod);
         }

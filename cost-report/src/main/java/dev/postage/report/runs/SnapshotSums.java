@@ -88,7 +88,7 @@ final class SnapshotSums {
         List<Allocation> perType = types.nothing();
         for (ThreadCounts thread : snapshot.threads()) {
             if (filter.includes(thread.name())) {
-                total = inRange(total.plus(addMethods(thread, perMethod)));
+                total = inRange(total.plus(addMethods(thread, perMethod)).plus(decoder.items(thread)));
                 ofTypes = inRange(ofTypes.plus(addTypes(thread, perType)));
             }
         }

@@ -1,0 +1,2 @@
+/** Counts waits, handoffs, started threads and locks. */
+package dev.postage.agent.probe.threads;
