@@ -6,11 +6,13 @@ import dev.postage.report.cost.Cost;
 import dev.postage.report.cost.Expectation;
 import dev.postage.report.cost.Figures;
 import dev.postage.report.cost.Measure;
+import dev.postage.report.cost.MetricId;
 import dev.postage.report.cost.Spread;
 import dev.postage.report.runs.Allocation;
 import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.Coverage;
 import dev.postage.report.runs.Fingerprint;
+import dev.postage.report.runs.Items;
 import dev.postage.report.runs.MethodKey;
 import dev.postage.report.runs.Run;
 import dev.postage.report.runs.RunSet;
@@ -96,6 +98,15 @@ public record Recorded(
         return fingerprint.entries().containsKey(Fingerprint.EXPECT);
     }
 
+    /** The built-in metrics that this entry measured and limits by default, and that are not among the given ones. */
+    public List<MetricId> limitedBeyond(List<MetricId> measured) {
+        return defaultLimits.stream()
+                .map(DefaultLimit::metric)
+                .filter(metric ->
+                        metric.type().isBuiltIn() && figures.metrics().contains(metric) && !measured.contains(metric))
+                .toList();
+    }
+
     /** The lowest value that any JVM measured. */
     public Amount lowest(Measure measure) {
         return spread.lowest(measure, figures);
@@ -144,6 +155,13 @@ public record Recorded(
         return !types.isEmpty() && PackageSummary.keyIn(types, type).equals(type)
                 ? Optional.of(types.getOrDefault(type, Allocation.ZERO))
                 : Optional.empty();
+    }
+
+    /** Whether an item that this entry does not list cost nothing. Files keep only the items of some metrics. */
+    public boolean hasItems(MetricId metric) {
+        return metric.type().hasStoredItems()
+                || metric.of(figures.steady()) == 0
+                || !Items.of(figures.steady(), metric.label()).isEmpty();
     }
 
     /** Whether the method belongs to the measured program, and not to a library or the JDK. */

@@ -193,6 +193,11 @@ public record Cost(
         return figures.metrics();
     }
 
+    /** Why built-in metrics are missing from {@link #metrics()}: sentences for the user, by label. */
+    public SortedMap<String, String> uncountedMetrics() {
+        return runs.uncountedMetrics();
+    }
+
     /** The steady cost per message. */
     public Amount steady(MetricId metric) {
         return figures.steady(metric);

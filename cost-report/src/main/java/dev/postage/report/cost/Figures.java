@@ -34,7 +34,7 @@ public record Figures(long messages, Counts steady, Counts cold, Counts run, Lis
                 runs.steady().total(),
                 runs.cold().whole().total(),
                 runs.upper().whole().total(),
-                MetricId.standardAnd(runs.upper().extraMetrics()));
+                MetricId.standardAnd(runs.extraMetrics()));
     }
 
     /** The metrics that both measurements have, in the order of this one. */

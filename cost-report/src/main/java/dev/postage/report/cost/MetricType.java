@@ -110,6 +110,21 @@ public enum MetricType {
         return argument != Argument.NONE;
     }
 
+    /** Whether it is one of the metrics that are always measured besides the three standard ones. They never decide exactness. */
+    public boolean isBuiltIn() {
+        return !onRequest() && this != INSTRUCTIONS && this != OBJECTS && this != BYTES;
+    }
+
+    /** Whether it is memory that stays in use. That has a steady value only, and belongs to no method. */
+    public boolean isRetained() {
+        return this == RETAINED_OBJECTS || this == RETAINED_BYTES || this == RETAINED_DIRECT;
+    }
+
+    /** Whether baseline files keep its items, such as the text of each SQL statement. */
+    public boolean hasStoredItems() {
+        return this == SQL_STATEMENTS || isRetained();
+    }
+
     /** How users write it, such as {@code calls(package.Class#method)}. */
     public String syntax() {
         return (this == OBJECTS ? plural : key) + argument.syntax;

@@ -18,6 +18,7 @@ import java.util.stream.Stream;
  * @param failedClasses classes that could not be counted
  * @param unfinishedFiles the names of counts files that a JVM reserved but never wrote
  * @param metricProblems by label, a note on each metric whose class only some of the JVMs have
+ * @param uncountedMetrics why built-in metrics are missing from {@code metrics}: sentences for the user, by label
  */
 public record SuiteCost(
         int jvms,
@@ -27,7 +28,8 @@ public record SuiteCost(
         CallTree paths,
         List<Coverage.Uncounted> failedClasses,
         List<String> unfinishedFiles,
-        SortedMap<String, String> metricProblems) {
+        SortedMap<String, String> metricProblems,
+        SortedMap<String, String> uncountedMetrics) {
 
     /** Whether every class and every JVM was counted. Otherwise the numbers are lower bounds. */
     public boolean isComplete() {

@@ -78,6 +78,7 @@ final class JsonMixIns {
             Map.entry(Obstacle.class, ObstacleShape.class),
             Map.entry(Obstacle.OtherFingerprint.class, EntriesShape.class),
             Map.entry(Obstacle.LowerCoverage.class, LowerShape.class),
+            Map.entry(Obstacle.UnmeasuredMetric.class, UnmeasuredShape.class),
             Map.entry(Measure.class, Labelled.class),
             Map.entry(RunCosts.class, RunsShape.class),
             Map.entry(MetricId.class, Labelled.class),
@@ -236,4 +237,9 @@ final class JsonMixIns {
             List<String> delivering) {}
 
     private record LowerShape(@JsonProperty("of") Obstacle.LowerCoverage.Kind kind, long before, long now) {}
+
+    private record UnmeasuredShape(
+            String metric,
+            boolean inBaseline,
+            @JsonInclude(Include.NON_ABSENT) Optional<String> reason) {}
 }

@@ -13,11 +13,15 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /** Converts the records of one counts file, which refer to extra metrics by index, into {@link Counts}. Immutable. */
 public final class CountsDecoder {
     private final List<CountedMetric> metrics;
     private final List<String> labels;
+
+    /** By index, whether a metric's counts are used: not if it has a problem, or repeats another in a second spelling. */
+    private final boolean[] used;
 
     /** A decoder for the records of this file. */
     public CountsDecoder(RawCounts file) {
@@ -25,6 +29,10 @@ public final class CountsDecoder {
         this.labels = metrics.stream()
                 .map(metric -> MetricLabels.canonical(metric.label()))
                 .toList();
+        this.used = new boolean[labels.size()];
+        for (int i = 0; i < used.length; i++) {
+            used[i] = labels.indexOf(labels.get(i)) == i && !isUncountedBuiltIn(metrics.get(i));
+        }
     }
 
     /** What one method cost by itself. */
@@ -51,7 +59,9 @@ public final class CountsDecoder {
     Counts items(ThreadCounts thread) {
         SortedMap<String, Long> items = new TreeMap<>();
         for (ItemCount count : thread.items()) {
-            items.merge(Items.key(labels.get(count.metric()), count.item()), count.value(), Math::addExact);
+            if (used[count.metric()]) {
+                items.merge(Items.key(labels.get(count.metric()), count.item()), count.value(), Math::addExact);
+            }
         }
         return new Counts(0, 0, 0, items);
     }
@@ -69,19 +79,35 @@ public final class CountsDecoder {
     }
 
     /**
-     * The labels of the file's extra metrics.
+     * The labels of the extra metrics that were counted.
      *
-     * @throws RunException if the agent could not count one of them, because its zeros would then mean nothing
+     * @throws RunException if the agent could not count a requested one, because its zeros would then mean nothing
      */
     List<String> labels() throws RunException {
         SortedMap<String, String> problems = new TreeMap<>();
         metrics.stream()
-                .filter(metric -> !metric.problem().isEmpty())
+                .filter(metric -> !metric.problem().isEmpty() && !isUncountedBuiltIn(metric))
                 .forEach(metric -> problems.putIfAbsent(metric.label(), metric.problem()));
         if (!problems.isEmpty()) {
             throw new RunException(RunException.Reason.UNCOUNTED_METRIC, cannotCount(problems));
         }
-        return labels.stream().distinct().toList();
+        return IntStream.range(0, used.length)
+                .filter(i -> used[i])
+                .mapToObj(labels::get)
+                .toList();
+    }
+
+    /** Why the agent could not count built-in metrics, by label. They are absent from all counts. */
+    public SortedMap<String, String> uncountedMetrics() {
+        SortedMap<String, String> reasons = new TreeMap<>();
+        metrics.stream()
+                .filter(CountsDecoder::isUncountedBuiltIn)
+                .forEach(metric -> reasons.put(metric.label(), metric.problem()));
+        return reasons;
+    }
+
+    private static boolean isUncountedBuiltIn(CountedMetric metric) {
+        return !metric.problem().isEmpty() && !MetricLabels.isRequested(metric.label());
     }
 
     /**
@@ -101,10 +127,8 @@ public final class CountsDecoder {
         }
         TreeMap<String, Long> labelled = new TreeMap<>();
         for (MetricCount count : extra) {
-            String label = labels.get(count.metric());
-            // a metric that was requested in two spellings has been counted twice
-            if (labels.indexOf(label) == count.metric()) {
-                labelled.merge(label, count.value(), Math::addExact);
+            if (used[count.metric()]) {
+                labelled.merge(labels.get(count.metric()), count.value(), Math::addExact);
             }
         }
         return labelled;

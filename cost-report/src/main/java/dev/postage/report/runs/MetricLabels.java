@@ -12,4 +12,9 @@ public final class MetricLabels {
     public static String canonical(String label) {
         return NESTED_CLASS.matcher(label).replaceAll(".");
     }
+
+    /** Whether a key of {@link Counts#extra()} is the label of a metric that is counted on request. Only those take an argument. */
+    public static boolean isRequested(String key) {
+        return key.endsWith(")");
+    }
 }

@@ -29,6 +29,7 @@ import java.util.TreeMap;
  * @param fingerprint what they depend on
  * @param handovers work handed to other threads and not followed, by the number of deliveries that had ended
  * @param extraMetrics the labels of the metrics that were counted besides the standard ones
+ * @param uncountedMetrics why built-in metrics could not be counted, by label
  */
 public record Run(
         long n,
@@ -43,13 +44,15 @@ public record Run(
         Coverage coverage,
         Fingerprint fingerprint,
         SortedMap<Long, Handovers> handovers,
-        List<String> extraMetrics) {
+        List<String> extraMetrics,
+        SortedMap<String, String> uncountedMetrics) {
 
     public Run {
         beginnings = Collections.unmodifiableSortedMap(new TreeMap<>(beginnings));
         threads = Collections.unmodifiableSortedMap(new TreeMap<>(threads));
         handovers = Collections.unmodifiableSortedMap(new TreeMap<>(handovers));
         extraMetrics = List.copyOf(extraMetrics);
+        uncountedMetrics = Collections.unmodifiableSortedMap(new TreeMap<>(uncountedMetrics));
     }
 
     /** A run of the standard metrics that handed nothing over to other threads. */
@@ -78,7 +81,8 @@ public record Run(
                 coverage,
                 fingerprint,
                 new TreeMap<>(),
-                List.of());
+                List.of(),
+                new TreeMap<>());
     }
 
     /** A run whose middle is not known. */
@@ -149,7 +153,8 @@ public record Run(
                 coverage,
                 fingerprint.with(more),
                 handovers,
-                extraMetrics);
+                extraMetrics,
+                uncountedMetrics);
     }
 
     /**
@@ -172,7 +177,8 @@ public record Run(
                         coverage,
                         fingerprint,
                         handovers,
-                        extraMetrics));
+                        extraMetrics,
+                        uncountedMetrics));
     }
 
     /** Whether it handed work to other threads that is missing from its counts. */

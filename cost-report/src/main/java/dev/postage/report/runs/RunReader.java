@@ -82,6 +82,7 @@ final class RunReader {
             throws RunException {
         Tally whole = snapshots.tally(exit);
         requireWork(whole, exit, "in the whole run");
+        CountsDecoder decoder = new CountsDecoder(counts);
         return new Run(
                 n,
                 n,
@@ -95,7 +96,8 @@ final class RunReader {
                 coverage(),
                 new Fingerprint(counts.fingerprint()),
                 handovers(exit, window.isPresent()),
-                new CountsDecoder(counts).labels());
+                decoder.labels(),
+                decoder.uncountedMetrics());
     }
 
     private SortedMap<Long, Handovers> handovers(Snapshot exit, boolean marked) {

@@ -2,8 +2,12 @@ package dev.postage.report.runs;
 
 import dev.postage.agent.counts.Handovers;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
@@ -258,6 +262,21 @@ public record RunSet(List<Run> runs, Optional<Run> further, List<Run> controls, 
      */
     public Optional<Tally> beyond() {
         return further.map(run -> run.measured().minus(upper().measured()));
+    }
+
+    /** The built-in metrics that any of the runs could not count: the reasons, by label. */
+    public SortedMap<String, String> uncountedMetrics() {
+        TreeMap<String, String> reasons = new TreeMap<>();
+        made().forEach(run -> run.uncountedMetrics().forEach(reasons::putIfAbsent));
+        return Collections.unmodifiableSortedMap(reasons);
+    }
+
+    /** The labels of the metrics that all runs counted besides the standard ones. */
+    public List<String> extraMetrics() {
+        Set<String> uncounted = uncountedMetrics().keySet();
+        return upper().extraMetrics().stream()
+                .filter(label -> !uncounted.contains(label))
+                .toList();
     }
 
     /** What all runs depend on. */

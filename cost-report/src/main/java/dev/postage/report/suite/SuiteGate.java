@@ -54,7 +54,11 @@ public record SuiteGate(
             // the judge takes the conditions from the entries, and this baseline has none
             Fingerprint conditions = named(recorded.get().name()).conditions();
             return new JudgedSuite(
-                    suite, judged.baseline(), conditions.differencesTo(suite.fingerprint()), judged.tests());
+                    suite,
+                    judged.baseline(),
+                    conditions.differencesTo(suite.fingerprint()),
+                    judged.tests(),
+                    judged.unmeasured());
         }
         return judged;
     }

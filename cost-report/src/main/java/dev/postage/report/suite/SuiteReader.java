@@ -36,7 +36,12 @@ public final class SuiteReader {
 
     private final Path firstFile;
     private final Fingerprint fingerprint;
+    private final SortedSet<String> requested;
+
+    /** The metrics that every file so far has. Files of earlier releases lack the built-in ones. */
     private final SortedSet<String> metrics;
+
+    private final TreeMap<String, String> uncountedBuiltIns = new TreeMap<>();
     private final Set<String> countedMetrics = new HashSet<>();
     private final SortedMap<String, String> metricProblems = new TreeMap<>();
     private final SortedMap<String, String> uncountable = new TreeMap<>();
@@ -47,6 +52,7 @@ public final class SuiteReader {
     private SuiteReader(Path firstFile, RawCounts first) {
         this.firstFile = firstFile;
         this.fingerprint = SuiteFingerprint.of(first);
+        this.requested = requested(first);
         this.metrics = labels(first);
     }
 
@@ -56,7 +62,7 @@ public final class SuiteReader {
      * @param directory what the names are relative to
      * @param names files, folders and patterns; if empty, the folders that the manual suggests
      * @throws IOException if a file is missing or damaged, the files were counted under different conditions, no test ran, or
-     *     one of the metrics could not be counted. The message tells the user what to do
+     *     a requested metric could not be counted. The message tells the user what to do
      */
     public static SuiteCost read(Path directory, List<String> names) throws IOException {
         List<Path> files = List.copyOf(new CountsFiles(directory).find(names));
@@ -86,8 +92,8 @@ public final class SuiteReader {
             throw incompatible(
                     file, first.name(), first.now().orElse(""), first.before().orElse(""));
         }
-        if (!labels(counts).equals(metrics)) {
-            throw incompatible(file, "metrics", String.join(", ", labels(counts)), String.join(", ", metrics));
+        if (!requested(counts).equals(requested)) {
+            throw incompatible(file, "metrics", String.join(", ", requested(counts)), String.join(", ", requested));
         }
     }
 
@@ -106,17 +112,24 @@ public final class SuiteReader {
                     test.method().descriptor());
             tests.merge(method, cost(method, test, decoder), TestCost::plus);
         }
+        addMetrics(counts, decoder);
+        failed.addAll(CountsDecoder.uncounted(counts.coverage().failed()));
+        SuiteCallTree.add(counts, paths);
+    }
+
+    private void addMetrics(RawCounts counts, CountsDecoder decoder) {
+        decoder.uncountedMetrics().forEach(uncountedBuiltIns::putIfAbsent);
+        metrics.retainAll(labels(counts));
+        metrics.removeAll(uncountedBuiltIns.keySet());
         for (CountedMetric metric : counts.metrics()) {
             if (metric.problem().isEmpty()) {
                 countedMetrics.add(MetricLabels.canonical(metric.label()));
             } else if (metric.lacksClass()) {
                 metricProblems.putIfAbsent(MetricLabels.canonical(metric.label()), metric.problem());
-            } else {
+            } else if (MetricLabels.isRequested(metric.label())) {
                 uncountable.putIfAbsent(MetricLabels.canonical(metric.label()), metric.problem());
             }
         }
-        failed.addAll(CountsDecoder.uncounted(counts.coverage().failed()));
-        SuiteCallTree.add(counts, paths);
     }
 
     /** Spock lets features share a name. All but the first are numbered, so that they do not count as runs of one test. */
@@ -170,7 +183,8 @@ public final class SuiteReader {
                         .sorted(Comparator.comparing(Coverage.Uncounted::className))
                         .toList(),
                 CountsFiles.unfinished(files),
-                metricProblems);
+                metricProblems,
+                uncountedBuiltIns);
     }
 
     /** A missing class is an error only if no JVM has it. */
@@ -182,6 +196,12 @@ public final class SuiteReader {
             throw new IOException(
                     CountsDecoder.cannotCount(problems) + " Correct the agent option metrics= and run the tests again");
         }
+    }
+
+    private static SortedSet<String> requested(RawCounts counts) {
+        SortedSet<String> labels = labels(counts);
+        labels.removeIf(label -> !MetricLabels.isRequested(label));
+        return labels;
     }
 
     private static SortedSet<String> labels(RawCounts counts) {

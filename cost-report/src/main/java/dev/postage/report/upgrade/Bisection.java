@@ -27,8 +27,18 @@ public final class Bisection {
         void failed(String version, String reason);
     }
 
-    /** The release that changed the metric, and the one before it. */
-    public record Found(String before, String after, MetricId metric) {}
+    /**
+     * The release that changed the metric, and the one before it.
+     *
+     * @param from the cost per message with the release before
+     * @param to the cost per message with the release that changed it
+     */
+    public record Found(String before, String after, MetricId metric, Amount from, Amount to) {
+        /** Whether the release raised the cost; otherwise it lowered it. */
+        public boolean grew() {
+            return to.compareTo(from) > 0;
+        }
+    }
 
     public Bisection(ReleaseMeasurements releases, Steps steps) {
         this.releases = releases;
@@ -62,7 +72,12 @@ public final class Bisection {
             boolean nearer = distance(lowest, here.get(), metric) < distance(here.get(), highest, metric);
             left = new ArrayList<>(nearer ? left.subList(middle, left.size()) : left.subList(0, middle + 1));
         }
-        return new Found(left.get(0), left.get(1), metric);
+        return new Found(
+                left.get(0),
+                left.get(1),
+                metric,
+                releases.release(left.get(0)).cost().steady(metric),
+                releases.release(left.get(1)).cost().steady(metric));
     }
 
     /** The program may fail with a release in the middle; the search goes on with its neighbours. */

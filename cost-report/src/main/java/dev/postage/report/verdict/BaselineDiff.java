@@ -5,6 +5,7 @@ import dev.postage.report.cost.Cost;
 import dev.postage.report.cost.Measure;
 import dev.postage.report.cost.MetricId;
 import dev.postage.report.runs.Counts;
+import dev.postage.report.runs.Items;
 import dev.postage.report.runs.MethodKey;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,6 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * A steady cost side by side with its baseline. A metric that only one side measured is left out, so that it never looks like
@@ -33,6 +35,11 @@ record BaselineDiff(Recorded baseline, Cost cost) {
         return metrics().stream()
                 .filter(metric -> baseline.movedTo(now, Measure.steady(metric)) == sign)
                 .toList();
+    }
+
+    /** The metrics that fell and those that grew. */
+    Movement movement() {
+        return new Movement(moved(-1), moved(1));
     }
 
     /** Whether any metric moved by more than its spread. */
@@ -63,6 +70,33 @@ record BaselineDiff(Recorded baseline, Cost cost) {
     /** Every allocated type of either side; empty if the baseline has no usable types. */
     List<TypeGrowth> types() {
         return TypeDiff.all(baseline.types(), baseline.typesLikeThese(cost.types()));
+    }
+
+    /** For each of these metrics in turn, the items that grew most. */
+    List<ItemGrowth> grownItems(List<MetricId> metrics) {
+        return metrics.stream()
+                .flatMap(metric -> Rankings.items(items(metric), ItemGrowth::more).stream())
+                .toList();
+    }
+
+    /** For each metric that moved, the items that changed most in either direction. */
+    List<ItemGrowth> changedItems() {
+        return Stream.concat(moved(1).stream(), moved(-1).stream())
+                .flatMap(metric -> Rankings.items(items(metric), item -> Math.abs(item.more())).stream())
+                .toList();
+    }
+
+    private List<ItemGrowth> items(MetricId metric) {
+        if (!metrics().contains(metric) || !baseline.hasItems(metric)) {
+            return List.of();
+        }
+        Map<String, Long> before = Items.of(baseline.figures().steady(), metric.label());
+        Map<String, Long> now = Items.of(cost.figures().steady(), metric.label());
+        return Stream.concat(before.keySet().stream(), now.keySet().stream())
+                .distinct()
+                .sorted()
+                .map(item -> new ItemGrowth(metric, item, before.getOrDefault(item, 0L), now.getOrDefault(item, 0L)))
+                .toList();
     }
 
     private Map<MethodKey, Counts> shared(Map<MethodKey, Counts> methods) {

@@ -87,7 +87,7 @@ final class ComparabilityCheck {
     private static Optional<Verdict.Obstacle> unmeasured(Limit limit, Optional<Recorded> recorded, Cost cost) {
         MetricId metric = limit.measure().id();
         if (!cost.metrics().contains(metric)) {
-            return Optional.of(new Verdict.Obstacle.UnmeasuredMetric(metric.label(), false));
+            return Optional.of(Verdict.Obstacle.UnmeasuredMetric.of(metric, cost.uncountedMetrics()));
         }
         return recorded.filter(before ->
                         limit.needsBaseline() && !before.figures().metrics().contains(metric))

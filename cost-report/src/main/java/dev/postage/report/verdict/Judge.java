@@ -116,7 +116,13 @@ public final class Judge {
                 .map(test -> JudgedTest.unchecked(test, comparable))
                 .map(test -> test.checked(limits(test, suite.metrics())))
                 .toList();
-        return new JudgedSuite(suite, baseline.map(BaselineFile::name), differences, tests);
+        List<Verdict.Obstacle.UnmeasuredMetric> unmeasured = commandLine.stream()
+                .map(scoped -> scoped.limit().measure().id())
+                .filter(metric -> isAbsentBuiltIn(metric, suite.metrics()))
+                .distinct()
+                .map(metric -> Verdict.Obstacle.UnmeasuredMetric.of(metric, suite.uncountedMetrics()))
+                .toList();
+        return new JudgedSuite(suite, baseline.map(BaselineFile::name), differences, tests, unmeasured);
     }
 
     private List<Limit> limits(JudgedTest test, List<MetricId> metrics) {
@@ -126,8 +132,13 @@ public final class Judge {
                         .map(Recorded::defaultLimits)
                         .orElseGet(() -> SuiteBaseline.currentDefaults(
                                 metrics, test.cost().available(Phase.STEADY)));
-        return AppliedLimits.choose(test.cost().names(), List.of(), commandLine, Limit.of(defaults))
-                .applied();
+        return AppliedLimits.choose(test.cost().names(), List.of(), commandLine, Limit.of(defaults)).applied().stream()
+                .filter(limit -> !isAbsentBuiltIn(limit.measure().id(), metrics))
+                .toList();
+    }
+
+    private static boolean isAbsentBuiltIn(MetricId metric, List<MetricId> measured) {
+        return metric.type().isBuiltIn() && !measured.contains(metric);
     }
 
     /** Without their spread on both sides, numbers that vary would break the default limits by chance. */
@@ -194,7 +205,8 @@ public final class Judge {
                     .orElse(List.of());
             List<TypeGrowth> types = diff.map(both -> Rankings.most(both.types(), TypeGrowth::more, metrics))
                     .orElse(List.of());
-            return Optional.of(new Verdict.Breach(broken, grown, types));
+            List<ItemGrowth> items = diff.map(both -> both.grownItems(metrics)).orElse(List.of());
+            return Optional.of(new Verdict.Breach(broken, grown, types, items));
         }
 
         /** A limit on growth that the JDK's own change leaves open is no pass, unless a fixed one on the same measure holds. */

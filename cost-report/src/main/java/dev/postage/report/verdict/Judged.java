@@ -70,6 +70,27 @@ public record Judged(
                 .orElse(List.of());
     }
 
+    /** The metrics that fell and those that grew since the baseline, whatever the verdict; none if nothing is comparable. */
+    public Movement movement() {
+        return diff().map(BaselineDiff::movement).orElse(Movement.NONE);
+    }
+
+    /** For each metric that {@linkplain #movement() moved}, at most five items that changed most, in either direction. */
+    public List<ItemGrowth> changedItems() {
+        return diff().map(BaselineDiff::changedItems).orElse(List.of());
+    }
+
+    /**
+     * The metrics that the baseline limits by default but that this measurement lacks. They do not fail the scenario, so a
+     * report has to name them.
+     */
+    public List<Verdict.Obstacle.UnmeasuredMetric> skippedDefaults() {
+        return comparable().stream()
+                .flatMap(recorded -> recorded.limitedBeyond(cost.metrics()).stream())
+                .map(metric -> Verdict.Obstacle.UnmeasuredMetric.of(metric, cost.uncountedMetrics()))
+                .toList();
+    }
+
     /** What has changed against the baseline; empty where there is nothing comparable. */
     public Optional<Changes> changes() {
         return comparable().map(recorded -> Changes.between(recorded, cost));

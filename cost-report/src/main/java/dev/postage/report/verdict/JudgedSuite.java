@@ -1,6 +1,7 @@
 package dev.postage.report.verdict;
 
 import dev.postage.report.cost.MetricId;
+import dev.postage.report.cost.Phase;
 import dev.postage.report.cost.SuiteCost;
 import dev.postage.report.runs.Fingerprint;
 import java.util.List;
@@ -13,13 +14,31 @@ import java.util.Optional;
  * @param baseline the name of the baseline that they were to be compared with
  * @param differences the conditions that differ from the baseline's; any difference prevents the comparison
  * @param tests in the order of the cost
+ * @param unmeasured the built-in metrics that a limit of the user names but that the counts files lack
  */
 public record JudgedSuite(
-        SuiteCost cost, Optional<String> baseline, List<Fingerprint.Difference> differences, List<JudgedTest> tests) {
+        SuiteCost cost,
+        Optional<String> baseline,
+        List<Fingerprint.Difference> differences,
+        List<JudgedTest> tests,
+        List<Verdict.Obstacle.UnmeasuredMetric> unmeasured) {
 
     /** Whether there is a baseline with the same conditions. */
     public boolean isCompared() {
         return baseline.isPresent() && differences.isEmpty();
+    }
+
+    /**
+     * The metrics that the baseline limits by default but that the counts files lack. They do not fail the suite, so a report has
+     * to name them.
+     */
+    public List<Verdict.Obstacle.UnmeasuredMetric> skippedDefaults() {
+        return tests.stream()
+                .flatMap(test -> test.before(Phase.STEADY).stream())
+                .flatMap(recorded -> recorded.limitedBeyond(cost.metrics()).stream())
+                .distinct()
+                .map(metric -> Verdict.Obstacle.UnmeasuredMetric.of(metric, cost.uncountedMetrics()))
+                .toList();
     }
 
     /** The metrics whose growth is limited but which the baseline did not measure. */
@@ -42,7 +61,7 @@ public record JudgedSuite(
         boolean incomplete = !cost.isComplete() && (saving || !checks.isEmpty());
         boolean nothingCompared = baseline.isPresent()
                 && checks.stream().allMatch(check -> check.before().isEmpty());
-        return incomplete || nothingCompared || !missingInBaseline().isEmpty()
+        return incomplete || nothingCompared || !missingInBaseline().isEmpty() || !unmeasured.isEmpty()
                 ? ExitCode.NOT_COMPARABLE
                 : ExitCode.WITHIN_LIMITS;
     }

@@ -7,6 +7,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.ToLongFunction;
 
 /** Picks the methods or types that a report names as the cause of a change. */
 final class Rankings {
@@ -44,6 +45,15 @@ final class Rankings {
         return metrics.stream()
                 .flatMap(metric -> ranking(all, each -> more.apply(each).map(Math::abs), metric, limit).stream())
                 .distinct()
+                .toList();
+    }
+
+    /** At most five items whose change is above zero, the largest first. */
+    static List<ItemGrowth> items(List<ItemGrowth> all, ToLongFunction<ItemGrowth> change) {
+        return all.stream()
+                .filter(item -> change.applyAsLong(item) > 0)
+                .sorted(Comparator.comparingLong(change).reversed())
+                .limit(MOST)
                 .toList();
     }
 

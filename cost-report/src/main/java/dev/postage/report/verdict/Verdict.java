@@ -10,6 +10,7 @@ import dev.postage.report.runs.Fingerprint;
 import dev.postage.report.runs.Unit;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -17,7 +18,7 @@ import java.util.TreeMap;
 /** The outcome of judging one scenario's cost. */
 public sealed interface Verdict {
 
-    /** Every checked limit holds. */
+    /** Every checked limit holds. Metrics may have moved in both directions, see {@link Judged#movement()}. */
     record Pass() implements Verdict {}
 
     /**
@@ -39,12 +40,15 @@ public sealed interface Verdict {
      *     a baseline and where only cold costs are over their limit
      * @param types at most five allocated types that grew most, where a broken limit is on objects or bytes; empty where the
      *     methods are, and where the baseline does not know its types
+     * @param items for each metric with a broken limit, at most five items that grew most; empty without a baseline
      */
-    record Breach(List<LimitCheck> broken, List<MethodGrowth> grown, List<TypeGrowth> types) implements Verdict {
+    record Breach(List<LimitCheck> broken, List<MethodGrowth> grown, List<TypeGrowth> types, List<ItemGrowth> items)
+            implements Verdict {
         public Breach {
             broken = List.copyOf(broken);
             grown = List.copyOf(grown);
             types = List.copyOf(types);
+            items = List.copyOf(items);
         }
     }
 
@@ -176,7 +180,18 @@ public sealed interface Verdict {
          *
          * @param metric the metric's label
          * @param inBaseline true if the baseline lacks it, false if this measurement does
+         * @param reason why this measurement lacks it, as sentences; empty if that is unknown or the baseline lacks it
          */
-        record UnmeasuredMetric(String metric, boolean inBaseline) implements Obstacle {}
+        record UnmeasuredMetric(String metric, boolean inBaseline, Optional<String> reason) implements Obstacle {
+            /** A metric that is missing for no known reason. */
+            public UnmeasuredMetric(String metric, boolean inBaseline) {
+                this(metric, inBaseline, Optional.empty());
+            }
+
+            /** A metric that this measurement lacks, given the reasons by label. */
+            static UnmeasuredMetric of(MetricId metric, Map<String, String> reasons) {
+                return new UnmeasuredMetric(metric.label(), false, Optional.ofNullable(reasons.get(metric.label())));
+            }
+        }
     }
 }

@@ -49,6 +49,15 @@ public record RangeSearch(String first, String last, Invocation typed, Console c
                 + typed.replacing(first + DOTS + last, last + DOTS + first));
     }
 
+    /** Names the release that was found, and says in which direction it moved the metric. */
+    void announce(String library, Bisection.Found found) {
+        console.err().println((found.after().contains(":") ? "" : library + " ") + found.after() + " did it.");
+        console.err()
+                .println((found.grew() ? "It raised " : "It lowered ")
+                        + found.metric().displayName() + " from " + Numbers.perMessage(found.from()) + " to "
+                        + Numbers.perMessage(found.to()) + " per message.");
+    }
+
     /** The user's command with two releases in place of the range. */
     Invocation comparing(String before, String after) {
         return typed.without("--bisect").replacing(first + DOTS + last, before, after);

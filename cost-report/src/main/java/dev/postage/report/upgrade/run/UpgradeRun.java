@@ -65,19 +65,24 @@ public record UpgradeRun(Session session, UpgradeWriter writer, List<Long> at, I
                 .withMetrics(Limit.requestedMetrics(
                         limits.stream().map(ScopedLimit::limit).toList()));
         ReleaseMeasurements releases = library.releases(ends, counting, new RunSeries(at, false, 1), session);
-        Bisection.Found pair = new Bisection.Found(ends.get(0), ends.get(1), Metric.INSTRUCTIONS);
+        List<String> pair = ends;
+        Optional<MetricId> drawn = bisected;
         Invocation command = typed;
         if (range) {
             RangeSearch search = new RangeSearch(ends.get(0), ends.get(1), typed, session.console());
-            pair = search.search(releases, bisected);
-            command = search.comparing(pair.before(), pair.after());
-            session.console()
-                    .err()
-                    .println((pair.after().contains(":") ? "" : library.name() + " ") + pair.after() + " did it.");
+            Bisection.Found found = search.search(releases, bisected);
+            search.announce(library.name(), found);
+            pair = List.of(found.before(), found.after());
+            drawn = Optional.of(found.metric());
+            command = search.comparing(found.before(), found.after());
         }
-        ReleaseComparison comparison = ReleaseComparison.of(releases, pair.before(), pair.after(), limits);
+        ReleaseComparison comparison = ReleaseComparison.of(releases, pair.get(0), pair.get(1), limits);
         if (flame.isPresent()) {
-            drawChange(releases, comparison, pair.metric(), flame.get());
+            drawChange(
+                    releases,
+                    comparison,
+                    drawn.filter(metric -> !metric.type().isRetained()).orElse(Metric.INSTRUCTIONS),
+                    flame.get());
         }
         return writer.writeComparison(
                 comparison.document(), flame.isEmpty() ? Optional.of(withFlame(command)) : Optional.empty());

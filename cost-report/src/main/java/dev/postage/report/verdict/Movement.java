@@ -1,0 +1,26 @@
+package dev.postage.report.verdict;
+
+import dev.postage.report.cost.MetricId;
+import java.util.List;
+
+/**
+ * The metrics whose steady cost differs from the baseline's by more than they vary. Only metrics that both sides measured
+ * can move.
+ *
+ * @param lower those that fell, the standard ones first
+ * @param higher those that grew, whether or not a limit allows it
+ */
+public record Movement(List<MetricId> lower, List<MetricId> higher) {
+    /** Nothing moved, or there is nothing to compare with. */
+    public static final Movement NONE = new Movement(List.of(), List.of());
+
+    public Movement {
+        lower = List.copyOf(lower);
+        higher = List.copyOf(higher);
+    }
+
+    /** Whether one metric fell and another grew, which is never an improvement. */
+    public boolean isMixed() {
+        return !lower.isEmpty() && !higher.isEmpty();
+    }
+}
