@@ -40,6 +40,7 @@ final class BootClasses {
         "PostageContacts",
         "PostageThreadSeeds",
         "PostageAdders",
+        "PostageIo",
         "PostageAgentOverhead",
         "PostageDeliveries",
         "PostagePaths",

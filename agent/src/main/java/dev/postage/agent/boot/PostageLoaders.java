@@ -28,6 +28,7 @@ public final class PostageLoaders {
         PostageContacts.class,
         PostageThreadSeeds.class,
         PostageAdders.class,
+        PostageIo.class,
         PostageLoaders.class
     };
 

@@ -32,6 +32,7 @@ public final class ClassFilter {
             "cache",
             "library",
             "metrics",
+            "probe",
             "sites",
             "collect",
             "counts",

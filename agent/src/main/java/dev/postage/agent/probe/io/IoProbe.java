@@ -1,14 +1,75 @@
 package dev.postage.agent.probe.io;
 
+import dev.postage.agent.boot.PostageIo;
 import dev.postage.agent.instrument.MetricEmitter;
 import dev.postage.agent.instrument.Probe;
 import dev.postage.agent.instrument.ProbedClass;
+import dev.postage.agent.sites.BuiltInMetric;
+import java.io.File;
 import java.util.Optional;
 
-/** Counts socket and file I/O where it leaves the JVM. */
+/**
+ * Counts socket and file I/O where it leaves the JVM: at the calls of the native methods of the JDK and of Netty. A native
+ * method cannot be instrumented itself, so the code goes into its callers.
+ */
 public final class IoProbe implements Probe {
+    /** The JDK for Windows has other native methods. Those for Linux and macOS share theirs. */
+    private final boolean windows = File.separatorChar == '\\';
+
+    private final JdkCalls jdk = new JdkCalls();
+    private final NettyCalls netty = new NettyCalls();
+
+    /** Initialises all classes that counting I/O needs. */
+    public IoProbe() {
+        initialize(
+                PostageIo.class, IoEmitter.class, Natives.class, Bypass.class, ChannelEntries.class, BootCalls.class);
+    }
+
+    private static void initialize(Class<?>... types) {
+        try {
+            for (Class<?> type : types) {
+                Class.forName(type.getName(), true, type.getClassLoader());
+            }
+        } catch (ClassNotFoundException e) {
+            throw new IllegalStateException("a class of the agent is missing", e);
+        }
+    }
+
     @Override
     public Optional<MetricEmitter> emitterFor(ProbedClass type) {
+        if (windows) {
+            return Optional.empty();
+        }
+        Optional<MetricEmitter> bypass = Bypass.onInstantiating(type.name());
+        if (bypass.isPresent()) {
+            return bypass;
+        }
+        Optional<NativeTable> natives = jdk.nativesOf(type.name());
+        if (natives.isEmpty()) {
+            natives = netty.nativesOf(type.name());
+        }
+        if (natives.isPresent()) {
+            return Optional.of(new IoEmitter(type.name(), jdk, natives.get(), Natives.of(type.reader())));
+        }
+        if (jdk.mayBeCalledBy(type)) {
+            return Optional.of(new IoEmitter(type.name(), jdk, new NativeTable(), Natives.NONE));
+        }
         return Optional.empty();
+    }
+
+    @Override
+    public String problem(BuiltInMetric metric, Class<?>[] loadedClasses) {
+        if (metric.label().startsWith("socket.")) {
+            return problem("socket", PostageIo.uncountedSockets);
+        }
+        return metric.label().startsWith("file.") ? problem("file", PostageIo.uncountedFiles) : "";
+    }
+
+    /** @param uncounted null if everything was counted */
+    private String problem(String kind, String uncounted) {
+        if (windows) {
+            return "Postage does not count " + kind + " I/O on Windows.";
+        }
+        return uncounted == null ? "" : "Postage cannot count the " + kind + " I/O of " + uncounted + ".";
     }
 }

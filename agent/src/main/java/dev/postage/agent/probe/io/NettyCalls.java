@@ -1,0 +1,66 @@
+package dev.postage.agent.probe.io;
+
+import static dev.postage.agent.probe.io.Endpoint.CALLING_DESCRIPTOR;
+import static dev.postage.agent.probe.io.Endpoint.FILE;
+import static dev.postage.agent.probe.io.Endpoint.SOCKET;
+import static dev.postage.agent.probe.io.Transfer.read;
+import static dev.postage.agent.probe.io.Transfer.write;
+
+import dev.postage.agent.library.NativeIo;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+
+/** The native methods of the epoll and kqueue transports of Netty 4.1 and 4.2. Only their own classes call them. Immutable. */
+final class NettyCalls {
+    /** By the class's name within Netty. */
+    private final Map<String, NativeTable> tables = new HashMap<>();
+
+    NettyCalls() {
+        addCommon();
+        addTransports();
+    }
+
+    /** The effects of a class's native methods; empty if it has none that do I/O. */
+    Optional<NativeTable> nativesOf(String className) {
+        return Optional.ofNullable(tables.get(NativeIo.withinNetty(className)));
+    }
+
+    private void addCommon() {
+        tables.put(
+                "channel/unix/FileDescriptor",
+                new NativeTable()
+                        .with(read(CALLING_DESCRIPTOR, Amount.RESULT), "read readAddress")
+                        .with(write(CALLING_DESCRIPTOR, Amount.RESULT), "write writeAddress writev writevAddresses")
+                        .with(Operation.OPEN, "open"));
+        tables.put(
+                "channel/unix/Socket",
+                new NativeTable()
+                        .with(Operation.CONNECT, "connect connectDomainSocket")
+                        .with(read(SOCKET, Amount.RESULT), "recv recvAddress")
+                        .with(read(SOCKET, Amount.DESCRIPTOR), "recvFd")
+                        .with(read(SOCKET, Amount.SENDER), "recvFrom recvFromAddress")
+                        .with(read(SOCKET, Amount.SENDER), "recvFromDomainSocket recvFromAddressDomainSocket")
+                        .with(write(SOCKET, Amount.RESULT), "send sendAddress sendFd")
+                        .with(write(SOCKET, Amount.DATAGRAM), "sendTo sendToAddress sendToAddresses sendToDomainSocket")
+                        .with(write(SOCKET, Amount.DATAGRAM), "sendToAddressDomainSocket sendToAddressesDomainSocket"));
+    }
+
+    private void addTransports() {
+        NativeTable sockets = new NativeTable()
+                .with(Operation.CONNECT, "connectVSock")
+                .with(new Transfer(FILE, SOCKET, Amount.RESULT), "sendFile")
+                .with(new Bypass(SOCKET, "TCP Fast Open with kqueue"), "connectx");
+        tables.put("channel/epoll/LinuxSocket", sockets);
+        tables.put("channel/kqueue/BsdSocket", sockets);
+        tables.put(
+                "channel/epoll/Native",
+                new NativeTable()
+                        .with(read(SOCKET, Amount.RESULT), "recvmsg")
+                        .with(read(SOCKET, Amount.PACKETS), "recvmmsg")
+                        .with(write(SOCKET, Amount.PACKETS), "sendmmsg")
+                        // early releases of 4.1 have it here
+                        .with(new Transfer(FILE, SOCKET, Amount.RESULT), "sendfile")
+                        .with(new Bypass(SOCKET, "an epoll channel's spliceTo"), "splice"));
+    }
+}

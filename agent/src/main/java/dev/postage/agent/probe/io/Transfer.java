@@ -1,0 +1,69 @@
+package dev.postage.agent.probe.io;
+
+import dev.postage.agent.boot.PostageIo;
+import dev.postage.agent.instrument.MetricCode;
+import dev.postage.agent.instrument.MetricEmitter.Call;
+import dev.postage.agent.sites.BuiltInMetric;
+
+/**
+ * A call that reads bytes, writes them, or both. It counts only if it moves data: how often a write finds a socket's buffer
+ * full depends on timing.
+ */
+final class Transfer extends Effect {
+    private final Endpoint from;
+    private final Endpoint to;
+    private final Amount amount;
+
+    Transfer(Endpoint from, Endpoint to, Amount amount) {
+        this.from = from;
+        this.to = to;
+        this.amount = amount;
+    }
+
+    static Transfer read(Endpoint from, Amount amount) {
+        return new Transfer(from, Endpoint.MEMORY, amount);
+    }
+
+    static Transfer write(Endpoint to, Amount amount) {
+        return new Transfer(Endpoint.MEMORY, to, amount);
+    }
+
+    @Override
+    void before(MetricCode code, Call call) {
+        if (amount.needsOperands) {
+            code.saveOperands(call);
+        }
+    }
+
+    @Override
+    void after(MetricCode code, Call call) {
+        countRead(code, call, PostageIo.SOCKET, BuiltInMetric.SOCKET_BYTES_READ);
+        countRead(code, call, PostageIo.FILE, BuiltInMetric.FILE_BYTES_READ);
+        countWrite(code, call, PostageIo.SOCKET, BuiltInMetric.SOCKET_WRITES, BuiltInMetric.SOCKET_BYTES_WRITTEN);
+        countWrite(code, call, PostageIo.FILE, BuiltInMetric.FILE_WRITES, BuiltInMetric.FILE_BYTES_WRITTEN);
+    }
+
+    private void countRead(MetricCode code, Call call, int kind, BuiltInMetric bytes) {
+        if (from.mayBe(kind)) {
+            amount.pushBytes(code, call);
+            add(code, call, from, kind, bytes);
+        }
+    }
+
+    private void countWrite(MetricCode code, Call call, int kind, BuiltInMetric writes, BuiltInMetric bytes) {
+        if (to.mayBe(kind)) {
+            amount.pushWrites(code, call);
+            add(code, call, to, kind, writes);
+            amount.pushBytes(code, call);
+            add(code, call, to, kind, bytes);
+        }
+    }
+
+    /** Stack: ..., amount -> ...; adds it to the metric if the endpoint turns out to be of this kind. */
+    private static void add(MetricCode code, Call call, Endpoint endpoint, int kind, BuiltInMetric metric) {
+        endpoint.pushKind(code, call); // amount, kind
+        code.push(kind); // amount, kind, wanted kind
+        BootCalls.call(code, "share", "(JII)J"); // share
+        code.add(metric); // (empty)
+    }
+}
