@@ -342,6 +342,59 @@
               </artifactItems>
             </configuration>
           </execution>
+          <execution>
+            <!-- for a child JVM that talks to PostgreSQL; on the tests' class path they would change how other libraries start -->
+            <id>jdbc</id>
+            <phase>generate-test-resources</phase>
+            <goals>
+              <goal>copy</goal>
+            </goals>
+            <configuration>
+              <outputDirectory>${project.build.directory}/jdbc</outputDirectory>
+              <artifactItems>
+                <artifactItem>
+                  <groupId>org.postgresql</groupId>
+                  <artifactId>postgresql</artifactId>
+                  <version>42.7.13</version>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>org.hibernate.orm</groupId>
+                  <artifactId>hibernate-core</artifactId>
+                  <version>6.6.53.Final</version>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>org.hibernate.common</groupId>
+                  <artifactId>hibernate-commons-annotations</artifactId>
+                  <version>7.0.3.Final</version>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>jakarta.persistence</groupId>
+                  <artifactId>jakarta.persistence-api</artifactId>
+                  <version>3.1.0</version>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>jakarta.transaction</groupId>
+                  <artifactId>jakarta.transaction-api</artifactId>
+                  <version>2.0.1</version>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>jakarta.xml.bind</groupId>
+                  <artifactId>jakarta.xml.bind-api</artifactId>
+                  <version>4.0.0</version>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>io.smallrye</groupId>
+                  <artifactId>jandex</artifactId>
+                  <version>3.2.0</version>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>org.antlr</groupId>
+                  <artifactId>antlr4-runtime</artifactId>
+                  <version>4.13.2</version>
+                </artifactItem>
+              </artifactItems>
+            </configuration>
+          </execution>
         </executions>
       </plugin>
       <plugin>

@@ -12,6 +12,7 @@ import dev.postage.agent.collect.SnapshotRecorder;
 import dev.postage.agent.contact.ContactTracker;
 import dev.postage.agent.determinism.MethodOrder;
 import dev.postage.agent.library.Libraries;
+import dev.postage.agent.probe.sql.StatementRegistry;
 import java.lang.instrument.Instrumentation;
 import java.lang.reflect.Method;
 import java.time.Duration;
@@ -34,6 +35,8 @@ final class AgentHooks extends PostageHooks {
     private final CountingTransformer transformer;
     private final CoverageLog coverage;
     private final RuntimeTypeRegistry types;
+    private final StatementRegistry statements;
+    private final ClassLoader platform = ClassLoader.getPlatformClassLoader();
     private final Optional<ContactTracker> contacts;
     private final Thread main = Thread.currentThread();
     private final HeapReserve exitReserve = new HeapReserve();
@@ -48,6 +51,7 @@ final class AgentHooks extends PostageHooks {
             CountingTransformer transformer,
             CoverageLog coverage,
             RuntimeTypeRegistry types,
+            StatementRegistry statements,
             Optional<ContactTracker> contacts) {
         this.instrumentation = instrumentation;
         this.allocated = allocated;
@@ -56,6 +60,7 @@ final class AgentHooks extends PostageHooks {
         this.transformer = transformer;
         this.coverage = coverage;
         this.types = types;
+        this.statements = statements;
         this.contacts = contacts;
     }
 
@@ -195,6 +200,20 @@ final class AgentHooks extends PostageHooks {
     @Override
     protected int typeNumber(Class<?> type) {
         return types.number(type);
+    }
+
+    @Override
+    protected int statementNumber(String sql) {
+        return statements.number(sql);
+    }
+
+    @Override
+    protected Class<?> loadedPlatformClass(String name) {
+        try {
+            return coverage.knows(name) ? Class.forName(name, false, platform) : null;
+        } catch (ClassNotFoundException e) {
+            return null;
+        }
     }
 
     @Override

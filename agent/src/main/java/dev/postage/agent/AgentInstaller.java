@@ -27,6 +27,7 @@ import dev.postage.agent.instrument.Probe;
 import dev.postage.agent.instrument.TestMethods;
 import dev.postage.agent.library.LibraryCheck;
 import dev.postage.agent.probe.Probes;
+import dev.postage.agent.probe.sql.StatementRegistry;
 import dev.postage.agent.sites.SiteRegistry;
 import java.io.IOException;
 import java.lang.instrument.Instrumentation;
@@ -113,6 +114,7 @@ final class AgentInstaller {
                 transformer,
                 coverage,
                 new RuntimeTypeRegistry(registry),
+                new StatementRegistry(registry),
                 FixedDateGuard.contacts(options)));
         if (options.pinned()) {
             ContentionClasses.initialise();

@@ -46,6 +46,7 @@ class LayersTest {
                             ".library",
                             ".metrics",
                             ".probe",
+                            ".probe.sql",
                             ".sites")),
             entry(".boot", List.of("java.lang", "java.lang.ref", UNSAFE, "jdk.internal.vm.annotation")),
             entry(".cache", List.of(JDK, UNSAFE, ".instrument", ".sites")),

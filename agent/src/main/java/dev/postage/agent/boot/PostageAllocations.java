@@ -87,7 +87,7 @@ public final class PostageAllocations {
         long bytes = type.bytesOf(made);
         counts[slot]++;
         counts[slot + 1] += bytes;
-        long[] ofType = paths.typeCounters(counts, type.number);
+        long[] ofType = paths.leafCounters(counts, type.number);
         ofType[1]++;
         ofType[2] += bytes;
     }

@@ -89,6 +89,16 @@ public abstract class PostageHooks {
     /** The number under which objects of the class are counted; classes of one name have one. */
     protected abstract int typeNumber(Class<?> type);
 
+    /**
+     * The {@linkplain PostageItems item} under which an SQL statement is counted.
+     *
+     * @param sql null if the text is unknown
+     */
+    protected abstract int statementNumber(String sql);
+
+    /** The platform class loader's class with this name, or null if the program has not loaded it. */
+    protected abstract Class<?> loadedPlatformClass(String name);
+
     /** Bytes the VM has attributed to the current thread since it started. */
     protected abstract long allocated();
 

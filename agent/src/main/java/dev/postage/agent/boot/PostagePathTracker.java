@@ -102,18 +102,21 @@ public final class PostagePathTracker {
     }
 
     /**
-     * Returns the counters for the objects of one type that a method allocates. They are a leaf below the method.
+     * Returns the counters for a type that a method allocates, or for an {@linkplain PostageItems item} that it counts. They are a
+     * leaf below the method.
      *
      * @param counts the method's counters
+     * @param number the class number of the type or item
      */
-    long[] typeCounters(long[] counts, int typeNumber) {
+    long[] leafCounters(long[] counts, int number) {
+        int slots = PostagePages.slots(number);
         PostageTreeNode method = current.counts == counts ? current : counts[0] < 0 ? null : tree.nodeOf(counts);
         if (method == null || counts[0] < 0) {
-            return overflow.node(typeNumber, 0, 2).counts;
+            return overflow.node(number, 0, slots).counts;
         }
-        PostageTreeNode leaf = PostageTree.find(method, typeNumber, 0);
+        PostageTreeNode leaf = PostageTree.find(method, number, 0);
         if (leaf == null) {
-            leaf = tree.reserve() ? tree.add(method, typeNumber, 0, 2) : overflow.node(typeNumber, 0, 2);
+            leaf = tree.reserve() ? tree.add(method, number, 0, slots) : overflow.node(number, 0, slots);
         }
         return leaf.counts;
     }

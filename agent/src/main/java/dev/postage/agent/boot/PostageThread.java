@@ -119,6 +119,9 @@ public final class PostageThread {
     /** The state of the {@code calls} metrics, as a linked list; null until one of them needs it. */
     PostageMethodCalls methodCalls;
 
+    /** The JDBC calls that the thread is in; null until it makes one. */
+    PostageSqlCalls sqlCalls;
+
     /** How many uncounted methods are on the stack; kept in the scratch counters. */
     int silences;
 

@@ -81,7 +81,9 @@ final class CounterTotals {
             sums[0] += page[slot];
         }
         for (MetricSite site : slots.metrics) {
-            sums[STANDARD + site.metric()] += page[site.slot()];
+            if (site.method() != MetricSite.ANY_METHOD) {
+                sums[STANDARD + site.metric()] += page[site.slot()];
+            }
         }
         for (int i = 0; i < slots.allocations.length; i++) {
             AllocationSite site = slots.allocations[i];

@@ -95,7 +95,9 @@ final class NameResolver {
     private void addMetrics(ThreadCountsBuilder sums, ResolvedClass named, long[] page) {
         for (MetricSite site : named.metrics) {
             if (page[site.slot()] != 0) {
-                sums.counted(method(named, site.method()), site.metric(), page[site.slot()]);
+                if (site.method() != MetricSite.ANY_METHOD) {
+                    sums.counted(method(named, site.method()), site.metric(), page[site.slot()]);
+                }
                 if (!site.item().isEmpty()) {
                     sums.itemized(site.metric(), site.item(), page[site.slot()]);
                 }
@@ -164,7 +166,13 @@ final class NameResolver {
 
     /** Whether a node stands for a type that its parent allocated, rather than for a method. */
     boolean isType(PostageTreeNode path) {
-        return named(path.classNumber).slots.length == 0;
+        return named(path.classNumber).slots.length == 0 && !isItem(path);
+    }
+
+    /** Whether a node stands for an item that its parent counted, such as an SQL statement. */
+    boolean isItem(PostageTreeNode path) {
+        ResolvedClass named = named(path.classNumber);
+        return named.slots.length == 0 && named.metrics.length > 0;
     }
 
     /** The index of that type in the table of method names. */

@@ -152,6 +152,9 @@ final class PathCountsBuilder {
             PostageTreeNode caller = places[PostageTree.numberOf(path.caller)];
             if (path.classNumber == PostageTree.LIMIT_REACHED) {
                 places[i] = tree.path(caller, PathCounts.LIMIT_REACHED, 0, PathCounts.NUMBERS);
+            } else if (names.isItem(path)) {
+                // the calling method has counted the same events
+                places[i] = caller;
             } else if (names.isType(path)) {
                 places[i] = caller;
                 add(tree, caller, names.allocated(path), copy.counts[place], copy.counts[place + 1], mark);

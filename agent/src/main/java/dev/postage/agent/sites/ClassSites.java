@@ -34,6 +34,16 @@ public record ClassSites(
                 type, 2, List.of(), List.of(new AllocationSite(AllocationSite.ANY_METHOD, type, 0, true)), List.of());
     }
 
+    /** The page of an item whose name is known only at run time, whichever method counted it. */
+    public static ClassSites ofItem(BuiltInMetric metric, String item) {
+        return new ClassSites(
+                item,
+                1,
+                List.of(),
+                List.of(),
+                List.of(new MetricSite(MetricSite.ANY_METHOD, metric.number(), 0, item)));
+    }
+
     @Override
     public ClassSites sites() {
         return this;

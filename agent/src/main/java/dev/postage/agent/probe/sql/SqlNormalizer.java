@@ -1,0 +1,136 @@
+package dev.postage.agent.probe.sql;
+
+/**
+ * Turns a statement into the name under which it is counted: literals and parameters become {@code ?}, comments go, lists of any
+ * length look alike, and whitespace becomes single spaces. The dialect is unknown, so in case of doubt text is removed.
+ */
+final class SqlNormalizer {
+    /** The length of the longest result. */
+    static final int MOST_CHARS = 1_000;
+
+    /** How much of a longer text's start and end is kept. The end has the tables and the conditions. */
+    private static final int HEAD_CHARS = 380;
+
+    private static final int TAIL_CHARS = 600;
+
+    private final SqlLexer lexer;
+    private final NormalizedSql out;
+
+    /** The {@linkplain SqlKeywords roles} of the previous token. */
+    private int previousRoles;
+
+    private boolean afterOperator;
+
+    private SqlNormalizer(char[] sql, int length, boolean backslashEscapes) {
+        this.lexer = new SqlLexer(sql, length, backslashEscapes);
+        this.out = new NormalizedSql(length);
+    }
+
+    /** Accepts any text, also one that is not valid SQL. */
+    static String normalize(String sql) {
+        char[] chars = sql.toCharArray();
+        SqlNormalizer standard = new SqlNormalizer(chars, chars.length, false);
+        String text = standard.run();
+        return shortened(standard.lexer.firstAmbiguous < 0 ? text : disambiguated(chars, standard.lexer, text));
+    }
+
+    /** Whether {@code \'} ends a string depends on the database. If both readings are possible, either could reveal a value. */
+    private static String disambiguated(char[] sql, SqlLexer standard, String standardText) {
+        SqlNormalizer escaping = new SqlNormalizer(sql, sql.length, true);
+        String escapingText = escaping.run();
+        if (standard.unterminated != escaping.lexer.unterminated) {
+            return standard.unterminated ? escapingText : standardText;
+        }
+        return new SqlNormalizer(sql, standard.firstAmbiguous, false).run().concat(" ...");
+    }
+
+    /** The hash code keeps statements apart that differ only in the part that is left out. */
+    private static String shortened(String text) {
+        if (text.length() <= MOST_CHARS) {
+            return text;
+        }
+        return text.substring(0, boundary(text, HEAD_CHARS)) + " ..." + Integer.toHexString(text.hashCode()) + "... "
+                + text.substring(boundary(text, text.length() - TAIL_CHARS));
+    }
+
+    /** Does not split a surrogate pair. */
+    private static int boundary(String text, int index) {
+        char c = text.charAt(index);
+        return c >= Character.MIN_LOW_SURROGATE && c <= Character.MAX_LOW_SURROGATE ? index + 1 : index;
+    }
+
+    private String run() {
+        while (lexer.hasNext()) {
+            int kind = lexer.next();
+            if (kind == SqlLexer.SPACE) {
+                out.space();
+            } else if (kind == SqlLexer.SYMBOL) {
+                symbol(lexer.at(lexer.start));
+            } else {
+                operand(kind);
+            }
+        }
+        return out.finish();
+    }
+
+    private void symbol(char c) {
+        if (c == '(' || c == '[') {
+            out.open(c, follows(SqlKeywords.LIST));
+        } else if (c == ')' || c == ']') {
+            out.close(c);
+        } else if (c == ',') {
+            out.comma();
+        } else if (c == ';') {
+            out.endList();
+            out.append(c);
+        } else if (!isSign(c)) {
+            out.append(c);
+        }
+        afterOperator = c != ')' && c != ']';
+        previousRoles = 0;
+    }
+
+    /** The sign belongs to the value. */
+    private boolean isSign(char c) {
+        char next = lexer.at(lexer.end);
+        return (c == '-' || c == '+')
+                && ((next >= '0' && next <= '9') || next == '.')
+                && (afterOperator || follows(SqlKeywords.BEFORE_EXPRESSION));
+    }
+
+    private void operand(int kind) {
+        int roles = kind == SqlLexer.WORD ? SqlKeywords.rolesOf(lexer) : 0;
+        if ((roles & SqlKeywords.CLAUSE) != 0) {
+            out.endList();
+        }
+        if (kind == SqlLexer.VALUE
+                || (roles == SqlKeywords.CONSTANT && !follows(SqlKeywords.PREDICATE))
+                || (kind == SqlLexer.QUOTED && mayBeString())) {
+            out.append('?');
+        } else {
+            copyToken();
+        }
+        if (roles == SqlKeywords.ROWS) {
+            out.beginRows();
+        }
+        afterOperator = false;
+        previousRoles = roles;
+    }
+
+    private boolean follows(int role) {
+        return (previousRoles & role) != 0;
+    }
+
+    /** Whether text in double quotes is where a value is expected, and is not part of a qualified name. */
+    private boolean mayBeString() {
+        char before = out.last();
+        boolean compared = before == '=' || before == '<' || before == '>' || follows(SqlKeywords.BEFORE_VALUE);
+        return lexer.unterminated || ((compared || out.expectsListElement()) && lexer.at(lexer.end) != '.');
+    }
+
+    private void copyToken() {
+        for (int i = lexer.start; i < lexer.end; i++) {
+            out.append(lexer.at(i));
+        }
+    }
+}

@@ -1,0 +1,52 @@
+package dev.postage.agent.probe.sql;
+
+import dev.postage.agent.boot.PostagePages;
+import dev.postage.agent.sites.BuiltInMetric;
+import dev.postage.agent.sites.ClassSites;
+import dev.postage.agent.sites.SiteRegistry;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+
+/** Assigns class numbers to the texts of SQL statements, so that they can be counted as items. Thread-safe. */
+public final class StatementRegistry {
+    /** How many different texts get an item of their own. */
+    static final int MOST_TEXTS = 2_000;
+
+    private static final String OTHERS = "(other statements)";
+    private static final String UNKNOWN = "(unknown statements)";
+    private static final String EMPTY = "(empty statement)";
+
+    private final SiteRegistry registry;
+    private final Map<String, Integer> numbers = new ConcurrentHashMap<>();
+
+    /** Must be called before the program starts, because it initialises the classes that it needs. */
+    public StatementRegistry(SiteRegistry registry) {
+        this.registry = registry;
+        var unused = SqlNormalizer.normalize("select 1");
+    }
+
+    /**
+     * Returns the number for a statement. Statements that differ only in their literals share one.
+     *
+     * @param sql null if the text is unknown
+     */
+    public int number(String sql) {
+        String text = sql == null ? UNKNOWN : SqlNormalizer.normalize(sql);
+        String item = text.isEmpty() ? EMPTY : text;
+        Integer known = numbers.get(item);
+        return known == null ? register(item) : known;
+    }
+
+    private synchronized int register(String text) {
+        String item = numbers.size() < MOST_TEXTS || numbers.containsKey(text) ? text : OTHERS;
+        Integer known = numbers.get(item);
+        if (known == null) {
+            ClassSites sites = ClassSites.ofItem(BuiltInMetric.SQL_STATEMENTS, item);
+            known = registry.add(sites, Optional.empty());
+            PostagePages.reserve(known, sites.slots());
+            numbers.put(item, known);
+        }
+        return known;
+    }
+}

@@ -1,0 +1,172 @@
+package dev.postage.agent.probe.sql;
+
+import static dev.postage.agent.probe.sql.SqlNormalizer.MOST_CHARS;
+import static dev.postage.agent.probe.sql.SqlNormalizer.normalize;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.stream.Stream;
+import net.jqwik.api.Arbitraries;
+import net.jqwik.api.Arbitrary;
+import net.jqwik.api.ForAll;
+import net.jqwik.api.Property;
+import net.jqwik.api.Provide;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class SqlNormalizerTest {
+    private static final String SECRET = "SECRET";
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "'ann'",
+                "''",
+                "'it''s'",
+                "'-- no /* comment'",
+                "'C:\\'",
+                "'C:\\\\'",
+                "'it\\'s'",
+                "E'it\\'s \\' \\\\'",
+                "N'ann'",
+                "x'1F'",
+                "B'01'",
+                "U&'\\0061'",
+                "_utf8mb4'ann'",
+                "q'[it's]'",
+                "nq'!it's!'",
+                "$$it's$$",
+                "$tag$ $$ $tag$",
+                "\"ann\"",
+                "7",
+                "-7",
+                "+7",
+                "1.5",
+                ".5",
+                "-.5",
+                "1e-5",
+                "1.5E+10",
+                "0x1F",
+                "0b01",
+                "1_000",
+                "TRUE",
+                "false",
+                "null",
+                "?",
+                "$12"
+            })
+    void replacesALiteralOrParameter(String literal) {
+        assertThat(normalize("update t set a = " + literal + " where b")).isEqualTo("update t set a = ? where b");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "select o1_0.id,o1_0.total from orders o1_0 where o1_0.customer_id=?",
+                "select \"t1\".\"a\", `it's` from \"T 1\" where \"t1\".\"a\" = \"t2\".\"b\"",
+                "select a - ?, count(*) from t2 where a is not null and b is true",
+                "select größe, v$session, a #> ? from #temp",
+                "insert into t (a, b) values (?, ?) on conflict (a) do update set b = ?, b = ?",
+                "select f(?, ?) from t where a in (select b, b from u)",
+                "{call transfer(?, ?)}"
+            })
+    void keepsEverythingElse(String sql) {
+        assertThat(normalize(sql)).isEqualTo(sql);
+    }
+
+    static Stream<List<String>> examples() {
+        return Stream.of(
+                List.of("  select\n\ta ,  b\r\nfrom ( t ) ; ", "select a, b from (t)"),
+                List.of("select a /*route='%2Fx',traceparent='00-5b'*/", "select a"),
+                List.of("/* a /* nested */ it's */ select/**/a -- it's\nfrom t # it's", "select a from t"),
+                List.of("select a-1, (b)-1 from t limit -1", "select a-?, (b)-? from t limit ?"),
+                List.of("where d > date'2026-01-01' and e like\"a%\"", "where d > date? and e like?"),
+                List.of("where a IN (1, -2,'x', null)", "where a IN (?)"),
+                List.of("where a in (?::uuid, ?::uuid)", "where a in (?::uuid)"),
+                List.of("where (a, b) in ((1, 2), (3, 4), (5, 6))", "where (a, b) in ((?, ?))"),
+                List.of("where a = any(array[1, 2, 3])", "where a = any(array[?])"),
+                List.of("values (1, \"a\"), (2, null), (3, 'c') returning a, a", "values (?, ?) returning a, a"),
+                List.of("values (1, now()), (2, now()); select 1, 2", "values (?, now()); select ?, ?"),
+                List.of("from (values (1), (2)) as v(a)", "from (values (?)) as v(a)"),
+                List.of("values (1), (2) as new on duplicate key", "values (?) as new on duplicate key"),
+                List.of("select 'never closed", "select ?"),
+                List.of("-- nothing", ""));
+    }
+
+    @ParameterizedTest
+    @MethodSource("examples")
+    void dropsCommentsAndCollapsesListsAndWhitespace(List<String> example) {
+        assertThat(normalize(example.get(0))).isEqualTo(example.get(1));
+    }
+
+    @Test
+    void stopsWhereBackslashesAllowTwoReadings() {
+        assertThat(normalize("update t set a = 'it\\'s a secret\\'s tail'")).isEqualTo("update t set a = ...");
+    }
+
+    @Test
+    void shortensLongStatementsInTheMiddleAndKeepsThemApart() {
+        String columns = "col,".repeat(MOST_CHARS);
+        String one = normalize("select " + columns + "a," + columns + "z from t where id = 1");
+        String other = normalize("select " + columns + "b," + columns + "z from t where id = 1");
+
+        assertThat(one).hasSizeLessThanOrEqualTo(MOST_CHARS).isNotEqualTo(other);
+        assertThat(one).startsWith("select col,").endsWith("z from t where id = ?");
+    }
+
+    @Property(seed = "37", tries = 500)
+    void theResultDependsNeitherOnValuesNorOnTheirNumber(@ForAll("literals") List<String> literals) {
+        String sql = "insert into t values (" + String.join(", 1), (", literals) + ", 1) on conflict where a in ("
+                + String.join(",", literals) + ")";
+
+        assertThat(normalize(sql)).isEqualTo("insert into t values (?, ?) on conflict where a in (?)");
+    }
+
+    @Property(seed = "37", tries = 1000)
+    void revealsNoValueWhetherOrNotBackslashesEscape(@ForAll("values") List<String> values, @ForAll boolean escapes) {
+        List<String> literals = values.stream()
+                .map(value -> escapes ? value.replace("\\", "\\\\").replace("'", "\\'") : value.replace("'", "''"))
+                .toList();
+
+        assertThat(normalize("select f('" + String.join("', '", literals) + "') from t"))
+                .doesNotContain(SECRET);
+    }
+
+    @Property(seed = "37", tries = 2000)
+    void acceptsAnyText(@ForAll("noise") String text) {
+        assertThat(normalize(text)).hasSizeLessThanOrEqualTo(MOST_CHARS).doesNotContainPattern("[\\x00-\\x1f]");
+    }
+
+    @Provide
+    Arbitrary<List<String>> literals() {
+        return Arbitraries.oneOf(
+                        value().map(value -> "'" + value.replace("\\", "").replace("'", "''") + "'"),
+                        value().map(value -> "E'" + value.replace("\\", "\\\\").replace("'", "\\'") + "'"),
+                        value().map(value -> "$q$" + value + "$q$"),
+                        Arbitraries.longs().map(String::valueOf),
+                        Arbitraries.doubles().map(String::valueOf))
+                .list()
+                .ofMinSize(1)
+                .ofMaxSize(8);
+    }
+
+    @Provide
+    Arbitrary<List<String>> values() {
+        return value().list().ofMinSize(1).ofMaxSize(4);
+    }
+
+    @Provide
+    Arbitrary<String> noise() {
+        return joined("' \" ` \\ $ $$ -- /* */ ( ) [ ] , ; 1 . - e q U& in values select \n \t é".split(" "));
+    }
+
+    private static Arbitrary<String> value() {
+        return joined(SECRET, SECRET, "'", "\"", "\\", " ", "--", "/*", "*/", "$$", ")", ",", "\n");
+    }
+
+    private static Arbitrary<String> joined(String... parts) {
+        return Arbitraries.of(parts).list().ofMaxSize(12).map(list -> String.join("", list));
+    }
+}
