@@ -22,6 +22,11 @@ import java.util.stream.Stream;
  */
 public record CallTreeGraph(Console console, FlameOutput output, MetricId metric, boolean byOwner) {
 
+    /** @throws UsageException if the metric has no place in the code */
+    public CallTreeGraph {
+        FlameOutput.requireDrawable(metric);
+    }
+
     /**
      * Draws the change from one saved tree to another.
      *
@@ -35,11 +40,9 @@ public record CallTreeGraph(Console console, FlameOutput output, MetricId metric
         requireComparable(first, second.recorded());
         second.requireNoPartOf(first.recorded());
         tellDoubts(Stream.of(first, second));
-        draw(
-                second.recorded(),
-                Optional.of(new FlameOutput.Named(before.toString(), first.recorded())),
-                Owners.standard(),
-                List.of());
+        Optional<FlameOutput.Named> earlier = Optional.of(new FlameOutput.Named(before.toString(), first.recorded()));
+        requireSomething(second.recorded(), earlier);
+        draw(second.recorded(), earlier, Owners.standard(), List.of());
     }
 
     /** A tree that was saved without the metric must not be taken for one in which it is zero. */
@@ -47,6 +50,26 @@ public record CallTreeGraph(Console console, FlameOutput output, MetricId metric
         if (!saved.recorded().metrics().contains(metric)) {
             throw new IOException(name + " was saved without " + metric.displayName()
                     + ": save it again with --metric '" + metric.displayName() + "'");
+        }
+    }
+
+    /** A tree in which the metric could not be counted must not be taken for one in which it is zero either. */
+    void requireCounted(RecordedTree tree) throws IOException {
+        if (!tree.metrics().contains(metric)) {
+            throw new IOException(metric.label() + " could not be counted in " + tree.scenario()
+                    + ": 'postage count' gives the reason");
+        }
+    }
+
+    /** Refuses to draw an empty picture. A saved tree has every metric, so it is never empty. */
+    void requireSomething(RecordedTree tree, Optional<FlameOutput.Named> earlier) throws IOException {
+        boolean absent = FlameOutput.isAbsent(metric, tree.tree())
+                && earlier.stream()
+                        .allMatch(before ->
+                                FlameOutput.isAbsent(metric, before.tree().tree()));
+        if (absent && output.format().isPresent()) {
+            throw new IOException(
+                    "there is nothing to draw: " + metric.label() + " is 0 on every call path of " + tree.scenario());
         }
     }
 

@@ -35,7 +35,8 @@ public record CallTreeRun(Session session, GraphSubject subject, TreeShape shape
      * @param baseline the baseline to compare it with
      * @param saveAs the baseline to save it as
      * @throws LaunchException if a run fails
-     * @throws IOException if a file cannot be read or written, or if the baseline is not comparable
+     * @throws IOException if a file cannot be read or written, if the baseline is not comparable, or if the metric
+     *     could not be counted or is zero everywhere
      */
     public void draw(CallTreeGraph graph, Optional<Long> messages, Optional<String> baseline, Optional<String> saveAs)
             throws LaunchException, IOException, InterruptedException {
@@ -49,9 +50,14 @@ public record CallTreeRun(Session session, GraphSubject subject, TreeShape shape
         }
         ConsoleProgress progress = session.progress();
         RecordedTree tree = measure(count, graph.metric(), progress);
+        graph.requireCounted(tree);
         Optional<FlameOutput.Named> earlier = saved.isPresent()
                 ? Optional.of(graph.asBaseline(baseline.orElseThrow(), saved.get(), tree))
                 : Optional.empty();
+        if (saveAs.isEmpty()) {
+            // a baseline of zero is worth saving, because the metric may appear later
+            graph.requireSomething(tree, earlier);
+        }
         graph.draw(tree, earlier, subject.owners(), progress.notes());
         if (saveAs.isPresent()) {
             save(tree, saveAs.get());

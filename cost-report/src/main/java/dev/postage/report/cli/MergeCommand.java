@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -77,6 +78,9 @@ final class MergeCommand implements Callable<Integer> {
     @Option(names = "--quiet", description = "Print no table.")
     private boolean quiet;
 
+    @Mixin
+    private VerboseOption verbose = new VerboseOption();
+
     MergeCommand(Console console) {
         this.console = console;
     }
@@ -86,7 +90,8 @@ final class MergeCommand implements Callable<Integer> {
         console.requireWritable(List.of(page, json, markdown, junitXml, benchmarkJson, chart));
         Map<String, ReportDocument> reports = new ReportFiles(console.directory()).readLabelled(files);
         ReportDocument report = ReportDocument.merged(reports);
-        DocumentWriter writer = new DocumentWriter(console, Optional.empty(), markdown.map(Path::toString));
+        DocumentWriter writer =
+                new DocumentWriter(console, Optional.empty(), markdown.map(Path::toString), verbose.isSet());
         if (!quiet) {
             writer.print(report, false);
         }

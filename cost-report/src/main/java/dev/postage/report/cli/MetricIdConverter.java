@@ -18,4 +18,15 @@ final class MetricIdConverter implements ITypeConverter<MetricId>, Iterable<Stri
     public MetricId convert(String text) {
         return MetricId.parse(text).orElseThrow(() -> new TypeConversionException(MetricId.unknown(text)));
     }
+
+    /** Lists the metrics that a flame graph can show. */
+    static final class Drawable implements Iterable<String> {
+        @Override
+        public Iterator<String> iterator() {
+            return Stream.of(MetricType.values())
+                    .filter(type -> !type.isRetained())
+                    .map(MetricType::syntax)
+                    .iterator();
+        }
+    }
 }

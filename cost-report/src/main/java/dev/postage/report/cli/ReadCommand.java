@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -114,6 +115,9 @@ final class ReadCommand implements Callable<Integer> {
             description = "The metric that the widths of the flame graph show. Default: instructions.")
     private MetricId metric = Metric.INSTRUCTIONS;
 
+    @Mixin
+    private VerboseOption verbose = new VerboseOption();
+
     ReadCommand(Console console) {
         this.console = console;
     }
@@ -123,7 +127,7 @@ final class ReadCommand implements Callable<Integer> {
         Optional<SuiteFlame> graph = flame.isPresent()
                 ? Optional.of(new SuiteFlame(console.directory().resolve(flame.get()), metric))
                 : Optional.empty();
-        DocumentWriter writer = new DocumentWriter(console, json, markdown);
+        DocumentWriter writer = new DocumentWriter(console, json, markdown, verbose.isSet());
         writer.requireWritable();
         SuiteGate gate = new SuiteGate(
                 console.directory(),

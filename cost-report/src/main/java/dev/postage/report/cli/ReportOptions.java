@@ -16,6 +16,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** The options for limits, baselines, repetitions and output files. */
@@ -39,7 +40,9 @@ final class ReportOptions {
             names = "--metric",
             paramLabel = "METRIC",
             converter = MetricIdConverter.class,
-            description = "Also count this METRIC, without limiting it; may be given several times.")
+            description =
+                    "Also count calls(package.Class#method), without limiting them; may be given several times. All other metrics"
+                            + " are always counted.")
     private List<MetricId> metrics = new ArrayList<>();
 
     @Option(
@@ -77,6 +80,9 @@ final class ReportOptions {
                             + " without this option, too.")
     private Optional<String> markdown = Optional.empty();
 
+    @Mixin
+    private VerboseOption verbose = new VerboseOption();
+
     @Option(names = "--ratchet", description = "Exit with 5 when nothing grew and something shrank.")
     private boolean ratchet;
 
@@ -111,7 +117,10 @@ final class ReportOptions {
                 : Optional.of(baselines.read(Requests.baselineName(baseline.get())));
         Optional<String> saved = renewedBaseline.or(() -> savedBaseline).map(Requests::baselineName);
         ReportWriter writer = new ReportWriter(
-                new DocumentWriter(session.console(), json, markdown), baselines, saved, renewedBaseline.isPresent());
+                new DocumentWriter(session.console(), json, markdown, verbose.isSet()),
+                baselines,
+                saved,
+                renewedBaseline.isPresent());
         return new Gate(session, compared, parsed, MetricId.requested(metrics), measurements(), prove, ratchet, writer);
     }
 

@@ -11,7 +11,7 @@ final class TreeOptions {
             names = "--metric",
             paramLabel = "METRIC",
             converter = MetricIdConverter.class,
-            completionCandidates = MetricIdConverter.class,
+            completionCandidates = MetricIdConverter.Drawable.class,
             description = "What the widths show: one of ${COMPLETION-CANDIDATES}. Default: instructions.")
     private MetricId metric = Metric.INSTRUCTIONS;
 

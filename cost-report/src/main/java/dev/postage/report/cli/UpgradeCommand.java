@@ -108,6 +108,9 @@ final class UpgradeCommand extends LaunchingCommand {
     private Optional<Path> chart = Optional.empty();
 
     @Mixin
+    private VerboseOption verbose = new VerboseOption();
+
+    @Mixin
     private LibraryOptions library = new LibraryOptions();
 
     @Mixin
@@ -130,7 +133,7 @@ final class UpgradeCommand extends LaunchingCommand {
                 spec.root().commandLine().getParseResult().expandedArgs());
         UpgradeRun run = new UpgradeRun(
                 jvmOptions.session(console, cleanup),
-                new UpgradeWriter(console, json, markdown, page, chart),
+                new UpgradeWriter(console, json, markdown, page, chart, verbose.isSet()),
                 program.at(),
                 typed);
         if (base.isPresent()) {
@@ -145,7 +148,7 @@ final class UpgradeCommand extends LaunchingCommand {
         List<String> given = spec.commandLine().getParseResult().matchedOptions().stream()
                 .map(OptionSpec::longestName)
                 .toList();
-        refuse(given, "--history", List.of("--base", "--bisect", "--flame", "--limit"));
+        refuse(given, "--history", List.of("--base", "--bisect", "--flame", "--limit", "--verbose"));
         refuse(given, "--base", List.of("--bisect", "--flame", "--with", "--sources", "--prepare"));
         if (given.contains("--chart") && !history) {
             throw new UsageException("--chart needs --history: it draws several releases side by side");

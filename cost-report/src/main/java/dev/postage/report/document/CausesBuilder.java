@@ -17,6 +17,7 @@ import java.util.stream.Stream;
 /** Selects the methods and types that a report lists for a scenario. */
 final class CausesBuilder {
     private static final int TOP_METHODS = 20;
+    private static final int TOP_BUILT_IN = 10;
     private static final int TOP_CHANGES = 10;
     private static final int TOP_TYPES = 50;
 
@@ -46,7 +47,7 @@ final class CausesBuilder {
         return judged.cost().methods().entrySet().stream()
                 .filter(entry -> metric.of(entry.getValue()) > 0)
                 .sorted(byCost.reversed())
-                .limit(TOP_METHODS)
+                .limit(metric.type().isBuiltIn() ? TOP_BUILT_IN : TOP_METHODS)
                 .map(entry -> new Causes.MethodCost(
                         entry.getKey(), entry.getValue(), before.flatMap(recorded -> recorded.method(entry.getKey()))));
     }

@@ -75,7 +75,8 @@ final class DocumentBuilder {
                 new CausesBuilder(judged).causes(),
                 cost.runs().upper().coverage(),
                 CommonFingerprint.without(fingerprint(judged), common),
-                Optional.of(Fresh.of(judged)));
+                Optional.of(Fresh.of(judged)),
+                MetricDetails.of(judged));
     }
 
     private Costs costs() {

@@ -70,7 +70,8 @@ final class DocumentMerger {
                 measured.causes(),
                 measured.coverage(),
                 CommonFingerprint.without(fingerprint(report, measured), common),
-                measured.fresh());
+                measured.fresh(),
+                measured.metricDetails());
     }
 
     private static Map<String, String> fingerprint(ReportDocument report, Measured measured) {

@@ -1,5 +1,6 @@
 package dev.postage.report.document;
 
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonInclude.Include;
 import com.fasterxml.jackson.annotation.JsonProperty;
@@ -13,7 +14,9 @@ import com.fasterxml.jackson.annotation.Nulls;
 import com.fasterxml.jackson.databind.EnumNamingStrategies.KebabCaseStrategy;
 import com.fasterxml.jackson.databind.annotation.EnumNaming;
 import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
+import com.fasterxml.jackson.databind.annotation.JsonSerialize;
 import com.fasterxml.jackson.databind.module.SimpleModule;
+import com.fasterxml.jackson.databind.util.StdConverter;
 import dev.postage.report.cost.Amount;
 import dev.postage.report.cost.Cause;
 import dev.postage.report.cost.Disturbance;
@@ -28,6 +31,7 @@ import dev.postage.report.cost.MetricId;
 import dev.postage.report.cost.RunCosts;
 import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.Coverage;
+import dev.postage.report.runs.Items;
 import dev.postage.report.runs.MethodKey;
 import dev.postage.report.runs.ThreadTotals;
 import dev.postage.report.runs.Unit;
@@ -36,6 +40,7 @@ import dev.postage.report.verdict.Bound;
 import dev.postage.report.verdict.Limit;
 import dev.postage.report.verdict.LimitCheck;
 import dev.postage.report.verdict.MethodGrowth;
+import dev.postage.report.verdict.Movement;
 import dev.postage.report.verdict.Origin;
 import dev.postage.report.verdict.ReplacedLimit;
 import dev.postage.report.verdict.Verdict.Obstacle;
@@ -80,6 +85,7 @@ final class JsonMixIns {
             Map.entry(Obstacle.LowerCoverage.class, LowerShape.class),
             Map.entry(Obstacle.UnmeasuredMetric.class, UnmeasuredShape.class),
             Map.entry(Measure.class, Labelled.class),
+            Map.entry(Movement.class, MovementShape.class),
             Map.entry(RunCosts.class, RunsShape.class),
             Map.entry(MetricId.class, Labelled.class),
             Map.entry(Unit.class, Labelled.class),
@@ -116,8 +122,22 @@ final class JsonMixIns {
             long blocks,
             long bytes,
 
-            @JsonProperty("metrics") @JsonInclude(Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
+            @JsonProperty("metrics")
+            @JsonInclude(Include.NON_EMPTY)
+            @JsonSetter(nulls = Nulls.AS_EMPTY)
+            @JsonSerialize(converter = WithoutItems.class)
             SortedMap<String, Long> extra) {}
+
+    /** A scenario lists its items once, and not again in each run and thread. */
+    private static final class WithoutItems extends StdConverter<SortedMap<String, Long>, SortedMap<String, Long>> {
+        @Override
+        public SortedMap<String, Long> convert(SortedMap<String, Long> extra) {
+            return Items.removedFrom(new Counts(0, 0, 0, extra)).extra();
+        }
+    }
+
+    @JsonIgnoreProperties("mixed")
+    private interface MovementShape {}
 
     private record RunsShape(@AtLeast(1) long runs, Counts total, Counts lowest, Counts highest) {}
 

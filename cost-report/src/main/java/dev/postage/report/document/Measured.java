@@ -28,6 +28,7 @@ import java.util.stream.Stream;
  * @param coverage of the largest run
  * @param fingerprint entries that not all scenarios share, by name
  * @param fresh details that explain the result; empty in JSON that an earlier release wrote
+ * @param metricDetails the items of the metrics, how the metrics moved, and which are missing
  */
 public record Measured(
         String name,
@@ -41,14 +42,41 @@ public record Measured(
         Map<String, String> fingerprint,
 
         @JsonProperty("details") @JsonInclude(Include.NON_ABSENT)
-        Optional<Fresh> fresh)
+        Optional<Fresh> fresh,
+
+        @JsonUnwrapped MetricDetails metricDetails)
         implements ReportDocument.Entry {
     private static final int MOST_GROWN = 5;
+
+    /** A scenario without details on its metrics. */
+    public Measured(
+            String name,
+            Optional<Loop> loop,
+            Optional<String> group,
+            Costs costs,
+            Certainty certainty,
+            Judgement judgement,
+            Causes causes,
+            Coverage coverage,
+            Map<String, String> fingerprint,
+            Optional<Fresh> fresh) {
+        this(name, loop, group, costs, certainty, judgement, causes, coverage, fingerprint, fresh, MetricDetails.NONE);
+    }
 
     /** A copy in which the baseline has this name. */
     Measured against(String baseline) {
         return new Measured(
-                name, loop, group, costs, certainty, judgement.against(baseline), causes, coverage, fingerprint, fresh);
+                name,
+                loop,
+                group,
+                costs,
+                certainty,
+                judgement.against(baseline),
+                causes,
+                coverage,
+                fingerprint,
+                fresh,
+                metricDetails);
     }
 
     /** Whether it is a test with {@code @MessageCost}, which is named {@code Class#method}. Advice for it names no command line. */

@@ -11,6 +11,7 @@ import dev.postage.report.verdict.LimitCheck;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** Converts a judged suite into its part of a document. */
 final class SuiteBuilder {
@@ -34,7 +35,10 @@ final class SuiteBuilder {
                 judged.baseline().map(name -> comparison(name, judged)),
                 cost.failedClasses(),
                 cost.unfinishedFiles(),
-                cost.metricProblems());
+                cost.metricProblems(),
+                cost.uncountedMetrics(),
+                MetricDetails.metrics(Stream.concat(judged.unmeasured().stream(), judged.skippedDefaults().stream())
+                        .toList()));
     }
 
     private static TestSuite.Test test(JudgedTest test, boolean compared) {

@@ -37,6 +37,8 @@ import java.util.Optional;
  * @param failedClasses classes that could not be counted, which makes the numbers lower bounds
  * @param unfinishedFiles the names of counts files that a JVM reserved but never wrote
  * @param metricProblems by label, a note on each metric whose class only some of the JVMs have
+ * @param uncountedMetrics why metrics are missing from the result, by label
+ * @param unmeasuredLimits metrics that have a limit but were not measured
  */
 public record TestSuite(
         @JsonInclude(Include.NON_ABSENT) Optional<String> label,
@@ -55,7 +57,13 @@ public record TestSuite(
         List<String> unfinishedFiles,
 
         @JsonInclude(Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
-        Map<String, String> metricProblems) {
+        Map<String, String> metricProblems,
+
+        @JsonInclude(Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
+        Map<String, String> uncountedMetrics,
+
+        @JsonInclude(Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
+        List<MetricId> unmeasuredLimits) {
 
     /** The JSON property that lists the tests. Only a suite has it. */
     static final String TESTS = "points";
@@ -165,6 +173,8 @@ public record TestSuite(
                 baseline,
                 failedClasses,
                 unfinishedFiles,
-                metricProblems);
+                metricProblems,
+                uncountedMetrics,
+                unmeasuredLimits);
     }
 }

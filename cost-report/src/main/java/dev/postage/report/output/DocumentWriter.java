@@ -4,6 +4,7 @@ import dev.postage.report.console.Console;
 import dev.postage.report.document.ReportDocument;
 import dev.postage.report.files.OutputFile;
 import dev.postage.report.render.markdown.MarkdownReport;
+import dev.postage.report.render.section.Verbosity;
 import dev.postage.report.render.terminal.TerminalReport;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -16,8 +17,9 @@ import java.util.Optional;
  * @param console whose working directory the files are relative to
  * @param json the file for JSON, or {@code -} for standard output
  * @param markdown the file for markdown
+ * @param verbose whether the terminal also gets the self-checks that hold, and every item of each metric
  */
-public record DocumentWriter(Console console, Optional<String> json, Optional<String> markdown) {
+public record DocumentWriter(Console console, Optional<String> json, Optional<String> markdown, boolean verbose) {
 
     /**
      * Fails early, before any work is done.
@@ -43,7 +45,7 @@ public record DocumentWriter(Console console, Optional<String> json, Optional<St
      * @param allTests whether to list every test of a suite, and not only the most expensive ones
      */
     public void print(ReportDocument document, boolean allTests) {
-        String text = TerminalReport.render(document, console.coloured(terminal()), allTests);
+        String text = TerminalReport.render(document, console.coloured(terminal()), new Verbosity(verbose, allTests));
         console.summary().printAllButLastLine(terminal(), text);
     }
 

@@ -11,6 +11,8 @@ import dev.postage.report.render.flame.Caption;
 import dev.postage.report.render.flame.Comparison;
 import dev.postage.report.render.flame.FlameFormat;
 import dev.postage.report.render.flame.FlameGraph;
+import dev.postage.report.render.text.MetricWords;
+import dev.postage.report.runs.CallTree;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -51,6 +53,24 @@ public record FlameOutput(Path file, Optional<FlameFormat> format) {
     }
 
     /**
+     * Checks a metric before anything is measured.
+     *
+     * @throws UsageException if the metric has no place in the code
+     */
+    public static void requireDrawable(MetricId metric) {
+        if (metric.type().isRetained()) {
+            throw new UsageException(
+                    "--metric " + metric.label() + " cannot be drawn, because retained memory belongs to no"
+                            + " call path. 'postage count' lists the retained types, and --metric objects shows who allocates them");
+        }
+    }
+
+    /** Whether a metric that nobody asked to have counted is zero on every call path, so that its graph would be empty. */
+    public static boolean isAbsent(MetricId metric, CallTree tree) {
+        return metric.type().isBuiltIn() && tree.calls().stream().allMatch(call -> metric.of(call.self()) == 0);
+    }
+
+    /**
      * Writes the graph.
      *
      * @param earlier what it is compared with, if anything
@@ -64,7 +84,7 @@ public record FlameOutput(Path file, Optional<FlameFormat> format) {
             OutputFile.write(file, out -> CallTreeFile.write(tree, out));
             return;
         }
-        String unit = metric == Metric.INSTRUCTIONS ? tree.unit() : metric.displayName();
+        String unit = metric == Metric.INSTRUCTIONS ? tree.unit() : MetricWords.name(metric);
         Caption caption = new Caption(tree.scenario(), unit, tree.jdk(), notes);
         FlameGraph plain = FlameGraph.of(caption, metric, tree.messages(), tree.tree());
         FlameGraph coloured = owners.map(plain::colouredBy).orElse(plain);

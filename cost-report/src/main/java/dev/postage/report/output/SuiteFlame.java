@@ -20,7 +20,7 @@ public final class SuiteFlame {
      * Checks the file before anything is read.
      *
      * @param metric what the widths show
-     * @throws UsageException if the file's ending is not that of a format
+     * @throws UsageException if the file's ending is not that of a format, or the metric has no place in the code
      * @throws IOException if the file could not be written
      */
     public SuiteFlame(Path file, MetricId metric) throws IOException {
@@ -28,6 +28,7 @@ public final class SuiteFlame {
             throw new UsageException(
                     "--flame " + file.getFileName() + " has no known format. Use one of " + FlameFormat.endings());
         }
+        FlameOutput.requireDrawable(metric);
         this.output = FlameOutput.of(file);
         this.metric = metric;
     }
@@ -35,13 +36,20 @@ public final class SuiteFlame {
     /**
      * Checks the counts before anything is written.
      *
-     * @throws IOException if they lack the call paths or the metric
+     * @throws IOException if they lack the call paths or the metric, or if the metric is zero everywhere
      */
     public void requireData(SuiteCost suite) throws IOException {
         if (suite.paths().calls().isEmpty()) {
             throw new IOException(
                     "--flame needs call paths, which the counts files do not have. Run the tests again with"
                             + " the agent option tree=on");
+        }
+        if (metric.type().isBuiltIn() && !suite.metrics().contains(metric)) {
+            throw new IOException("--metric " + metric.label() + " was not measured: "
+                    + suite.uncountedMetrics().getOrDefault(metric.label(), "the counts files do not have it"));
+        }
+        if (FlameOutput.isAbsent(metric, suite.paths())) {
+            throw new IOException("there is nothing to draw: " + metric.label() + " is 0 in every test and listener");
         }
         if (!suite.metrics().contains(metric)) {
             throw new IOException("--metric needs a metric that the counts files do not have. Run the tests again with"

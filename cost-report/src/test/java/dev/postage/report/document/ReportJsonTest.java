@@ -44,6 +44,7 @@ final class ReportJsonTest {
                 SampleReports.doubts(),
                 SampleReports.proofs(),
                 SampleReports.open(),
+                SampleReports.builtIn(),
                 new Report(List.of(), false))) {
             assertThat(violations(MAPPER.readTree(ReportDocument.of(report).json())))
                     .isEmpty();

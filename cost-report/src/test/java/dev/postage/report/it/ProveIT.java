@@ -52,7 +52,8 @@ final class ProveIT {
 
     @Test
     void whatCostsTheSameForEachMessageIsProved() throws Exception {
-        CommandLineRun run = countAt("1,10,20", VERIFIED, "even", "--prove", "--delivery", PROGRAM + "#even")
+        CommandLineRun run = countAt(
+                        "1,10,20", VERIFIED, "even", "--prove", "--verbose", "--delivery", PROGRAM + "#even")
                 .ends(0);
         assertThat(run.out())
                 .contains("What one message costs over 10 messages, unit: instructions\n")
@@ -126,7 +127,7 @@ final class ProveIT {
 
     @Test
     void wholeRunsThatAllWeaveAnewAreProvedWithoutADeliveryPoint() throws Exception {
-        CommandLineRun run = count("even", "--prove").ends(0);
+        CommandLineRun run = count("even", "--prove", "--verbose").ends(0);
         assertThat(run.out())
                 .containsPattern("Growing +24\\.0 +1\\.0 +16\\.0 .* proved x2 +pass")
                 .containsPattern("Growing +20 +unknown ");

@@ -2,6 +2,7 @@ package dev.postage.report.sample;
 
 import dev.postage.agent.counts.CountedMetric;
 import dev.postage.agent.counts.Coverage;
+import dev.postage.agent.counts.ItemCount;
 import dev.postage.agent.counts.Mark;
 import dev.postage.agent.counts.MethodCounts;
 import dev.postage.agent.counts.MethodName;
@@ -28,6 +29,7 @@ public final class SampleProgram {
     private final List<Coverage.Uncounted> failed = new ArrayList<>();
     private final List<CountedMetric> metrics = new ArrayList<>();
     private final List<long[]> metricsPerDelivery = new ArrayList<>();
+    private final List<ItemCount> itemsPerDelivery = new ArrayList<>();
     private String thread = "AMQP Connection 127.0.0.1:5672";
     private String type = "byte[]";
     private long vmBytes = 728;
@@ -57,6 +59,12 @@ public final class SampleProgram {
     public SampleProgram metric(String label, long perDelivery) {
         metrics.add(new CountedMetric(label, ""));
         metricsPerDelivery.add(new long[] {names.size() - 1, perDelivery});
+        return this;
+    }
+
+    /** Adds a named part of the metric that was added last. */
+    public SampleProgram item(String name, long perDelivery) {
+        itemsPerDelivery.add(new ItemCount(metrics.size() - 1, name, perDelivery));
         return this;
     }
 
@@ -206,7 +214,10 @@ public final class SampleProgram {
                 total[2],
                 vmBytes,
                 methods,
-                List.of(new TypeCounts(0, total[1], total[2]))));
+                List.of(new TypeCounts(0, total[1], total[2])),
+                itemsPerDelivery.stream()
+                        .map(item -> new ItemCount(item.metric(), item.item(), handled * item.value()))
+                        .toList()));
         threads.addAll(otherThreads);
         if (!helper.isEmpty()) {
             long work = handled * helperInstructions;

@@ -156,6 +156,40 @@ public final class SampleReports {
                 false);
     }
 
+    /** Built-in metrics: one scenario trades instructions for writes, queries and a leak, and one is as it was. */
+    public static Report builtIn() throws Exception {
+        SampleProgram before = service(9_000, 1, 1, 0);
+        Judge judge = new Judge(
+                Optional.of(BaselineFile.of("main", List.of(cost("grown", before), cost("same", before)))), List.of());
+        List<Limit> limits =
+                List.of(limit("socket.writes<=+0%", 7), limit("sql.statements<=2", 8), limit("retained.bytes<=0", 9));
+        return new Report(
+                List.of(
+                        judge.judge(cost("grown", service(5_000, 430, 20, 2)), limits),
+                        judge.judge(cost("same", before), List.of())),
+                false);
+    }
+
+    private static SampleProgram service(long instructions, long writes, long lineQueries, long leaked) {
+        return consumer(instructions, 40, 2_000)
+                .method("com.acme.Orders", "store", "()V", counts(0, 0, 0), counts(4, 0, 0))
+                .metric("socket.writes", writes)
+                .metric("socket.bytes.written", 980)
+                .metric("file.syncs", 0)
+                .uncountedMetric("file.operations", "this JDK has an unknown file system")
+                .metric("sql.statements", 1 + lineQueries)
+                .item("select * from orders where id = ?", 1)
+                .item("select * from line where order_id = ?", lineQueries)
+                .metric("waits", 1)
+                .metric("waits.micros", 5_000)
+                .metric("retained.objects", leaked)
+                .item("com.acme.Session", leaked)
+                .metric("retained.bytes", 28 * leaked)
+                .item("com.acme.Session", 28 * leaked)
+                .metric("native.calls", 3)
+                .item("java.lang.System.nanoTime", 3);
+    }
+
     /** The runs of 2000 messages are of one program each; a disturbed one is left out. */
     private static Cost open(String name, SampleProgram first, SampleProgram... others) throws Exception {
         RunSet runs = Samples.runs(first, ThreadFilter.delivering(), 1, 1000, 2000);

@@ -4,6 +4,7 @@ import dev.postage.report.cost.Metric;
 import dev.postage.report.cost.MetricId;
 import dev.postage.report.document.ReportDocument;
 import dev.postage.report.render.text.MetricFormatter;
+import dev.postage.report.render.text.MetricWords;
 import dev.postage.report.render.text.XmlEscaper;
 import java.util.ArrayList;
 import java.util.List;
@@ -11,7 +12,7 @@ import java.util.Map;
 
 /**
  * Draws the cost per message as an SVG bar chart. Each report gets a panel for instructions, with objects as text below
- * the bars, and one more panel for each extra metric.
+ * the bars, and one more panel for each requested metric and for each other one in which its scenarios differ.
  */
 public final class CostChart {
     static final int WIDTH = 1_000;
@@ -33,8 +34,8 @@ public final class CostChart {
                 return;
             }
             panels.add(new BarPanel(name, report.scenarios(), Metric.INSTRUCTIONS));
-            for (MetricId metric : MetricId.extras(MetricFormatter.all(report))) {
-                panels.add(new BarPanel(name + ": " + metric.displayName(), report.scenarios(), metric));
+            for (MetricId metric : MetricId.extras(MetricFormatter.distinguishing(report))) {
+                panels.add(new BarPanel(name + ": " + MetricWords.name(metric), report.scenarios(), metric));
             }
         });
         int height = HEAD + panels.size() * BarPanel.HEIGHT + MARGIN;

@@ -11,11 +11,13 @@ import dev.postage.report.document.Measured;
 import dev.postage.report.document.ReportDocument;
 import dev.postage.report.document.TestSuite;
 import dev.postage.report.render.text.MethodNames;
+import dev.postage.report.render.text.MetricFormatter;
 import dev.postage.report.render.text.Numbers;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Renders a report as the JSON that {@code github-action-benchmark} plots over time, in its smaller-is-better format. */
 public final class BenchmarkJson {
@@ -37,11 +39,13 @@ public final class BenchmarkJson {
             BigDecimal value,
             @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<String> range) {}
 
-    /** Renders one value for each measured metric of each scenario, test and listener. Ends with a line feed. */
+    /** Renders one value for each metric of each scenario, test and listener. A metric that is counted without being asked
+     * for, other than the standard three, is left out while it is zero. Ends with a line feed. */
     public static String render(ReportDocument report) {
         List<Point> numbers = new ArrayList<>();
         for (Measured measured : report.measured()) {
-            for (MetricId metric : measured.metrics()) {
+            for (MetricId metric :
+                    MetricFormatter.primaryAnd(measured.metrics(), each -> isOrWasAboveZero(measured, each))) {
                 // the name identifies a series that users have stored, so it keeps the label
                 numbers.add(new Point(
                         measured.name() + " " + metric.label(),
@@ -58,10 +62,16 @@ public final class BenchmarkJson {
         }
     }
 
+    /** A series that falls to zero gets that last point, if a baseline shows the fall. */
+    private static boolean isOrWasAboveZero(Measured measured, MetricId metric) {
+        return Stream.concat(Stream.of(measured.steady().of(metric)), MetricFormatter.before(measured, metric).stream())
+                .anyMatch(amount -> amount.difference() > 0);
+    }
+
     private static void addTest(TestSuite suite, TestSuite.Test test, List<Point> numbers) {
         String name = suite.withLabel(MethodNames.of(test.method()));
         RunCosts runs = test.later().orElse(test.first());
-        for (MetricId metric : suite.metrics()) {
+        for (MetricId metric : MetricFormatter.primaryAnd(suite.metrics(), each -> each.of(runs.total()) > 0)) {
             numbers.add(new Point(
                     name + " " + metric.label(),
                     metric.type().key() + "/run",

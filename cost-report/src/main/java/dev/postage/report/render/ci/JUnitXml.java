@@ -82,7 +82,9 @@ public final class JUnitXml {
         return new TestCase(
                 entry.name(),
                 entry instanceof Measured measured ? outcome(measured.verdict().exitCode()) : Outcome.ERROR,
-                entry instanceof Measured measured ? VerdictFormatter.of(measured) : ((Failure) entry).failure(),
+                entry instanceof Measured measured
+                        ? VerdictFormatter.withMovement(measured)
+                        : ((Failure) entry).failure(),
                 TestOutput.ofScenario(new ReportDocument(ReportDocument.SCHEMA, 0, common, List.of(entry), List.of())));
     }
 

@@ -4,6 +4,7 @@ import dev.postage.report.cost.Amount;
 import dev.postage.report.cost.MetricId;
 import dev.postage.report.cost.Owners;
 import dev.postage.report.render.text.MethodNames;
+import dev.postage.report.render.text.MetricWords;
 import dev.postage.report.render.text.Numbers;
 import dev.postage.report.runs.CallTree;
 import dev.postage.report.runs.MethodKey;
@@ -32,7 +33,7 @@ public record LargestGrowth(MetricId metric, Owners owners) {
                 .filter(place -> !place.getKey().isEmpty() && place.getValue() > 0)
                 .max(Map.Entry.comparingByValue())
                 .map(place -> "Grew most, by " + Numbers.signed(new Amount(place.getValue(), messages)) + " "
-                        + metric.displayName() + " per message: "
+                        + MetricWords.name(metric) + " per message: "
                         + place.getKey().stream().map(MethodNames::of).collect(Collectors.joining(" calls ")));
     }
 

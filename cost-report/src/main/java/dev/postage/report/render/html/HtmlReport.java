@@ -4,6 +4,7 @@ import dev.postage.report.document.ReportDocument;
 import dev.postage.report.render.layout.Page;
 import dev.postage.report.render.layout.Text;
 import dev.postage.report.render.section.ReportSections;
+import dev.postage.report.render.section.Verbosity;
 import dev.postage.report.render.text.Resources;
 import dev.postage.report.render.text.XmlEscaper;
 import java.util.List;
@@ -29,7 +30,7 @@ public final class HtmlReport {
                         .filter(flame -> flame.scenario().equals(scenario))
                         .map(flame -> Text.of(new Text.Link(flame.title(), flame.address())))
                         .toList(),
-                ReportSections.MAX_TESTS);
+                Verbosity.BRIEF);
         HtmlWriter writer = new HtmlWriter();
         Html content = writer.sections(page.byProminence());
         Map<String, String> values = Map.of(

@@ -11,9 +11,7 @@ import static dev.postage.report.render.layout.Prominence.Display.OPEN;
 public enum Prominence {
     /** What every reader looks at first. */
     LEAD(OPEN, OPEN, OPEN),
-    /** A digest that replaces the {@link #OVERVIEW} in a pull-request comment. */
-    DIGEST(HIDDEN, OPEN, HIDDEN),
-    /** All the main numbers, when a comment has something shorter to lead with. */
+    /** All the main numbers, when a comparison leads. */
     OVERVIEW(OPEN, FOLDED, OPEN),
     /** A reason why the command failed. */
     PROBLEM(OPEN, OPEN, OPEN),
@@ -23,6 +21,8 @@ public enum Prominence {
     BREAKDOWN(HIDDEN, HIDDEN, OPEN),
     /** Evidence that the numbers are right. */
     EVIDENCE(OPEN, FOLDED, OPEN),
+    /** One line that stands for a {@link #REFERENCE} section in a terminal, which cannot fold. */
+    STAND_IN(OPEN, HIDDEN, HIDDEN),
     /** Material to look up when in doubt. */
     REFERENCE(HIDDEN, FOLDED, FOLDED);
 

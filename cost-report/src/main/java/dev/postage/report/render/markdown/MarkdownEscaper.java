@@ -9,7 +9,7 @@ final class MarkdownEscaper {
 
     /** Text that is safe between backticks anywhere: no backtick, pipe or backslash, and no blank at either end. */
     private static final Pattern SAFE_CODE =
-            Pattern.compile("[\\w.,:;#$()\\[\\]<>=+*/%'\"-]+( [\\w.,:;#$()\\[\\]<>=+*/%'\"-]+)*");
+            Pattern.compile("[\\w.,:;#$()\\[\\]<>=+*/%?'\"-]+( [\\w.,:;#$()\\[\\]<>=+*/%?'\"-]+)*");
 
     private static final Pattern LIST_OR_RULE = Pattern.compile("[-+]|\\d+[.)]( |$)");
 

@@ -15,6 +15,7 @@ import dev.postage.report.render.layout.Table;
 import dev.postage.report.render.layout.Text;
 import dev.postage.report.render.layout.Tone;
 import dev.postage.report.render.text.MetricFormatter;
+import dev.postage.report.render.text.MetricWords;
 import dev.postage.report.render.text.Numbers;
 import dev.postage.report.runs.Allocation;
 import dev.postage.report.runs.Counts;
@@ -25,10 +26,11 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** For each scenario: links to its flame graphs, and its methods and allocated types with their cost and its change. */
+/** For each scenario: links to its flame graphs, its methods and allocated types with their cost and its change, and its items. */
 final class BreakdownSection {
     private static final int MAX_OPEN_SCENARIOS = 3;
     private static final int MAX_ROWS = 10;
+    private static final String WITHOUT_CALLEES = ", per message, without what they call";
 
     private final Measured measured;
     private final Content content = new Content();
@@ -72,17 +74,22 @@ final class BreakdownSection {
                 measured.judgement().grownTypes().stream()
                         .map(type -> item(type.type(), type.now(), Optional.of(type.before()))));
         addMethods("Costliest methods", causes.topMethods().stream().map(BreakdownSection::item));
-        for (MetricId metric : MetricId.extras(measured.metrics())) {
-            addMethods(
-                    "Methods with most " + metric.displayName(),
-                    causes.topMethods().stream()
-                            .filter(method -> metric.of(method.now()) > 0)
-                            .sorted(Comparator.comparingLong(method -> -metric.of(method.now())))
-                            .map(BreakdownSection::item));
-        }
+        MetricId.extras(MetricFormatter.primaryAnd(measured.metrics(), metric -> true))
+                .forEach(this::addMethodsWithMost);
         addTypes(
                 "Allocated types", causes.types().stream().map(type -> item(type.type(), type.now(), type.baseline())));
-        return content;
+        return content.add(new ItemTables(true).costs(measured.metricDetails().items(), measured.metrics()));
+    }
+
+    private void addMethodsWithMost(MetricId metric) {
+        add(
+                "Methods with most " + MetricWords.name(metric) + WITHOUT_CALLEES,
+                "method",
+                metric.type().isBuiltIn() ? List.of(metric) : MetricFormatter.primary(measured.metrics()),
+                measured.causes().topMethods().stream()
+                        .filter(method -> metric.of(method.now()) > 0)
+                        .sorted(Comparator.comparingLong(method -> -metric.of(method.now())))
+                        .map(BreakdownSection::item));
     }
 
     private static Item item(MethodGrowth growth) {
@@ -99,7 +106,11 @@ final class BreakdownSection {
     }
 
     private void addMethods(String title, Stream<Item> methods) {
-        add(title + ", per message, without what they call", "method", measured.metrics(), methods);
+        List<MetricId> metrics = MetricFormatter.primaryAnd(
+                measured.metrics(),
+                metric ->
+                        measured.metricDetails().moved(metric) && !metric.type().isRetained());
+        add(title + WITHOUT_CALLEES, "method", metrics, methods);
     }
 
     private void addTypes(String title, Stream<Item> types) {
@@ -108,7 +119,7 @@ final class BreakdownSection {
 
     private void add(String caption, String nameHeading, List<MetricId> metrics, Stream<Item> items) {
         Table table = Table.light();
-        table.header().text(nameHeading).numbers(metrics, MetricId::displayName);
+        table.header().text(nameHeading).numbers(metrics, MetricWords::name);
         items.limit(MAX_ROWS)
                 .forEach(item -> table.row().add(Cell.text(item.name())).each(metrics, metric -> cell(item, metric)));
         content.labelled(caption, table);

@@ -1,10 +1,12 @@
 package dev.postage.report.render.section;
 
 import dev.postage.report.cost.Amount;
+import dev.postage.report.cost.MetricId;
 import dev.postage.report.render.layout.Cell;
 import dev.postage.report.render.layout.Text;
 import dev.postage.report.render.layout.Tone;
 import dev.postage.report.render.text.MethodNames;
+import dev.postage.report.render.text.MetricWords;
 import dev.postage.report.render.text.Numbers;
 import dev.postage.report.runs.MethodKey;
 import dev.postage.report.verdict.MethodGrowth;
@@ -32,6 +34,14 @@ final class Cells {
 
     static Text type(String type) {
         return javaName(type, type);
+    }
+
+    /** A cost per message in the unit of {@link MetricWords#scaledName}. */
+    static String cost(MetricId metric, Amount amount) {
+        // retained memory is the one metric that a message can lower
+        return metric.type().isRetained()
+                ? Numbers.perMessage(amount)
+                : Numbers.cost(MetricWords.scaled(metric, amount));
     }
 
     /** A note such as {@code +1.0 (+0.5 %)}; empty if nothing changed. Both amounts must cover as many messages. */

@@ -24,7 +24,7 @@ import java.util.List;
 
 /**
  * The main table: a row for each scenario, then a row for the overhead of each layer. It always has the three standard
- * metrics as its columns. Any further metrics follow in a second table.
+ * metrics as its columns. The {@link OtherMetrics} follow below it.
  */
 final class CostSection {
     private static final List<MetricId> METRICS = MetricId.standard();
@@ -36,12 +36,9 @@ final class CostSection {
         this.report = report;
     }
 
-    static Section of(ReportDocument report) {
-        Content content = new Content().gap().add(new CostSection(report).table());
-        Table extras = extraMetrics(report);
-        if (!extras.rows().isEmpty()) {
-            content.gap().add(extras);
-        }
+    static Section of(ReportDocument report, boolean verbose) {
+        Content content =
+                new Content().gap().add(new CostSection(report).table()).add(OtherMetrics.of(report, verbose));
         if (!report.measured().isEmpty()) {
             content.gap().items(Tone.FAINT, ExactnessFormatter.meanings(report));
         }
@@ -93,7 +90,9 @@ final class CostSection {
                         + SpreadFormatter.byHowMuch(measured))
                 .add(Cell.of(
                         Cell.Kind.VERDICT,
-                        Text.of(VerdictFormatter.of(measured)).in(tone(measured))));
+                        Text.of(VerdictFormatter.of(measured)
+                                        + (VerdictFormatter.mixed(measured).isPresent() ? ", mixed" : ""))
+                                .in(tone(measured))));
     }
 
     private static Cell steady(Measured measured, MetricId metric) {
@@ -150,27 +149,5 @@ final class CostSection {
                 .flatMap(Measured::loop)
                 .map(Loop::label)
                 .orElse("");
-    }
-
-    private static Table extraMetrics(ReportDocument report) {
-        Table table = Table.ruled();
-        table.header().text("scenario", "metric").numbers("per message", "cold");
-        for (Measured measured : report.measured()) {
-            for (MetricId metric : MetricId.extras(measured.metrics())) {
-                Amount now = measured.steady().of(metric);
-                Table.Row row = table.row()
-                        .add(Cells.scenario(measured.name()))
-                        .add(Cell.code(metric.displayName()))
-                        .numbers(Numbers.cost(now), cold(measured, metric));
-                MetricFormatter.before(measured, metric).ifPresent(before -> {
-                    Text change = Cells.change(now, before);
-                    row.numbers(Numbers.cost(before), change.isEmpty() ? "none" : change.plain());
-                });
-            }
-        }
-        if (table.columns() > table.header().columns()) {
-            table.header().numbers("baseline", "change");
-        }
-        return table;
     }
 }

@@ -15,6 +15,7 @@ import dev.postage.report.render.layout.Tone;
 import dev.postage.report.render.text.ExactnessFormatter;
 import dev.postage.report.render.text.MethodNames;
 import dev.postage.report.render.text.MetricFormatter;
+import dev.postage.report.render.text.MetricWords;
 import dev.postage.report.render.text.Numbers;
 import dev.postage.report.render.text.SpreadFormatter;
 import java.util.Comparator;
@@ -36,11 +37,11 @@ public final class HistorySection {
 
     /** The table alone, with this heading above the releases. */
     public static Table table(Text heading, ReportDocument releases) {
-        List<MetricId> metrics = MetricFormatter.all(releases);
+        List<MetricId> metrics = MetricFormatter.distinguishing(releases);
         Table table = Table.ruled();
         table.header()
                 .add(Cell.text(heading))
-                .numbers(metrics, MetricId::displayName)
+                .numbers(metrics, MetricWords::scaledName)
                 .text("numbers")
                 .numbers("change")
                 .text("most of it");
@@ -50,7 +51,7 @@ public final class HistorySection {
                 row.numbers(
                                 metrics,
                                 metric -> measured.metrics().contains(metric)
-                                        ? Numbers.cost(measured.steady().of(metric))
+                                        ? Cells.cost(metric, measured.steady().of(metric))
                                         : "")
                         .text(ExactnessFormatter.word(measured) + SpreadFormatter.byHowMuch(measured))
                         .numbers(instructionGrowth(measured))

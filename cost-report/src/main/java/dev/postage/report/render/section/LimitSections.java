@@ -14,9 +14,11 @@ import dev.postage.report.render.text.BaselineNotes;
 import dev.postage.report.render.text.FormattedLimitCheck;
 import dev.postage.report.render.text.LimitFormatter;
 import dev.postage.report.render.text.MetricFormatter;
+import dev.postage.report.render.text.PlainText;
 import dev.postage.report.verdict.Limit;
 import dev.postage.report.verdict.LimitCheck;
 import dev.postage.report.verdict.LimitCheck.Outcome;
+import dev.postage.report.verdict.Origin;
 import java.util.List;
 import java.util.Optional;
 
@@ -45,6 +47,7 @@ final class LimitSections {
     static Section notBroken(ReportDocument report) {
         return new Content()
                 .labelled("Limits that hold:", ofAllScenarios(report, Outcome.HELD))
+                .items(Tone.PLAIN, idleLimits(report))
                 .labelled("Limits that could not be checked:", ofAllScenarios(report, Outcome.UNCHECKED))
                 .toSection("Limits that are not broken", Tone.STRONG, Prominence.REFERENCE);
     }
@@ -54,7 +57,7 @@ final class LimitSections {
         if (measured.verdict() != Word.BREACH) {
             return content;
         }
-        if (measured.before().isPresent()) {
+        if (measured.before().isPresent() && MetricFormatter.primaryShowsChange(measured)) {
             content.paragraph("Against baseline " + measured.judgement().baselineName() + ", per message: "
                     + MetricFormatter.changes(measured) + ".");
         }
@@ -72,11 +75,31 @@ final class LimitSections {
         Table table = Table.light();
         addHeadings(table.header().text("scenario"));
         for (Measured measured : report.measured()) {
-            measured.judgement()
-                    .limits(outcome)
+            measured.judgement().limits(outcome).stream()
+                    .filter(check -> !isIdle(check))
                     .forEach(check -> addCheck(table.row().add(Cells.scenario(measured.name())), check));
         }
         return table;
+    }
+
+    /** Most default limits are on metrics that a program does not have at all. */
+    private static boolean isIdle(LimitCheck check) {
+        return check.outcome() == Outcome.HELD
+                && check.limit().origin() instanceof Origin.BuiltIn
+                && check.limit().measure().id().type().isBuiltIn()
+                && check.actual().difference() <= 0
+                && check.before().filter(before -> before.difference() > 0).isEmpty();
+    }
+
+    private static List<String> idleLimits(ReportDocument report) {
+        long idle = report.measured().stream()
+                .flatMap(measured -> measured.judgement().limits().stream())
+                .filter(LimitSections::isIdle)
+                .count();
+        return idle == 0
+                ? List.of()
+                : List.of("Not listed: " + PlainText.counted(idle, "default limit")
+                        + " on metrics that were and are zero.");
     }
 
     static Table.Row addHeadings(Table.Row header) {

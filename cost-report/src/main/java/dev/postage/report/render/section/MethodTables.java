@@ -6,11 +6,13 @@ import dev.postage.report.cost.MetricId;
 import dev.postage.report.cost.Phase;
 import dev.postage.report.document.Causes;
 import dev.postage.report.document.Measured;
+import dev.postage.report.document.MetricDetails;
 import dev.postage.report.render.layout.Cell;
 import dev.postage.report.render.layout.Content;
 import dev.postage.report.render.layout.Table;
 import dev.postage.report.render.layout.Text;
 import dev.postage.report.render.text.MetricFormatter;
+import dev.postage.report.render.text.MetricWords;
 import dev.postage.report.render.text.Numbers;
 import dev.postage.report.runs.Counts;
 import dev.postage.report.verdict.Changes;
@@ -25,7 +27,7 @@ import java.util.stream.Stream;
 /**
  * Tables of methods or allocated types with their cost per message. The costs of methods exclude their callees.
  *
- * @param metrics the measured metrics; one beyond the standard three gets a column only if a row has a value for it
+ * @param metrics the metrics to show; one beyond the standard three gets a column only if a row has a value for it
  * @param messages how many messages the counts cover, at least 1
  */
 public record MethodTables(List<MetricId> metrics, long messages) {
@@ -34,22 +36,39 @@ public record MethodTables(List<MetricId> metrics, long messages) {
 
     private static final int MAX_COSTLIEST = 5;
 
-    /** Explains a breach with the methods and types that grew, or with the costliest methods if there is no baseline. */
+    /** Explains a breach with the items, methods and types that grew, or with the costliest ones if there is no baseline. */
     public static Content explainBreach(Measured measured) {
-        if (!measured.grown().isEmpty()) {
-            MethodTables tables = new MethodTables(MetricFormatter.compared(measured), measured.messages());
-            return new Content()
-                    .labelled("Methods that grew most, per message:", tables.methods(measured.grown()))
-                    .labelled(
-                            "Your own methods that grew, per message, without what they call:",
-                            tables.methods(measured.grownOwn()))
-                    .labelled(
-                            "Allocated types that grew most, per message:",
-                            tables.types(measured.judgement().grownTypes()));
-        }
+        MetricDetails details = measured.metricDetails();
+        List<MetricId> withoutGrowth = MetricFormatter.broken(measured).stream()
+                .filter(metric -> details.grownItems().stream()
+                        .noneMatch(item -> item.metric().equals(metric)))
+                .toList();
+        return ItemTables.BRIEF
+                .changes(details.grownItems(), "grew", measured.messages())
+                .add(ItemTables.BRIEF.costs(details.items(), withoutGrowth))
+                .add(measured.grown().isEmpty() ? costliest(measured) : grown(measured));
+    }
+
+    private static Content grown(Measured measured) {
+        MethodTables tables = new MethodTables(
+                MetricFormatter.primaryAnd(
+                        MetricFormatter.compared(measured), MetricFormatter.broken(measured)::contains),
+                measured.messages());
+        return new Content()
+                .labelled("Methods that grew most, per message:", tables.methods(measured.grown()))
+                .labelled(
+                        "Your own methods that grew, per message, without what they call:",
+                        tables.methods(measured.grownOwn()))
+                .labelled(
+                        "Allocated types that grew most, per message:",
+                        tables.types(measured.judgement().grownTypes()));
+    }
+
+    private static Content costliest(Measured measured) {
         return measured.judgement().limits(LimitCheck.Outcome.BROKEN).stream()
                 .map(check -> check.limit().measure())
-                .filter(measure -> measure.phase() != Phase.COLD)
+                .filter(measure ->
+                        measure.phase() != Phase.COLD && !measure.id().type().isRetained())
                 .filter(measure -> MetricFormatter.lacksBaseline(measured, measure.id()))
                 .findFirst()
                 .map(measure -> costliest(measured, measure.id()))
@@ -76,7 +95,10 @@ public record MethodTables(List<MetricId> metrics, long messages) {
         List<MetricId> columns = columns(metrics, methods, MethodGrowth::more);
         Table table = table(columns, "method");
         for (MethodGrowth growth : methods) {
-            addRow(table, columns, growth.more(), Numbers::signed, Cells.method(growth));
+            // a method may have changed only in a metric that has no column, and a renamed one in none
+            if (growth.earlier().isPresent() || columns.stream().anyMatch(metric -> metric.of(growth.more()) != 0)) {
+                addRow(table, columns, growth.more(), Numbers::signed, Cells.method(growth));
+            }
         }
         return table;
     }
@@ -96,7 +118,8 @@ public record MethodTables(List<MetricId> metrics, long messages) {
                 .limit(MAX_COSTLIEST)
                 .toList();
         MethodTables tables = new MethodTables(measured.metrics(), measured.messages());
-        List<MetricId> columns = columns(measured.metrics(), methods, Causes.MethodCost::now);
+        List<MetricId> columns = columns(
+                MetricFormatter.primaryAnd(measured.metrics(), metric::equals), methods, Causes.MethodCost::now);
         Table table = table(columns, "method");
         methods.forEach(method ->
                 tables.addRow(table, columns, method.now(), Numbers::perMessage, Cells.method(method.method())));
@@ -109,7 +132,7 @@ public record MethodTables(List<MetricId> metrics, long messages) {
 
     private static Table table(List<MetricId> columns, String nameHeading) {
         Table table = Table.light();
-        table.header().numbers(columns, MetricId::displayName).text(nameHeading);
+        table.header().numbers(columns, MetricWords::name).text(nameHeading);
         return table;
     }
 

@@ -13,6 +13,7 @@ import dev.postage.report.render.text.LibraryNotes;
 import dev.postage.report.render.text.LimitFormatter;
 import dev.postage.report.render.text.SpreadFormatter;
 import dev.postage.report.render.text.UncheckedLimits;
+import dev.postage.report.render.text.UncountedMetrics;
 import dev.postage.report.render.text.UnitNotes;
 import dev.postage.report.verdict.ReplacedLimit;
 import java.util.List;
@@ -25,8 +26,10 @@ final class NotesSection {
     static Section of(ReportDocument report) {
         return new Content()
                 .items(Tone.WARNING, ofEach(report, SpreadFormatter::notes))
+                .items(Tone.WARNING, UncountedMetrics.notes(report))
                 .items(Tone.WARNING, HandoverNotes.notes(report))
                 .items(Tone.WARNING, LibraryNotes.notes(report))
+                .items(Tone.WARNING, SelfCheckSections.notes(report))
                 .items(Tone.FAINT, ClockNotes.dates(report))
                 .items(Tone.WARNING, ClockNotes.warnings(report))
                 .items(Tone.WARNING, ofEach(report, SpreadFormatter::coldStarts))

@@ -10,6 +10,7 @@ import dev.postage.report.render.layout.Prominence;
 import dev.postage.report.render.layout.Section;
 import dev.postage.report.render.layout.Tone;
 import dev.postage.report.render.text.MetricFormatter;
+import dev.postage.report.render.text.MetricWords;
 import dev.postage.report.render.text.Numbers;
 import dev.postage.report.runs.Counts;
 import java.util.ArrayList;
@@ -28,9 +29,10 @@ final class OwnerSection {
     private OwnerSection() {}
 
     static Section of(ReportDocument report) {
-        List<Block.Labelled> tabs = MetricFormatter.all(report).stream()
+        List<Block.Labelled> tabs = MetricFormatter.nonZero(report).stream()
+                .filter(metric -> !metric.type().isRetained())
                 .map(metric -> new Block.Labelled(
-                        metric.displayName(), charts(report, metric).blocks()))
+                        MetricWords.name(metric), charts(report, metric).blocks()))
                 .toList();
         Content content = report.measured().isEmpty() ? new Content() : new Content().add(new Block.Tabs(tabs));
         return content.toSection("Who pays", Tone.STRONG, Prominence.BREAKDOWN);

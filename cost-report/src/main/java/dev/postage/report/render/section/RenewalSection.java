@@ -13,6 +13,7 @@ import dev.postage.report.render.layout.Table;
 import dev.postage.report.render.layout.Tone;
 import dev.postage.report.render.text.IncomparabilityFormatter;
 import dev.postage.report.render.text.MetricFormatter;
+import dev.postage.report.render.text.MetricWords;
 import dev.postage.report.render.text.Numbers;
 import dev.postage.report.verdict.BaselineUpdate;
 import dev.postage.report.verdict.Changes;
@@ -43,9 +44,12 @@ public final class RenewalSection {
                 .text("")
                 .numbers("before", "now")
                 .add(Cell.number("change").spanning(2));
+        List<MetricId> metrics = Stream.concat(now.metrics().stream(), before.figures().metrics().stream())
+                .distinct()
+                .toList();
         for (Phase phase : List.of(Phase.STEADY, Phase.COLD)) {
-            Stream.concat(now.metrics().stream(), before.figures().metrics().stream())
-                    .distinct()
+            MetricFormatter.primaryAnd(
+                            metrics, metric -> phase == Phase.STEADY && differs(metric, before.figures(), now))
                     .forEach(metric -> addRow(table, new Measure(phase, metric), before.figures(), now));
         }
         Content content = new Content()
@@ -60,11 +64,16 @@ public final class RenewalSection {
                 .orElse(content);
     }
 
+    /** A metric that only one side measured differs unless it is zero there. */
+    private static boolean differs(MetricId metric, Figures before, Figures now) {
+        return before.steady(metric).compareTo(now.steady(metric)) != 0;
+    }
+
     private static void addRow(Table table, Measure measure, Figures before, Figures now) {
         boolean steady = measure.phase() == Phase.STEADY;
         Function<Amount, String> format = steady ? Numbers::perMessage : total -> Numbers.whole(total.difference());
         Amount later = now.amount(measure);
-        Table.Row row = table.row().text(measure.displayName());
+        Table.Row row = table.row().text(measure.phase().prefix() + MetricWords.name(measure.id()));
         if (!now.metrics().contains(measure.id())) {
             row.numbers(format.apply(before.amount(measure)), "-")
                     .add(Cell.text("dropped: not measured").spanning(2));
@@ -88,9 +97,13 @@ public final class RenewalSection {
         }
         List<MetricId> metrics = now.metricsSharedWith(before.figures());
         String jdk = MetricFormatter.list(
-                metrics, metric -> Numbers.signed(new Amount(metric.of(before.jdk()), now.messages())));
+                MetricFormatter.primary(metrics),
+                metric -> Numbers.signed(new Amount(metric.of(before.jdk()), now.messages())));
         return new Content()
                 .paragraph("Of that in classes of the JDK, per message: " + jdk + ".")
-                .add(new MethodTables(metrics, now.messages()).changes(changes));
+                .add(new MethodTables(
+                                MetricFormatter.primaryAnd(metrics, metric -> differs(metric, before.figures(), now)),
+                                now.messages())
+                        .changes(changes));
     }
 }

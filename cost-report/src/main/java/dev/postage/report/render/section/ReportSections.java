@@ -17,17 +17,14 @@ public final class ReportSections {
 
     /** The report without links to flame graphs, and with all tests of a suite in one table. */
     public static Page page(ReportDocument report) {
-        return page(report, scenario -> List.of(), Integer.MAX_VALUE);
+        return page(report, scenario -> List.of(), new Verbosity(false, true));
     }
 
-    /**
-     * The report with links to flame graphs, which {@code flameLinks} looks up by scenario name.
-     *
-     * @param maxTests how many tests of a suite its main table lists
-     */
-    public static Page page(ReportDocument report, Function<String, List<Text>> flameLinks, int maxTests) {
-        List<Section> sections = report.hasOnlySuites() ? new ArrayList<>() : scenarios(report, flameLinks);
-        report.suites().forEach(suite -> sections.addAll(new SuiteSections(suite).sections(maxTests)));
+    /** The report with links to flame graphs, which {@code flameLinks} looks up by scenario name. */
+    public static Page page(ReportDocument report, Function<String, List<Text>> flameLinks, Verbosity verbosity) {
+        List<Section> sections =
+                report.hasOnlySuites() ? new ArrayList<>() : scenarios(report, flameLinks, verbosity.verbose());
+        report.suites().forEach(suite -> sections.addAll(new SuiteSections(suite).sections(verbosity)));
         return new Page(
                 ReportSummary.headline(report),
                 ReportSummary.verdictCounts(report),
@@ -37,13 +34,15 @@ public final class ReportSections {
                 sections);
     }
 
-    private static List<Section> scenarios(ReportDocument report, Function<String, List<Text>> flameLinks) {
+    private static List<Section> scenarios(
+            ReportDocument report, Function<String, List<Text>> flameLinks, boolean verbose) {
         List<Section> sections = new ArrayList<>(List.of(
                 UpgradeSections.jars(report),
-                CostSection.of(report),
+                ComparisonSection.of(report),
+                CostSection.of(report, verbose),
+                SelfCheckSections.oneLine(report, verbose),
                 NotesSection.of(report),
-                SelfCheckSections.of(report),
-                ChangeSections.beforeAndAfter(report)));
+                SelfCheckSections.of(report, verbose)));
         sections.addAll(ChangeSections.sinceBaseline(report));
         sections.add(LimitSections.broken(report));
         sections.addAll(UnjudgedSections.of(report));

@@ -21,6 +21,7 @@ final class ReportSummary {
     private static final String NOT_CHECKED = "not checked";
     private static final String UNDECIDED = "undecided";
     private static final String FAILED = "failed";
+    private static final int MAX_MIXED = 2;
 
     /** The order in which the summary counts scenarios. */
     private static final List<String> CATEGORIES = List.of(
@@ -78,7 +79,21 @@ final class ReportSummary {
                 .map(category -> Numbers.whole(counts.get(category)) + " " + category)
                 .collect(Collectors.joining(", "));
         return PlainText.counted(report.scenarios().size(), "scenario") + ": "
-                + (parts.isEmpty() ? "nothing measured" : parts);
+                + (parts.isEmpty() ? "nothing measured" : parts) + mixed(report);
+    }
+
+    /** Names both directions wherever one metric fell and another grew. */
+    private static String mixed(ReportDocument report) {
+        boolean alone = report.scenarios().size() == 1;
+        List<String> all = report.measured().stream()
+                .flatMap(measured ->
+                        VerdictFormatter.mixed(measured)
+                                .map(both -> alone ? both : "in " + measured.name() + ", " + both)
+                                .stream())
+                .toList();
+        int more = all.size() - MAX_MIXED;
+        return all.stream().limit(MAX_MIXED).map(both -> "; " + both).collect(Collectors.joining())
+                + (more > 0 ? "; both directions in " + PlainText.counted(more, "more scenario") : "");
     }
 
     /** What a reader wants to know before any number. */

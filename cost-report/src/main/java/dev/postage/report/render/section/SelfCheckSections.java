@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.function.ToLongFunction;
@@ -25,18 +26,60 @@ import java.util.stream.Collectors;
 
 /** Evidence that the counts are complete: the agent's totals next to the JVM's own, and which classes were counted. */
 final class SelfCheckSections {
+    /** How the agent's reason for a class starts if the user excluded it. */
+    private static final String EXCLUDED_BY_USER = "excluded by option";
+
+    /** Bytes that the JVM allocates by itself get a note from one in so many counted bytes. */
+    private static final int NOTABLE_FRACTION = 20;
+
     private SelfCheckSections() {}
 
-    static Section of(ReportDocument report) {
+    /** The table of checks, which a terminal shows only on request or if a check fails. */
+    static Section of(ReportDocument report, boolean verbose) {
         Content content = new Content();
         if (!report.measured().isEmpty()) {
-            content.gap()
-                    .add(checks(report))
-                    .gap()
-                    .items(Tone.FAINT, coverageTotals(report))
-                    .items(Tone.WARNING, otherAgents(report));
+            content.gap().add(checks(report)).gap().items(Tone.FAINT, coverageTotals(report));
         }
-        return content.toSection("Self-checks of the largest runs", Tone.STRONG, Prominence.EVIDENCE);
+        Prominence prominence =
+                !hold(report) ? Prominence.FINDING : verbose ? Prominence.EVIDENCE : Prominence.REFERENCE;
+        return content.toSection("Self-checks of the largest runs", Tone.STRONG, prominence);
+    }
+
+    /** The line that a terminal shows in place of the table. */
+    static Section oneLine(ReportDocument report, boolean verbose) {
+        boolean shown = !verbose && !report.measured().isEmpty() && hold(report);
+        return new Content()
+                .items(Tone.FAINT, shown ? List.of("Self-checks hold; --verbose shows them.") : List.of())
+                .toUntitledSection("Self-checks", Prominence.STAND_IN);
+    }
+
+    /** What the counts leave out or include although the checks hold. */
+    static List<String> notes(ReportDocument report) {
+        List<String> notes = new ArrayList<>();
+        report.measured().forEach(measured -> madeByVmNote(measured).ifPresent(notes::add));
+        String excluded = exclusionReasons(
+                report.measured().stream().map(Measured::coverage).toList(), EXCLUDED_BY_USER);
+        if (!excluded.isEmpty()) {
+            notes.add("Some classes were not counted (" + excluded + ").");
+        }
+        notes.addAll(otherAgents(report));
+        return notes;
+    }
+
+    /** A run with too many or too few deliveries has failed, so only the classes and the bytes are left to check. */
+    private static boolean hold(ReportDocument report) {
+        return report.measured().stream()
+                .allMatch(measured -> measured.coverage().failed().isEmpty()
+                        && measured.compared().get(1).madeByVmBytes().orElse(0) >= 0);
+    }
+
+    private static Optional<String> madeByVmNote(Measured measured) {
+        long notable = Math.max(measured.messages(), measured.steady().bytes().difference() / NOTABLE_FRACTION);
+        return madeByVmPerMessage(measured)
+                .filter(bytes -> bytes.difference() >= notable)
+                .map(bytes -> measured.name() + ": the JVM itself allocates another "
+                        + Numbers.brief(Numbers.value(bytes))
+                        + " bytes per message, as it does for stack traces. They are not in the table.");
     }
 
     static Section coverage(ReportDocument report) {
@@ -54,7 +97,7 @@ final class SelfCheckSections {
                             Numbers.whole(coverage.failed().size()),
                             Numbers.whole(coverage.hiddenUncounted()),
                             Numbers.whole(coverage.excluded().size()))
-                    .text(exclusionReasons(List.of(coverage)));
+                    .text(exclusionReasons(List.of(coverage), ""));
         }
         return new Content()
                 .labelled("", table)
@@ -79,17 +122,19 @@ final class SelfCheckSections {
                             Numbers.whole(run.counts().bytes()),
                             Numbers.known(run.allocatedBytes()),
                             Numbers.known(run.madeByVmBytes()),
-                            madeByVmPerMessage(measured));
+                            madeByVmPerMessage(measured)
+                                    .map(Numbers::perMessage)
+                                    .orElse(Numbers.known(OptionalLong.empty())));
         }
         return table;
     }
 
-    private static String madeByVmPerMessage(Measured measured) {
+    private static Optional<Amount> madeByVmPerMessage(Measured measured) {
         OptionalLong lower = madeByVm(measured.compared().get(0));
         OptionalLong upper = madeByVm(measured.compared().get(1));
         return lower.isPresent() && upper.isPresent()
-                ? Numbers.perMessage(new Amount(upper.getAsLong() - lower.getAsLong(), measured.messages()))
-                : Numbers.known(OptionalLong.empty());
+                ? Optional.of(new Amount(upper.getAsLong() - lower.getAsLong(), measured.messages()))
+                : Optional.empty();
     }
 
     private static OptionalLong madeByVm(Costs.RunTotals run) {
@@ -98,7 +143,7 @@ final class SelfCheckSections {
 
     private static List<String> coverageTotals(ReportDocument report) {
         List<Coverage> all = report.measured().stream().map(Measured::coverage).toList();
-        String reasons = exclusionReasons(all);
+        String reasons = exclusionReasons(all, "");
         return List.of(
                 "Counted " + range(all, Coverage::classes, "class") + ", among them "
                         + range(all, Coverage::hiddenCounted, "hidden one") + "; "
@@ -115,11 +160,12 @@ final class SelfCheckSections {
         return from + PlainText.counted(sizes.getMax(), noun);
     }
 
-    /** Each reason with the highest number of classes that one run excluded for it. */
-    private static String exclusionReasons(List<Coverage> coverages) {
+    /** Each reason that starts with the prefix, with the highest number of classes that one run excluded for it. */
+    private static String exclusionReasons(List<Coverage> coverages, String prefix) {
         Map<String, Long> highest = new TreeMap<>();
         for (Coverage coverage : coverages) {
             coverage.excluded().stream()
+                    .filter(excluded -> excluded.reason().startsWith(prefix))
                     .collect(Collectors.groupingBy(Coverage.Uncounted::reason, Collectors.counting()))
                     .forEach((reason, classes) -> highest.merge(reason, classes, Math::max));
         }

@@ -7,8 +7,10 @@ import dev.postage.report.render.layout.Content;
 import dev.postage.report.render.layout.Prominence;
 import dev.postage.report.render.layout.Section;
 import dev.postage.report.render.layout.Tone;
+import dev.postage.report.render.text.MetricFormatter;
 import dev.postage.report.render.text.Numbers;
 import dev.postage.report.render.text.PlainText;
+import dev.postage.report.render.text.UncountedMetrics;
 import dev.postage.report.runs.Fingerprint;
 import dev.postage.report.runs.Unit;
 import dev.postage.report.verdict.ExitCode;
@@ -33,12 +35,14 @@ final class SuiteSections {
         this.tables = new SuiteTables(suite);
     }
 
-    /** @param maxTests how many tests a cost table lists; the others go into a section that a terminal omits */
-    List<Section> sections(int maxTests) {
+    /** Tests that a cost table has no room for go into a section that a terminal omits. */
+    List<Section> sections(Verbosity verbosity) {
+        int maxTests = verbosity.allTests() ? Integer.MAX_VALUE : ReportSections.MAX_TESTS;
         Content top = new Content();
         Content rest = new Content();
         addCosts(MetricId.standard(), maxTests, top, rest);
-        suite.extraMetrics().forEach(metric -> addCosts(List.of(metric), maxTests, top, rest));
+        top.add(new SuiteMetrics(suite, tables).table(verbosity.allTests() || verbosity.verbose()));
+        MetricFormatter.primary(suite.extraMetrics()).forEach(metric -> addCosts(List.of(metric), maxTests, top, rest));
         String title = suite.withLabel("What a run of each test and listener costs") + ", in "
                 + PlainText.counted(suite.jvms(), "JVM") + ", unit: "
                 + suite.unit().label();
@@ -110,6 +114,7 @@ final class SuiteSections {
                         .toList());
         suite.metricProblems()
                 .forEach((metric, problem) -> notes.add("Some JVMs could not count " + metric + ": " + problem));
+        notes.addAll(UncountedMetrics.notes(suite.uncountedMetrics(), suite.unmeasuredLimits()));
         return notes;
     }
 

@@ -93,7 +93,7 @@ final class SuiteTables {
     }
 
     /** The name that limits match, with the parameters if the method is overloaded. */
-    private Text name(String name, String descriptor) {
+    Text name(String name, String descriptor) {
         List<Test> overloads = byName.getOrDefault(name, List.of());
         return overloads.stream()
                 .map(Test::method)

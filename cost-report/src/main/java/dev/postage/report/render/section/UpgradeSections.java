@@ -37,8 +37,9 @@ final class UpgradeSections {
                     .limit(MAX_METHODS)
                     .toList();
             if (report.upgrade().isPresent() && measured.verdict() == Word.BREACH && !cheaper.isEmpty()) {
-                Table table =
-                        new MethodTables(MetricFormatter.compared(measured), measured.messages()).methods(cheaper);
+                Table table = new MethodTables(
+                                MetricFormatter.primary(MetricFormatter.compared(measured)), measured.messages())
+                        .methods(cheaper);
                 content.subsection(
                         measured.name(), new Content().labelled("Methods that shrank or went, per message:", table));
             }

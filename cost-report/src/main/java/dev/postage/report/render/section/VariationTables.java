@@ -49,7 +49,7 @@ final class VariationTables {
         String totals = measured.fresh()
                 .flatMap(Fresh::differing)
                 .map(range -> MetricFormatter.list(
-                        measured.metrics(),
+                        differing(range.lowest(), range.highest()),
                         metric -> Numbers.range(metric.of(range.lowest()), metric.of(range.highest()))))
                 .orElse("not counted alike");
         content.paragraph(
@@ -83,8 +83,9 @@ final class VariationTables {
 
     /** @param repeatable whether the JVMs agree; if not, the same methods have been listed already */
     private void addGrowth(Linearity growth, boolean repeatable) {
-        content.paragraph("Not linear: " + ExactnessFormatter.earlier(growth) + " cost " + totals(growth.earlier())
-                + "; " + ExactnessFormatter.later(growth) + " cost " + totals(growth.later()));
+        content.paragraph(
+                "Not linear: " + ExactnessFormatter.earlier(growth) + " cost " + totals(growth.earlier(), growth) + "; "
+                        + ExactnessFormatter.later(growth) + " cost " + totals(growth.later(), growth));
         if (repeatable) {
             addTable(
                     "method that costs something else",
@@ -100,13 +101,20 @@ final class VariationTables {
         }
     }
 
-    private String totals(Counts counts) {
-        return MetricFormatter.list(measured.metrics(), metric -> Numbers.whole(metric.of(counts)));
+    private String totals(Counts counts, Linearity growth) {
+        return MetricFormatter.list(
+                differing(growth.earlier(), growth.later()), metric -> Numbers.whole(metric.of(counts)));
+    }
+
+    private List<MetricId> differing(Counts one, Counts other) {
+        return MetricFormatter.primaryAnd(measured.metrics(), metric -> metric.of(one) != metric.of(other));
     }
 
     private void addTable(String heading, List<Difference> methods, BiFunction<Long, Long, String> format) {
         List<MetricId> columns = MethodTables.columns(
-                measured.metrics(), shown(methods), row -> row.second().minus(row.first()));
+                MetricFormatter.primary(measured.metrics()),
+                shown(methods),
+                row -> row.second().minus(row.first()));
         Table table = Table.light();
         table.header().numbers(columns, MetricId::displayName).text("usual cause", heading);
         for (Difference row : shown(methods)) {

@@ -6,6 +6,7 @@ import dev.postage.report.render.layout.Page;
 import dev.postage.report.render.section.HistorySection;
 import dev.postage.report.render.section.RenewalSection;
 import dev.postage.report.render.section.ReportSections;
+import dev.postage.report.render.section.Verbosity;
 import dev.postage.report.verdict.BaselineUpdate;
 import java.util.List;
 
@@ -18,13 +19,12 @@ public final class TerminalReport {
 
     /** The cost table, the findings, and a summary as the last line. */
     public static String render(ReportDocument report, boolean coloured) {
-        return render(report, coloured, false);
+        return render(report, coloured, Verbosity.BRIEF);
     }
 
-    /** The same, with every test of a suite instead of the most expensive ones if {@code allTests} is set. */
-    public static String render(ReportDocument report, boolean coloured, boolean allTests) {
-        Page page = ReportSections.page(
-                report, scenario -> List.of(), allTests ? Integer.MAX_VALUE : ReportSections.MAX_TESTS);
+    /** The same, with as much detail as asked for. */
+    public static String render(ReportDocument report, boolean coloured, Verbosity verbosity) {
+        Page page = ReportSections.page(report, scenario -> List.of(), verbosity);
         String summary = page.summary() + " (exit code " + page.exitCode() + ")";
         return new TerminalWriter(coloured)
                 .write(page.sections())

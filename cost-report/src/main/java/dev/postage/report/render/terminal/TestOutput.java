@@ -5,10 +5,12 @@ import dev.postage.report.cost.Figures;
 import dev.postage.report.cost.Measure;
 import dev.postage.report.cost.MetricId;
 import dev.postage.report.cost.Phase;
+import dev.postage.report.document.ItemCost;
 import dev.postage.report.document.Judgement.Word;
 import dev.postage.report.document.Measured;
 import dev.postage.report.document.ReportDocument;
 import dev.postage.report.render.layout.Content;
+import dev.postage.report.render.section.ItemTables;
 import dev.postage.report.render.section.MethodTables;
 import dev.postage.report.render.section.UnjudgedSections;
 import dev.postage.report.render.text.BaselineNotes;
@@ -18,10 +20,13 @@ import dev.postage.report.render.text.FormattedLimitCheck;
 import dev.postage.report.render.text.HandoverNotes;
 import dev.postage.report.render.text.LibraryNotes;
 import dev.postage.report.render.text.MetricFormatter;
+import dev.postage.report.render.text.MetricWords;
 import dev.postage.report.render.text.Numbers;
 import dev.postage.report.render.text.PlainText;
 import dev.postage.report.render.text.UncheckedLimits;
+import dev.postage.report.render.text.UncountedMetrics;
 import dev.postage.report.render.text.UnitNotes;
+import dev.postage.report.render.text.VerdictFormatter;
 import dev.postage.report.verdict.LimitCheck;
 import dev.postage.report.verdict.LimitCheck.Outcome;
 import dev.postage.report.verdict.Verdict.Obstacle;
@@ -120,11 +125,10 @@ public final class TestOutput {
                     .forEach(content::paragraph);
             content.paragraph(costLine(measured.name(), measured.metrics(), measured.steady()::of) + " ("
                     + ExactnessFormatter.word(measured) + ")");
-            if (measured.verdict() == Word.BREACH) {
-                content.indented(MethodTables.explainBreach(measured));
-            }
+            content.indented(details(measured));
         }
         content.labelled("", notes)
+                .labelled("", UncountedMetrics.notes(report))
                 .labelled("", UncheckedLimits.notes(report))
                 .labelled("", UnitNotes.uncountedCalls(report));
         TerminalWriter writer = new TerminalWriter(false).write(content);
@@ -136,10 +140,39 @@ public final class TestOutput {
                 : writer.write(UnjudgedSections.of(report));
     }
 
+    private static Content details(Measured measured) {
+        Content content = new Content();
+        String others = MetricFormatter.inWords(measured);
+        if (!others.isEmpty()) {
+            content.paragraph("Also per message: " + others + ".");
+        }
+        boolean breach = measured.verdict() == Word.BREACH;
+        if ((breach || VerdictFormatter.mixed(measured).isPresent())
+                && !MetricFormatter.changed(measured).isEmpty()) {
+            content.paragraph("Since the baseline: " + changes(measured) + ".");
+        }
+        List<ItemCost> repeated = measured.metricDetails().items().stream()
+                .filter(ItemCost::likelyNPlusOne)
+                .toList();
+        List<MetricId> notBroken = new ArrayList<>(measured.metrics());
+        notBroken.removeAll(MetricFormatter.broken(measured));
+        content.add(ItemTables.BRIEF.costs(repeated, notBroken));
+        return breach ? content.add(MethodTables.explainBreach(measured)) : content;
+    }
+
+    private static String changes(Measured measured) {
+        return MetricFormatter.changed(measured).stream()
+                .map(metric -> MetricWords.change(
+                        metric,
+                        measured.before().orElseThrow().of(metric),
+                        measured.steady().of(metric)))
+                .collect(Collectors.joining(", "));
+    }
+
     private static String breach(LimitCheck check) {
         FormattedLimitCheck numbers = FormattedLimitCheck.of(check);
         Measure measure = check.limit().measure();
-        return numbers.now() + " " + measure.id().displayName()
+        return numbers.now() + " " + MetricWords.name(measure.id())
                 + (measure.phase() == Phase.STEADY ? " per message" : " in a whole run") + " found, at most "
                 + numbers.allowed() + " expected"
                 + (check.before().isPresent() ? ", " + numbers.before() + " recorded" : "");
@@ -160,7 +193,8 @@ public final class TestOutput {
     }
 
     private static String costLine(String name, List<MetricId> metrics, Function<MetricId, Amount> cost) {
-        return name + ": " + MetricFormatter.list(metrics, cost.andThen(Numbers::perMessage)) + " per message";
+        return name + ": " + MetricFormatter.list(MetricFormatter.primary(metrics), cost.andThen(Numbers::perMessage))
+                + " per message";
     }
 
     private static boolean any(ReportDocument report, Word verdict) {

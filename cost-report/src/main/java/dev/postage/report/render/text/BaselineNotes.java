@@ -14,6 +14,7 @@ import dev.postage.report.verdict.OtherBuild;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 
@@ -26,6 +27,8 @@ public final class BaselineNotes {
             "folder", "another working directory",
             "path", "another PATH",
             "temporary", "another TMPDIR");
+
+    private static final int MAX_DEFAULTS = 2;
 
     private BaselineNotes() {}
 
@@ -70,15 +73,11 @@ public final class BaselineNotes {
         if (breaches.stream()
                 .anyMatch(
                         measured -> LimitFormatter.defaults(measured.judgement().limits(Outcome.BROKEN)) > 0)) {
-            // each baseline has its own defaults, so name those that applied
-            List<String> defaults = breaches.stream()
-                    .flatMap(measured -> measured.judgement().limits().stream())
-                    .map(LimitCheck::limit)
-                    .filter(limit -> limit.origin() instanceof Origin.BuiltIn)
-                    .map(LimitFormatter::limit)
-                    .distinct()
-                    .toList();
-            notes.add("Against a baseline, " + String.join(" and ", defaults)
+            // each baseline has its own defaults, so name those that applied, or the broken ones if there are many
+            List<String> all = defaults(breaches, check -> true);
+            List<String> defaults =
+                    all.size() <= MAX_DEFAULTS ? all : defaults(breaches, check -> check.outcome() == Outcome.BROKEN);
+            notes.add("Against a baseline, " + PlainText.enumerated(defaults)
                     + (defaults.size() == 1 ? " applies" : " apply")
                     + " by default; a limit of yours in % replaces that of its metric.");
         }
@@ -89,13 +88,25 @@ public final class BaselineNotes {
         return notes;
     }
 
+    private static List<String> defaults(List<Measured> scenarios, Predicate<LimitCheck> chosen) {
+        return scenarios.stream()
+                .flatMap(measured -> measured.judgement().limits().stream())
+                .filter(chosen)
+                .map(LimitCheck::limit)
+                .filter(limit -> limit.origin() instanceof Origin.BuiltIn)
+                .map(LimitFormatter::limit)
+                .distinct()
+                .toList();
+    }
+
     /** Whether a message costs something else than in the baseline, even if the two are not comparable. */
     static boolean costDiffers(Measured measured) {
         return measured.judgement()
                 .baseline()
                 .flatMap(Judgement.Earlier::steady)
-                .filter(before ->
-                        !MetricFormatter.differing(measured.steady(), before).isEmpty())
+                .filter(before -> !MetricFormatter.primary(MetricFormatter.differing(measured.steady(), before))
+                                .isEmpty()
+                        || measured.metricDetails().movement().isPresent())
                 .isPresent();
     }
 
@@ -121,9 +132,12 @@ public final class BaselineNotes {
             // only the command line knows the exact command, and prints it itself
             return "A flame graph of the change shows who calls the methods that grew.";
         }
-        String metric = measured.judgement().limits(LimitCheck.Outcome.BROKEN).stream()
-                .map(check -> check.limit().measure().id())
-                .filter(id -> !MetricId.standard().contains(id))
+        List<MetricId> broken = MetricFormatter.broken(measured);
+        if (broken.stream().allMatch(id -> id.type().isRetained())) {
+            return "To see who allocates what is retained: postage flame --metric objects, with the same scenario or program.";
+        }
+        String metric = broken.stream()
+                .filter(id -> !MetricId.standard().contains(id) && !id.type().isRetained())
                 .findFirst()
                 .map(id -> " --metric '" + id.label() + "'")
                 .orElse("");

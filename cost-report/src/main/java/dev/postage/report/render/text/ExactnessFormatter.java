@@ -3,6 +3,7 @@ package dev.postage.report.render.text;
 import dev.postage.report.cost.Amount;
 import dev.postage.report.cost.Linearity;
 import dev.postage.report.cost.Metric;
+import dev.postage.report.cost.Windows;
 import dev.postage.report.document.Certainty;
 import dev.postage.report.document.Certainty.Proof;
 import dev.postage.report.document.Certainty.Sameness;
@@ -61,16 +62,18 @@ public final class ExactnessFormatter {
                 .proof()
                 .windows()
                 .map(windows -> NOT_LINEAR + ": the JVMs agree, but " + messages(messages / 2 + 1, messages) + " cost "
-                        + each(windows.middle(), measured) + " each, and " + messages(messages + 1, messages) + " cost "
-                        + each(windows.secondHalf(), measured)
+                        + each(windows.middle(), windows, measured) + " each, and " + messages(messages + 1, messages)
+                        + " cost "
+                        + each(windows.secondHalf(), windows, measured)
                         + ". Measuring more messages usually gets past a warm-up.");
     }
 
-    private static String each(Counts total, Measured measured) {
-        return measured.metrics().stream()
+    private static String each(Counts total, Windows windows, Measured measured) {
+        Counts difference = windows.secondHalf().minus(windows.middle());
+        return MetricFormatter.primaryAnd(measured.metrics(), metric -> metric.of(difference) != 0).stream()
                 .filter(metric -> metric != Metric.BYTES)
                 .map(metric -> Numbers.perMessage(new Amount(metric.of(total), measured.messages())) + " "
-                        + metric.displayName())
+                        + MetricWords.name(metric))
                 .collect(Collectors.joining(" and "));
     }
 

@@ -4,6 +4,7 @@ import dev.postage.report.cost.Amount;
 import dev.postage.report.cost.Metric;
 import dev.postage.report.cost.MetricId;
 import dev.postage.report.runs.Fingerprint;
+import dev.postage.report.runs.Items;
 import dev.postage.report.runs.Unit;
 import dev.postage.report.verdict.Verdict.Obstacle;
 import java.util.ArrayList;
@@ -106,7 +107,9 @@ public final class IncomparabilityFormatter {
         others.pools()
                 .forEach((pool, work) -> pools.add((pool.isEmpty() ? "(threads without a name)" : pool) + ": "
                         + MetricFormatter.list(
-                                MetricId.standardAnd(work.extra().keySet()).stream()
+                                MetricFormatter.primary(MetricId.standardAnd(
+                                                Items.removedFrom(work).extra().keySet()))
+                                        .stream()
                                         .filter(metric -> metric != Metric.BYTES)
                                         .toList(),
                                 metric -> Numbers.perMessage(new Amount(metric.of(work), others.messages())))

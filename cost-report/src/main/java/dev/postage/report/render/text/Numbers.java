@@ -44,6 +44,42 @@ public final class Numbers {
         return sign(value(amount)) + decimal(value(amount).abs());
     }
 
+    /** A whole number as it is, any other with two or three significant digits: {@code 3}, {@code 0.25}, {@code 1.0}. */
+    public static String brief(BigDecimal value) {
+        return fixed(value, briefDecimals(value), RoundingMode.HALF_UP);
+    }
+
+    /** The same, with as many more decimals as it takes to tell the value from another. */
+    static String brief(BigDecimal value, BigDecimal other) {
+        return isWhole(value) || value.subtract(other).abs().compareTo(step(briefDecimals(value))) >= 0
+                ? brief(value)
+                : fixed(value, decimalsToDistinguish(value, other), RoundingMode.HALF_UP);
+    }
+
+    /** For example {@code 1.2 to 1.4}, or one number if both round to the same. */
+    static String briefRange(BigDecimal lowest, BigDecimal highest) {
+        int decimals = Math.max(briefDecimals(lowest), briefDecimals(highest));
+        boolean alike =
+                fixed(lowest, decimals, RoundingMode.HALF_UP).equals(fixed(highest, decimals, RoundingMode.HALF_UP));
+        return alike ? brief(highest) : brief(lowest) + " to " + brief(highest);
+    }
+
+    private static int briefDecimals(BigDecimal value) {
+        if (isWhole(value) || value.abs().compareTo(BigDecimal.valueOf(100)) >= 0) {
+            return 0;
+        }
+        BigDecimal twoDigits = value.round(new MathContext(2)).stripTrailingZeros();
+        return Math.max(1, twoDigits.scale());
+    }
+
+    private static boolean isWhole(BigDecimal value) {
+        return value.stripTrailingZeros().scale() <= 0;
+    }
+
+    private static BigDecimal step(int decimals) {
+        return BigDecimal.ONE.movePointLeft(decimals);
+    }
+
     /** The signed change in per cent of the base; empty if the base is zero. */
     public static String growth(Amount more, Amount base) {
         return growth(value(more), base);

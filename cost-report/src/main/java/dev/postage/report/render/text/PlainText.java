@@ -25,7 +25,8 @@ public final class PlainText {
                     Character.SURROGATE,
                     Character.LINE_SEPARATOR,
                     Character.PARAGRAPH_SEPARATOR -> true;
-            default -> false;
+            // U+FFFE and U+FFFF, which XML forbids, and their like in the other planes
+            default -> (point & 0xfffe) == 0xfffe;
         };
     }
 
@@ -49,6 +50,14 @@ public final class PlainText {
     /** A number with its noun in singular or plural: {@code 1 limit}, {@code 2 limits}. */
     public static String counted(long number, String what) {
         return Numbers.whole(number) + " " + what + (number == 1 ? "" : what.endsWith("s") ? "es" : "s");
+    }
+
+    /** The items as a sentence lists them: {@code a, b and c}. */
+    public static String enumerated(List<String> items) {
+        int last = items.size() - 1;
+        return last < 1
+                ? String.join("", items)
+                : String.join(", ", items.subList(0, last)) + " and " + items.get(last);
     }
 
     /** The first {@code most} items, followed by the number of the others: {@code a, b and 3 more}. */

@@ -7,7 +7,6 @@ import dev.postage.report.cost.Exactness;
 import dev.postage.report.cost.MethodSpread;
 import dev.postage.report.cost.MetricId;
 import dev.postage.report.cost.RaceDetector;
-import dev.postage.report.document.Certainty;
 import dev.postage.report.document.Certainty.Range;
 import dev.postage.report.document.Measured;
 import dev.postage.report.runs.Counts;
@@ -27,15 +26,23 @@ public final class SpreadFormatter {
 
     private SpreadFormatter() {}
 
-    /** The largest spread of any metric, to follow the word "varies": {@code " by 0.3 %"}. Empty if nothing varies. */
+    /** The largest spread of any primary metric, to follow the word "varies": {@code " by 0.3 %"}. Empty if nothing varies. */
     public static String byHowMuch(Measured measured) {
         return measured.certainty()
                 .range()
-                .flatMap(range -> metrics(range).stream()
+                .filter(SpreadFormatter::showsInTable)
+                .flatMap(range -> MetricFormatter.primary(metrics(range)).stream()
                         .map(metric -> percent(range, metric))
                         .max(BigDecimal::compareTo))
                 .map(widest -> " by " + percent(widest))
                 .orElse("");
+    }
+
+    /** The other metrics have their range where they are put into words. */
+    private static boolean showsInTable(Range range) {
+        return MetricFormatter.primary(metrics(range)).stream()
+                .anyMatch(metric ->
+                        !range.lowest().of(metric).equals(range.highest().of(metric)));
     }
 
     private static List<MetricId> metrics(Range range) {
@@ -63,6 +70,7 @@ public final class SpreadFormatter {
         unknown(measured).ifPresent(notes::add);
         measured.certainty()
                 .range()
+                .filter(SpreadFormatter::showsInTable)
                 .map(range -> measured.name() + " varies: " + ranges(range) + " a message, in "
                         + ExactnessFormatter.compared(measured.certainty().proof()) + ".")
                 .ifPresent(notes::add);
@@ -72,14 +80,16 @@ public final class SpreadFormatter {
 
     /** A note with the range of the cold starts if they differ between measurements; else empty. */
     public static List<String> coldStarts(Measured measured) {
+        List<MetricId> metrics = MetricFormatter.primary(measured.metrics());
+        List<String> labels = metrics.stream().map(MetricId::label).toList();
         List<Counts> starts = measured.certainty().repeats().stream()
-                .map(Certainty.Repeat::cold)
+                .map(repeat -> repeat.cold().retaining(labels))
                 .distinct()
                 .toList();
         if (starts.size() < 2) {
             return List.of();
         }
-        String ranges = MetricFormatter.list(measured.metrics(), metric -> {
+        String ranges = MetricFormatter.list(metrics, metric -> {
             LongSummaryStatistics values = starts.stream().mapToLong(metric::of).summaryStatistics();
             return Numbers.range(values.getMin(), values.getMax());
         });
@@ -87,7 +97,7 @@ public final class SpreadFormatter {
     }
 
     private static Optional<String> unknown(Measured measured) {
-        String metrics = measured.metrics().stream()
+        String metrics = MetricFormatter.primary(measured.metrics()).stream()
                 .filter(metric -> measured.steady().of(metric).difference() < 0)
                 .map(MetricId::displayName)
                 .collect(Collectors.joining(" and "));
@@ -100,7 +110,7 @@ public final class SpreadFormatter {
 
     private static String ranges(Range range) {
         return MetricFormatter.list(
-                metrics(range),
+                MetricFormatter.primary(metrics(range)),
                 metric -> range(range.lowest().of(metric), range.highest().of(metric)));
     }
 

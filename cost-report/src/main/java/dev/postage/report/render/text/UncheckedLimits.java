@@ -84,7 +84,7 @@ public final class UncheckedLimits {
                 .filter(before::has)
                 .filter(metric ->
                         now.of(metric).difference() > before.of(metric).difference())
-                .map(metric -> metric.displayName() + " from " + Numbers.perMessage(before.of(metric)) + " to "
+                .map(metric -> MetricWords.name(metric) + " from " + Numbers.perMessage(before.of(metric)) + " to "
                         + Numbers.perMessage(now.of(metric)))
                 .collect(Collectors.joining(", "));
         return grown.isEmpty() ? "Nothing grew." : "Per message, these grew: " + grown + ".";

@@ -16,14 +16,9 @@ public final class XmlEscaper {
                 case '>' -> escaped.append("&gt;");
                 case '"' -> escaped.append("&quot;");
                 case '\'' -> escaped.append("&#39;");
-                default -> escaped.appendCodePoint(isCharacter(point) ? point : REPLACEMENT);
+                default -> escaped.appendCodePoint(PlainText.isControl(point) ? REPLACEMENT : point);
             }
         });
         return escaped.toString();
-    }
-
-    /** Whether XML allows the character, and it neither breaks the line nor changes the text direction. */
-    private static boolean isCharacter(int point) {
-        return !PlainText.isControl(point) && (point & 0xfffe) != 0xfffe;
     }
 }

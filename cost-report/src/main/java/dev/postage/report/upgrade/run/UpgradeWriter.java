@@ -3,6 +3,7 @@ package dev.postage.report.upgrade.run;
 import dev.postage.report.console.Console;
 import dev.postage.report.console.Invocation;
 import dev.postage.report.document.ReportDocument;
+import dev.postage.report.output.DocumentWriter;
 import dev.postage.report.output.JobSummary;
 import dev.postage.report.render.chart.CostChart;
 import dev.postage.report.render.html.HtmlReport;
@@ -19,9 +20,15 @@ import java.util.Optional;
  * Prints the result of an upgrade and writes it to the files that the user named.
  *
  * @param chart for a history of releases only
+ * @param verbose whether a comparison also prints the self-checks that hold, and every item of each metric
  */
 public record UpgradeWriter(
-        Console console, Optional<Path> json, Optional<Path> markdown, Optional<Path> page, Optional<Path> chart) {
+        Console console,
+        Optional<Path> json,
+        Optional<Path> markdown,
+        Optional<Path> page,
+        Optional<Path> chart,
+        boolean verbose) {
 
     /**
      * Returns the exit code.
@@ -29,8 +36,7 @@ public record UpgradeWriter(
      * @param flameCommand draws what has changed; suggested if a limit is broken
      */
     int writeComparison(ReportDocument document, Optional<Invocation> flameCommand) throws IOException {
-        console.summary()
-                .printAllButLastLine(console.out(), TerminalReport.render(document, console.coloured(console.out())));
+        new DocumentWriter(console, Optional.empty(), Optional.empty(), verbose).print(document, false);
         if (document.outcome() == ExitCode.LIMIT_BREACHED) {
             flameCommand.ifPresent(
                     command -> console.out().println("\nDraw a flame graph of the change with: " + command));

@@ -1,0 +1,16 @@
+package dev.postage.report.cli;
+
+import picocli.CommandLine.Option;
+
+/** The option of every command that prints a report. */
+final class VerboseOption {
+    @Option(
+            names = "--verbose",
+            description = "Also print the self-checks that hold, and every SQL statement, retained type, lock and"
+                    + " native method.")
+    private boolean verbose;
+
+    boolean isSet() {
+        return verbose;
+    }
+}

@@ -1,0 +1,52 @@
+package dev.postage.report.document;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonInclude.Include;
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
+import dev.postage.report.cost.Amount;
+import dev.postage.report.cost.MetricId;
+import dev.postage.report.cost.MetricType;
+import dev.postage.report.runs.Counts;
+import dev.postage.report.runs.Items;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * One named part of a metric: an SQL statement, a retained type, a kind of lock or a native method.
+ *
+ * @param metric the metric that it is a part of
+ * @param item its name, which for SQL is text from the measured program
+ * @param steady per message, above zero
+ * @param likelyNPlusOne whether it is an SQL statement that runs more than once per message
+ */
+public record ItemCost(
+        MetricId metric,
+        String item,
+        Amount steady,
+
+        @JsonInclude(Include.NON_DEFAULT) @JsonSetter(nulls = Nulls.AS_EMPTY)
+        boolean likelyNPlusOne) {
+
+    private static final int MAX_PER_METRIC = 100;
+
+    /** A mean just above 1 can come from a message at the edge of the measured window. */
+    private static final Amount REPEATED = new Amount(105, 100);
+
+    /** The largest items of each metric, in descending order. */
+    static List<ItemCost> largest(List<MetricId> metrics, Counts total, long messages) {
+        return metrics.stream()
+                .flatMap(metric -> Items.of(total, metric.label()).entrySet().stream()
+                        .filter(item -> item.getValue() > 0)
+                        .sorted(Map.Entry.<String, Long>comparingByValue().reversed())
+                        .limit(MAX_PER_METRIC)
+                        .map(item -> of(metric, item.getKey(), new Amount(item.getValue(), messages))))
+                .toList();
+    }
+
+    /** The item with this cost per message. */
+    public static ItemCost of(MetricId metric, String item, Amount steady) {
+        boolean repeated = metric.type() == MetricType.SQL_STATEMENTS && steady.compareTo(REPEATED) >= 0;
+        return new ItemCost(metric, item, steady, repeated);
+    }
+}

@@ -1,0 +1,73 @@
+package dev.postage.report.document;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonInclude.Include;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
+import dev.postage.report.cost.Figures;
+import dev.postage.report.cost.MetricId;
+import dev.postage.report.verdict.ItemGrowth;
+import dev.postage.report.verdict.Judged;
+import dev.postage.report.verdict.Movement;
+import dev.postage.report.verdict.Verdict;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * What a scenario's metrics consist of, how they moved, and which of them are missing. JSON of earlier releases has none of it.
+ *
+ * @param items the largest parts of each metric that has any, in descending order
+ * @param uncounted why metrics are missing from the result, by label
+ * @param movement the metrics that fell or grew by more than they vary; empty if none did
+ * @param grownItems after a breach, the items that grew most in the metrics of the broken limits
+ * @param changedItems the items that changed most in the metrics that moved
+ * @param skippedDefaults metrics that the baseline limits by default but that were not measured
+ */
+public record MetricDetails(
+        @JsonInclude(Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
+        List<ItemCost> items,
+
+        @JsonProperty("uncountedMetrics") @JsonInclude(Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
+        Map<String, String> uncounted,
+
+        @JsonInclude(Include.NON_ABSENT) Optional<Movement> movement,
+
+        @JsonInclude(Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
+        List<ItemGrowth> grownItems,
+
+        @JsonInclude(Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
+        List<ItemGrowth> changedItems,
+
+        @JsonInclude(Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
+        List<MetricId> skippedDefaults) {
+
+    static final MetricDetails NONE =
+            new MetricDetails(List.of(), Map.of(), Optional.empty(), List.of(), List.of(), List.of());
+
+    static MetricDetails of(Judged judged) {
+        Figures figures = judged.cost().figures();
+        return new MetricDetails(
+                ItemCost.largest(figures.metrics(), figures.steady(), figures.messages()),
+                judged.cost().uncountedMetrics(),
+                Optional.of(judged.movement()).filter(movement -> !movement.equals(Movement.NONE)),
+                judged.verdict() instanceof Verdict.Breach breach ? breach.items() : List.of(),
+                judged.changedItems(),
+                metrics(judged.skippedDefaults()));
+    }
+
+    static List<MetricId> metrics(List<Verdict.Obstacle.UnmeasuredMetric> unmeasured) {
+        return unmeasured.stream()
+                .map(each -> MetricId.parse(each.metric()).orElseThrow())
+                .distinct()
+                .toList();
+    }
+
+    /** Whether the metric fell or grew by more than it varies. */
+    public boolean moved(MetricId metric) {
+        return movement.filter(
+                        both -> both.lower().contains(metric) || both.higher().contains(metric))
+                .isPresent();
+    }
+}

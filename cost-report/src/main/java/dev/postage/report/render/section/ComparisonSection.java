@@ -1,0 +1,98 @@
+package dev.postage.report.render.section;
+
+import dev.postage.report.cost.Amount;
+import dev.postage.report.cost.MetricId;
+import dev.postage.report.document.Judgement.Word;
+import dev.postage.report.document.Measured;
+import dev.postage.report.document.ReportDocument;
+import dev.postage.report.render.layout.Cell;
+import dev.postage.report.render.layout.Content;
+import dev.postage.report.render.layout.Prominence;
+import dev.postage.report.render.layout.Section;
+import dev.postage.report.render.layout.Table;
+import dev.postage.report.render.layout.Text;
+import dev.postage.report.render.layout.Tone;
+import dev.postage.report.render.text.MetricFormatter;
+import dev.postage.report.render.text.MetricWords;
+import dev.postage.report.render.text.Numbers;
+import dev.postage.report.render.text.PlainText;
+import dev.postage.report.render.text.VerdictFormatter;
+import dev.postage.report.verdict.Changes;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/** Old and new costs side by side, which lead a report that has a baseline. */
+final class ComparisonSection {
+    private static final int MAX_NAMED = 5;
+
+    private ComparisonSection() {}
+
+    /** An upgrade shows every scenario; any other comparison shows those that changed, and names the rest. */
+    static Section of(ReportDocument report) {
+        boolean upgrade = report.upgrade().isPresent();
+        Map<Boolean, List<Measured>> byShown = report.measured().stream()
+                .filter(measured -> measured.before().isPresent())
+                .collect(Collectors.partitioningBy(measured -> upgrade || hasChanged(measured)));
+        Content content = new Content().labelled("", table(byShown.get(true), !upgrade));
+        List<Measured> unchanged = byShown.get(false);
+        if (!unchanged.isEmpty()) {
+            content.indented(new Content()
+                    .paragraph(unchanged(unchanged, byShown.get(true).isEmpty())));
+        }
+        String title = byShown.get(true).isEmpty()
+                ? "Since baseline " + baselines(unchanged)
+                : "Before and after, per message";
+        return content.toSection(title, Tone.STRONG, Prominence.LEAD);
+    }
+
+    private static boolean hasChanged(Measured measured) {
+        return measured.metricDetails().movement().isPresent()
+                || ChangeSections.changes(measured).filter(Changes::any).isPresent()
+                || (measured.verdict() == Word.BREACH
+                        && !MetricFormatter.changed(measured).isEmpty());
+    }
+
+    private static Table table(List<Measured> scenarios, boolean withVerdicts) {
+        Table table = Table.light();
+        table.header().text("").numbers(baselines(scenarios), "now", "change", "");
+        for (Measured measured : scenarios) {
+            boolean withVerdict =
+                    withVerdicts || VerdictFormatter.mixed(measured).isPresent();
+            Text name =
+                    Text.code(measured.name()).then(withVerdict ? ": " + VerdictFormatter.withMovement(measured) : "");
+            table.row().add(Cell.text(name).spanning(table.header().columns()));
+            MetricFormatter.comparedInReport(measured).forEach(metric -> addRow(table, measured, metric));
+        }
+        return table;
+    }
+
+    private static void addRow(Table table, Measured measured, MetricId metric) {
+        Amount before = measured.before().orElseThrow().of(metric);
+        Amount now = measured.steady().of(metric);
+        Amount more = now.minus(before);
+        boolean same = more.difference() == 0;
+        table.row()
+                .text("  " + MetricWords.scaledName(metric))
+                .numbers(Cells.cost(metric, before), Cells.cost(metric, now))
+                .numbers(
+                        same ? "none" : Numbers.signed(MetricWords.scaled(metric, more)),
+                        same ? "" : Numbers.growth(more, before));
+    }
+
+    private static String unchanged(List<Measured> scenarios, boolean all) {
+        boolean varies = scenarios.stream()
+                .anyMatch(measured -> measured.certainty().range().isPresent());
+        String which = scenarios.size() <= MAX_NAMED
+                ? scenarios.stream().map(Measured::name).collect(Collectors.joining(", "))
+                : PlainText.counted(scenarios.size(), all ? "scenario" : "other scenario");
+        return "Nothing has changed in " + which + (varies ? " by more than it varies." : ".");
+    }
+
+    private static String baselines(List<Measured> scenarios) {
+        return scenarios.stream()
+                .map(measured -> measured.judgement().baselineName())
+                .distinct()
+                .collect(Collectors.joining(", "));
+    }
+}

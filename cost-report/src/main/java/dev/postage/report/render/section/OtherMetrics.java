@@ -1,0 +1,105 @@
+package dev.postage.report.render.section;
+
+import dev.postage.report.cost.Amount;
+import dev.postage.report.cost.MetricId;
+import dev.postage.report.cost.MetricType;
+import dev.postage.report.document.Measured;
+import dev.postage.report.document.ReportDocument;
+import dev.postage.report.render.layout.Cell;
+import dev.postage.report.render.layout.Content;
+import dev.postage.report.render.layout.Table;
+import dev.postage.report.render.layout.Text;
+import dev.postage.report.render.text.MetricFormatter;
+import dev.postage.report.render.text.MetricWords;
+import dev.postage.report.render.text.Numbers;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** What follows the main table: the metrics that have no column there, and their items. */
+final class OtherMetrics {
+    private OtherMetrics() {}
+
+    /** @param verbose whether every item is listed, and not only the first SQL statements and retained types */
+    static Content of(ReportDocument report, boolean verbose) {
+        Content content = new Content();
+        Stream.of(inWords(report), requested(report), items(report, verbose))
+                .filter(part -> !part.isEmpty())
+                .forEach(part -> content.gap().add(part));
+        return content;
+    }
+
+    private static Content inWords(ReportDocument report) {
+        Table table = Table.light();
+        table.header().text("scenario", "also per message");
+        for (Measured measured : report.measured()) {
+            String words = MetricFormatter.inWords(measured);
+            if (words.isEmpty()) {
+                continue;
+            }
+            if (report.scenarios().size() == 1) {
+                return new Content().paragraph("Also per message: " + words + ".");
+            }
+            table.row().add(Cells.scenario(measured.name())).text(words);
+        }
+        return unlessEmpty(table);
+    }
+
+    /** The user asked for these, so a zero is worth showing. */
+    private static Content requested(ReportDocument report) {
+        Table table = Table.ruled();
+        table.header().text("scenario", "metric").numbers("per message", "cold");
+        for (Measured measured : report.measured()) {
+            MetricId.extras(MetricFormatter.primary(measured.metrics()))
+                    .forEach(metric -> addRequested(table, measured, metric));
+        }
+        if (table.columns() > table.header().columns()) {
+            table.header().numbers("baseline", "change");
+        }
+        return unlessEmpty(table);
+    }
+
+    private static void addRequested(Table table, Measured measured, MetricId metric) {
+        Amount now = measured.steady().of(metric);
+        Table.Row row = table.row()
+                .add(Cells.scenario(measured.name()))
+                .add(Cell.code(metric.displayName()))
+                .numbers(
+                        Numbers.cost(now),
+                        Numbers.whole(metric.of(measured.costs().cold())));
+        MetricFormatter.before(measured, metric).ifPresent(before -> {
+            Text change = Cells.change(now, before);
+            row.numbers(Numbers.cost(before), change.isEmpty() ? "none" : change.plain());
+        });
+    }
+
+    private static Content items(ReportDocument report, boolean verbose) {
+        Content content = new Content();
+        for (Measured measured : report.measured()) {
+            // a broken limit lists the items of its metric itself
+            List<MetricId> broken = MetricFormatter.broken(measured);
+            List<MetricId> metrics = MetricFormatter.builtIn(measured.metrics()).stream()
+                    .filter(metric -> measured.steady().of(metric).difference() > 0)
+                    .filter(metric -> verbose || (!MetricWords.isLowLevel(metric) && !isAmong(metric, broken)))
+                    .toList();
+            Content tables =
+                    new ItemTables(verbose).costs(measured.metricDetails().items(), metrics);
+            if (report.scenarios().size() == 1) {
+                return tables;
+            }
+            content.labelled(measured.name(), tables);
+        }
+        return content;
+    }
+
+    private static boolean isAmong(MetricId metric, List<MetricId> others) {
+        return others.contains(metric)
+                || (metric.type().isRetained()
+                        && others.stream()
+                                .anyMatch(other -> other.type() == MetricType.RETAINED_BYTES
+                                        || other.type() == MetricType.RETAINED_OBJECTS));
+    }
+
+    private static Content unlessEmpty(Table table) {
+        return table.rows().isEmpty() ? new Content() : new Content().add(table);
+    }
+}

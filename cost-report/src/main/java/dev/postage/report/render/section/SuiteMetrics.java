@@ -1,0 +1,102 @@
+package dev.postage.report.render.section;
+
+import dev.postage.report.cost.Amount;
+import dev.postage.report.cost.Metric;
+import dev.postage.report.cost.MetricId;
+import dev.postage.report.cost.RunCosts;
+import dev.postage.report.document.Amounts;
+import dev.postage.report.document.TestSuite;
+import dev.postage.report.document.TestSuite.Test;
+import dev.postage.report.render.layout.Cell;
+import dev.postage.report.render.layout.Content;
+import dev.postage.report.render.layout.Table;
+import dev.postage.report.render.layout.Text;
+import dev.postage.report.render.text.MetricFormatter;
+import dev.postage.report.render.text.MetricWords;
+import dev.postage.report.render.text.Numbers;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/** The metrics of a suite's tests that have no column in its main table, in words. */
+final class SuiteMetrics {
+    private static final int MAX_TESTS = 10;
+
+    private final List<MetricId> metrics;
+    private final TestSuite suite;
+    private final SuiteTables tables;
+
+    SuiteMetrics(TestSuite suite, SuiteTables tables) {
+        this.metrics = MetricFormatter.builtIn(suite.metrics());
+        this.suite = suite;
+        this.tables = tables;
+    }
+
+    /**
+     * A row for each test that has any such metric, or had one in the baseline.
+     *
+     * @param all whether to list every such test, and not only the first few
+     */
+    Content table(boolean all) {
+        List<Test> tests = tables.ranked(Metric.INSTRUCTIONS).stream()
+                .filter(test -> !inWords(test).isEmpty() || !changes(test).isEmpty())
+                .sorted(Comparator.comparing((Test test) -> changes(test).isEmpty())
+                        .thenComparing(this::isOnlyLowLevel))
+                .toList();
+        if (tests.isEmpty()) {
+            return new Content();
+        }
+        Table table = Table.light();
+        table.header().text("test or listener", "also per run");
+        tests.stream().limit(all ? tests.size() : MAX_TESTS).forEach(test -> addRow(table, test));
+        Content content = new Content().gap().add(table);
+        int more = tests.size() - table.rows().size();
+        return more == 0
+                ? content
+                : content.paragraph("and " + Numbers.whole(more) + " more; 'postage read --all' lists them here");
+    }
+
+    private void addRow(Table table, Test test) {
+        Text name = tables.name(test.name(), test.method().descriptor());
+        String words = inWords(test).isEmpty() ? "nothing" : inWords(test);
+        String changes = changes(test).isEmpty()
+                ? ""
+                : "; since " + suite.baseline().map(TestSuite.Comparison::name).orElse("the baseline") + ": "
+                        + changes(test);
+        table.row()
+                .add(Cell.text(test.later().isEmpty() ? name : name.then(", later runs")))
+                .text(words + changes);
+    }
+
+    private String inWords(Test test) {
+        RunCosts runs = runs(test);
+        return MetricWords.list(
+                metrics,
+                metric -> new Amount(metric.of(runs.lowest()), 1),
+                metric -> new Amount(metric.of(runs.highest()), 1));
+    }
+
+    /** The low-level metrics move with nearly any change of the code, so they would bury the others. */
+    private String changes(Test test) {
+        Optional<Amounts> recorded =
+                test.baseline().flatMap(both -> test.later().isPresent() ? both.later() : both.first());
+        return recorded.stream()
+                .flatMap(before -> metrics.stream()
+                        .filter(metric -> !MetricWords.isLowLevel(metric) && before.has(metric))
+                        .filter(metric -> before.of(metric).compareTo(runs(test).mean(metric)) != 0)
+                        .map(metric -> MetricWords.change(
+                                metric, before.of(metric), runs(test).mean(metric))))
+                .collect(Collectors.joining(", "));
+    }
+
+    private boolean isOnlyLowLevel(Test test) {
+        return metrics.stream()
+                .allMatch(metric ->
+                        MetricWords.isLowLevel(metric) || metric.of(runs(test).total()) == 0);
+    }
+
+    private static RunCosts runs(Test test) {
+        return test.later().orElse(test.first());
+    }
+}
