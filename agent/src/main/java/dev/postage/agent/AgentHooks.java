@@ -11,6 +11,7 @@ import dev.postage.agent.collect.InvocationCosts;
 import dev.postage.agent.collect.SnapshotRecorder;
 import dev.postage.agent.contact.ContactTracker;
 import dev.postage.agent.determinism.MethodOrder;
+import dev.postage.agent.heap.LiveMemoryRecorder;
 import dev.postage.agent.library.Libraries;
 import dev.postage.agent.probe.sql.StatementRegistry;
 import java.lang.instrument.Instrumentation;
@@ -27,10 +28,12 @@ import java.util.Optional;
  */
 final class AgentHooks extends PostageHooks {
     private static final String DELIVERY = "(a delivery point)";
+    private static final int DELIVERY_END = 2;
 
     private final Instrumentation instrumentation;
     private final AllocatedBytes allocated;
     private final SnapshotRecorder marks;
+    private final LiveMemoryRecorder memory;
     private final InvocationCosts points;
     private final CountingTransformer transformer;
     private final CoverageLog coverage;
@@ -47,6 +50,7 @@ final class AgentHooks extends PostageHooks {
             Instrumentation instrumentation,
             AllocatedBytes allocated,
             SnapshotRecorder marks,
+            LiveMemoryRecorder memory,
             InvocationCosts points,
             CountingTransformer transformer,
             CoverageLog coverage,
@@ -56,6 +60,7 @@ final class AgentHooks extends PostageHooks {
         this.instrumentation = instrumentation;
         this.allocated = allocated;
         this.marks = marks;
+        this.memory = memory;
         this.points = points;
         this.transformer = transformer;
         this.coverage = coverage;
@@ -79,6 +84,9 @@ final class AgentHooks extends PostageHooks {
     protected void mark(int kind, long delivery) {
         try {
             marks.mark(kind, delivery);
+            if (kind == DELIVERY_END) {
+                memory.afterDelivery(delivery);
+            }
         } catch (RuntimeException | Error e) {
             // the failure must not reach the program, but it has to show up in the report
             coverage.failed("(the counters at delivery " + delivery + ")", "they could not be read: " + e);

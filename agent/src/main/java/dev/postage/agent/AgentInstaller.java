@@ -2,6 +2,7 @@ package dev.postage.agent;
 
 import dev.postage.agent.boot.PostageClock;
 import dev.postage.agent.boot.PostageDeliveries;
+import dev.postage.agent.boot.PostageDirectMemory;
 import dev.postage.agent.boot.PostageInside;
 import dev.postage.agent.boot.PostageJdkHooks;
 import dev.postage.agent.boot.PostagePathTracker;
@@ -19,6 +20,7 @@ import dev.postage.agent.collect.SnapshotRecorder;
 import dev.postage.agent.collect.VmLayout;
 import dev.postage.agent.determinism.ConstantPatcher;
 import dev.postage.agent.determinism.ContentionClasses;
+import dev.postage.agent.heap.LiveMemoryRecorder;
 import dev.postage.agent.instrument.ClassFilter;
 import dev.postage.agent.instrument.ClassInstrumenter;
 import dev.postage.agent.instrument.CountingUnit;
@@ -60,12 +62,15 @@ final class AgentInstaller {
         PostageTasks.follows = options.follows();
         PostageInside.on = !options.inside().isEmpty();
         PostageClock.on = options.timed();
+        PostageDirectMemory.on = options.retained();
         VmLayout.measure(instrumentation);
         AllocatedBytes allocated = new AllocatedBytes();
         List<Probe> probes = Probes.all();
         SiteRegistry registry = new SiteRegistry(Probes.numbered(probes, options.metrics()));
         CoverageLog coverage = new CoverageLog();
         SnapshotRecorder marks = new SnapshotRecorder(allocated, options.treeOfDeliveries());
+        LiveMemoryRecorder memory = new LiveMemoryRecorder(
+                instrumentation, options.retained(), options.expected(), List.of(BootClasses.NAMES));
         InvocationCosts points = new InvocationCosts(instrumentation, registry, coverage);
         CountingUnit unit = CountingUnitDetector.of(options);
         ClassInstrumenter instrumenter = new ClassInstrumenter(
@@ -96,6 +101,7 @@ final class AgentInstaller {
                 registry,
                 coverage,
                 marks,
+                memory,
                 points);
         SnapshotRecorder.tryOut(allocated);
         PostageDeliveries.expected = options.expected();
@@ -110,6 +116,7 @@ final class AgentInstaller {
                 instrumentation,
                 allocated,
                 marks,
+                memory,
                 points,
                 transformer,
                 coverage,

@@ -37,6 +37,7 @@ import java.util.regex.Pattern;
  * @param realDate whether the program gets the real date from the start, even with the virtual clock
  * @param contacts where the program's contacts with the outside world are logged; empty if nobody will read them
  * @param metrics what is counted in addition to instructions, objects and bytes
+ * @param retained whether to measure the live memory after the last planned delivery, or at exit if none is planned
  */
 record AgentOptions(
         Path out,
@@ -57,10 +58,11 @@ record AgentOptions(
         boolean treeOfDeliveries,
         boolean realDate,
         Optional<Path> contacts,
-        List<ExtraMetric> metrics) {
+        List<ExtraMetric> metrics,
+        boolean retained) {
 
     private static final String VALID =
-            "valid keys are out (required), delivery, test, apart, inside, follow, expect, metrics, threads, exclude, pin, unit, tree, woven, jdk, clock, date and contacts";
+            "valid keys are out (required), delivery, test, apart, inside, follow, expect, metrics, retained, threads, exclude, pin, unit, tree, woven, jdk, clock, date and contacts";
 
     /** The placeholder for the process ID in {@code out}. */
     private static final String PID = "{pid}";
@@ -177,6 +179,7 @@ record AgentOptions(
         private Optional<Path> jdkCacheFile = Optional.empty();
         private boolean follows;
         private boolean timed;
+        private boolean retained;
         private boolean realDate;
         private Optional<Path> contacts = Optional.empty();
         private Optional<Boolean> apart = Optional.empty();
@@ -193,6 +196,7 @@ record AgentOptions(
                 case "follow" -> follows = choice(key, value, "on", "off");
                 case "expect" -> expected = number(value);
                 case "metrics" -> metrics.add(value);
+                case "retained" -> retained = choice(key, value, "on", "off");
                 case "threads" -> threads.add(glob(value));
                 case "exclude" -> excluded.add(glob(value));
                 case "pin" -> pinned = choice(key, value, "on", "off");
@@ -299,7 +303,8 @@ record AgentOptions(
                     treeOfDeliveries,
                     realDate,
                     contacts,
-                    ExtraMetrics.of(metrics));
+                    ExtraMetrics.of(metrics),
+                    retained);
         }
     }
 }

@@ -41,6 +41,7 @@ final class BootClasses {
         "PostageThreadSeeds",
         "PostageAdders",
         "PostageIo",
+        "PostageDirectMemory",
         "PostageAgentOverhead",
         "PostageDeliveries",
         "PostagePaths",

@@ -17,6 +17,7 @@ import org.junit.platform.launcher.EngineFilter;
 import org.junit.platform.launcher.LauncherDiscoveryRequest;
 import org.junit.platform.launcher.LauncherSessionListener;
 import org.junit.platform.launcher.TestExecutionListener;
+import org.junit.platform.launcher.TestPlan;
 import org.junit.platform.launcher.core.LauncherConfig;
 import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
 import org.junit.platform.launcher.core.LauncherFactory;
@@ -33,6 +34,10 @@ public final class MeasuredTest {
 
     /** Starts the name of a property that holds one of JUnit's configuration parameters. */
     static final String PARAMETER = "dev.postage.junit.parameter.";
+
+    /** JUnit adds each message to this plan. The agent finds it here, and does not count it as memory that the test retains. */
+    @SuppressWarnings({"unused", "UnusedVariable"}) // only the agent reads it
+    private static TestPlan plan;
 
     private MeasuredTest() {}
 
@@ -53,7 +58,7 @@ public final class MeasuredTest {
         PrintStream out = new PrintStream(System.out, true, StandardCharsets.UTF_8);
         FailureListener outcome = new FailureListener(messages);
         try {
-            LauncherFactory.create(configuration()).execute(request(arguments[0]), outcome);
+            LauncherFactory.create(configuration()).execute(request(arguments[0]), outcome, new PlanListener());
         } catch (RuntimeException | Error e) {
             outcome.launcherFailed(e);
         }
@@ -98,5 +103,12 @@ public final class MeasuredTest {
 
     private static Optional<CodeSource> library(ServiceLoader.Provider<?> provider) {
         return Optional.ofNullable(provider.type().getProtectionDomain().getCodeSource());
+    }
+
+    private static final class PlanListener implements TestExecutionListener {
+        @Override
+        public void testPlanExecutionStarted(TestPlan started) {
+            plan = started;
+        }
     }
 }

@@ -5,9 +5,11 @@ import dev.postage.agent.boot.PostageThread;
 import dev.postage.agent.boot.PostageThreads;
 import dev.postage.agent.counts.CountedMetric;
 import dev.postage.agent.counts.CountsWriter;
+import dev.postage.agent.counts.LiveMemory;
 import dev.postage.agent.counts.PathCounts;
 import dev.postage.agent.counts.RawCounts;
 import dev.postage.agent.counts.Snapshot;
+import dev.postage.agent.heap.LiveMemoryRecorder;
 import dev.postage.agent.sites.RequestedMetric;
 import dev.postage.agent.sites.SiteRegistry;
 import java.io.FileDescriptor;
@@ -19,6 +21,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Properties;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -36,6 +39,7 @@ public final class ExitWriter implements Runnable {
     private final SiteRegistry registry;
     private final CoverageLog coverage;
     private final SnapshotRecorder marks;
+    private final LiveMemoryRecorder memory;
     private final InvocationCosts points;
     /** The system properties as they were at start-up. */
     private final Properties properties = (Properties) System.getProperties().clone();
@@ -56,6 +60,7 @@ public final class ExitWriter implements Runnable {
             SiteRegistry registry,
             CoverageLog coverage,
             SnapshotRecorder marks,
+            LiveMemoryRecorder memory,
             InvocationCosts points) {
         this.vm = vm;
         this.out = out;
@@ -64,6 +69,7 @@ public final class ExitWriter implements Runnable {
         this.registry = registry;
         this.coverage = coverage;
         this.marks = marks;
+        this.memory = memory;
         this.points = points;
         this.full = (notWritten() + FULL).getBytes(Charset.defaultCharset());
     }
@@ -138,6 +144,9 @@ public final class ExitWriter implements Runnable {
         List<CounterSnapshot> copies = marks.finish();
         recordMissedClasses();
         recordStackOverflows();
+        memory.atExit();
+        List<CountedMetric> uncounted = new ArrayList<>();
+        Optional<LiveMemory> live = memory.result(uncounted);
         NameResolver resolver = new NameResolver(registry, new TypeSizes(vm, coverage));
         PathCountsBuilder paths =
                 new PathCountsBuilder(resolver, threads, registry.metrics().size());
@@ -161,15 +170,17 @@ public final class ExitWriter implements Runnable {
                 byPath,
                 deliverers(copies.get(copies.size() - 1)),
                 points.counts(),
-                metrics());
+                metrics(uncounted),
+                live);
     }
 
     /** Evaluated after the coverage, because checking a metric may load classes. */
-    private List<CountedMetric> metrics() {
+    private List<CountedMetric> metrics(List<CountedMetric> uncounted) {
         List<CountedMetric> metrics = new ArrayList<>();
         for (RequestedMetric metric : registry.metrics()) {
             metrics.add(new CountedMetric(metric.label(), problem(metric)));
         }
+        metrics.addAll(uncounted);
         return metrics;
     }
 

@@ -1,17 +1,13 @@
 package dev.postage.agent.collect;
 
+import dev.postage.agent.heap.DiagnosticCommands;
 import java.lang.instrument.Instrumentation;
-import java.lang.management.ManagementFactory;
-import java.lang.reflect.Method;
-import java.util.Map;
-import java.util.Set;
 
 /**
  * Counts the stack overflows in this JVM. Instrumented code has larger frames, so it may overflow where the program
  * alone would not, which makes the counts unreliable. The JVM reports the number only in the output of {@code VM.info}.
  */
 final class StackOverflows {
-    private static final String COMMANDS = "com.sun.management.internal";
     private static final String COUNT = "StackOverflowErrors=";
 
     private StackOverflows() {}
@@ -19,23 +15,7 @@ final class StackOverflows {
     /** How many {@code StackOverflowError}s the JVM has thrown; 0 if it does not say. */
     static long thrown(Instrumentation vm) {
         try {
-            // loads the native part of the next class
-            Module module = ManagementFactory.getPlatformMXBean(com.sun.management.ThreadMXBean.class)
-                    .getClass()
-                    .getModule();
-            vm.redefineModule(
-                    module,
-                    Set.of(),
-                    Map.of(),
-                    Map.of(COMMANDS, Set.of(StackOverflows.class.getModule())),
-                    Set.of(),
-                    Map.of());
-            Class<?> commands = Class.forName(module, COMMANDS + ".DiagnosticCommandImpl");
-            Method instance = commands.getDeclaredMethod("getDiagnosticCommandMBean");
-            instance.setAccessible(true);
-            Method execute = commands.getDeclaredMethod("executeDiagnosticCommand", String.class);
-            execute.setAccessible(true);
-            return read((String) execute.invoke(instance.invoke(null), "VM.info"));
+            return read(new DiagnosticCommands(vm).run("VM.info"));
         } catch (ReflectiveOperationException | RuntimeException | LinkageError | OutOfMemoryError e) {
             // nobody promises the command, and the counts are whole without it
             return 0;

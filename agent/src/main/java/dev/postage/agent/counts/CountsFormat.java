@@ -37,6 +37,8 @@ package dev.postage.agent.counts;
  *                      of all its threads, those of call paths the three marks of each path, those of points the four costs of each
  *   14    items        for each thread of the last snapshot before it: count, then count x (metric, name text, value); comes after
  *                      block 12, and is left out if no thread has any
+ *   15    live memory  count, then count x (type name text, objects, bytes); then 0, or 1 and the blocks and bytes of direct memory;
+ *                      left out if it was not measured
  *
  *   thread             name text, instructions, blocks, bytes, VM bytes,
  *                      count, then count x (method step, instructions, blocks, bytes),
@@ -81,6 +83,7 @@ final class CountsFormat {
     static final int METRICS = 12;
     static final int EXTRA_COUNTS = 13;
     static final int ITEMS = 14;
+    static final int LIVE_MEMORY = 15;
 
     static final int MAGIC_LENGTH = 8;
     static final int VERSION_LENGTH = 2;

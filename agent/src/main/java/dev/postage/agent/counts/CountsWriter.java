@@ -72,7 +72,15 @@ public final class CountsWriter {
         deliverers(counts.deliverers());
         points(counts.points());
         extraCounts(ExtraCounts.of(counts.points()), metrics);
+        liveMemory(counts);
         end();
+    }
+
+    private void liveMemory(RawCounts counts) throws IOException {
+        if (counts.live().isPresent()) {
+            counts.live().get().write(payload);
+            block(CountsFormat.LIVE_MEMORY);
+        }
     }
 
     private void fingerprint(RawCounts counts) throws IOException {

@@ -1,6 +1,7 @@
 package dev.postage.agent.counts;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -17,6 +18,7 @@ import java.util.TreeMap;
  * @param deliverers names of the threads that entered the delivery point; empty in files of older agents
  * @param points the cost of each test and delivery point; empty with {@code apart=off} and in files of older agents
  * @param metrics the extra metrics that were requested, in that order; {@link MetricCount#metric()} is an index into this list
+ * @param live what the program kept alive; empty unless the agent measured it ({@code retained=on})
  */
 public record RawCounts(
         SortedMap<String, String> fingerprint,
@@ -28,7 +30,8 @@ public record RawCounts(
         List<PathCounts> paths,
         List<String> deliverers,
         List<PointCounts> points,
-        List<CountedMetric> metrics) {
+        List<CountedMetric> metrics,
+        Optional<LiveMemory> live) {
 
     public RawCounts {
         fingerprint = java.util.Collections.unmodifiableSortedMap(new TreeMap<>(fingerprint));
@@ -39,6 +42,32 @@ public record RawCounts(
         deliverers = List.copyOf(deliverers);
         points = List.copyOf(points);
         metrics = List.copyOf(metrics);
+    }
+
+    /** Counts without live memory. */
+    public RawCounts(
+            SortedMap<String, String> fingerprint,
+            long deliveries,
+            Coverage coverage,
+            List<MethodName> methods,
+            List<String> types,
+            List<Snapshot> snapshots,
+            List<PathCounts> paths,
+            List<String> deliverers,
+            List<PointCounts> points,
+            List<CountedMetric> metrics) {
+        this(
+                fingerprint,
+                deliveries,
+                coverage,
+                methods,
+                types,
+                snapshots,
+                paths,
+                deliverers,
+                points,
+                metrics,
+                Optional.empty());
     }
 
     /** Counts without extra metrics. */

@@ -18,6 +18,7 @@ final class RawCountsBuilder {
     private Optional<List<String>> deliverers = Optional.empty();
     private Optional<List<PointCounts>> points = Optional.empty();
     private Optional<List<CountedMetric>> metrics = Optional.empty();
+    private Optional<LiveMemory> live = Optional.empty();
 
     /** The type of the block to which extra counts would belong; {@code END} if there is none or it has them already. */
     private int extendable = CountsFormat.END;
@@ -43,6 +44,7 @@ final class RawCountsBuilder {
             case CountsFormat.METRICS -> metrics = once(metrics, metrics(payload), start);
             case CountsFormat.EXTRA_COUNTS -> extraCounts(payload, start);
             case CountsFormat.ITEMS -> items(payload, start);
+            case CountsFormat.LIVE_MEMORY -> live = once(live, LiveMemory.read(payload), start);
             default -> payload.slice(payload.remaining());
         }
         if (type == CountsFormat.SNAPSHOT || type == CountsFormat.PATHS || type == CountsFormat.POINTS) {
@@ -66,7 +68,8 @@ final class RawCountsBuilder {
                 paths,
                 deliverers.orElse(List.of()),
                 points.orElse(List.of()),
-                metrics.orElse(List.of()));
+                metrics.orElse(List.of()),
+                live);
     }
 
     private Snapshot snapshot(BlockInput payload, int start) throws CountsFormatException {

@@ -37,6 +37,7 @@ public final class ClassFilter {
             "collect",
             "counts",
             "flags",
+            "heap",
             "shaded");
 
     private final List<Pattern> userExcluded;

@@ -7,6 +7,7 @@ import dev.postage.agent.probe.threads.HandoffProbe;
 import dev.postage.agent.probe.threads.LockProbe;
 import dev.postage.agent.probe.threads.WaitProbe;
 import dev.postage.agent.probe.vm.CopyProbe;
+import dev.postage.agent.probe.vm.DirectMemoryProbe;
 import dev.postage.agent.probe.vm.ExceptionProbe;
 import dev.postage.agent.probe.vm.NativeCallProbe;
 import dev.postage.agent.sites.BuiltInMetric;
@@ -28,6 +29,7 @@ public final class Probes {
                 new LockProbe(),
                 new NativeCallProbe(),
                 new CopyProbe(),
+                new DirectMemoryProbe(),
                 new ExceptionProbe());
     }
 

@@ -26,6 +26,10 @@ final class CostCalculator {
     }
 
     Cost cost(Scenario scenario) {
+        return RetainedCosts.addedTo(counted(scenario), measurements);
+    }
+
+    private Cost counted(Scenario scenario) {
         Exactness exactness = new ExactnessCheck(measurements, steady).exactness();
         if (scenario.expectation() != Expectation.OPEN || exactness instanceof Exactness.Once) {
             return told(scenario, exactness);

@@ -5,18 +5,29 @@ import dev.postage.report.launch.ScenarioPlan;
 import dev.postage.report.runner.ScenarioRunner;
 import dev.postage.report.runner.ScenarioRunner.Start;
 import dev.postage.report.runs.Run;
+import dev.postage.report.strategy.RunStrategy.Next;
 
 /** Runs one scenario and notifies a listener when each run begins and ends. */
 record NotifyingRunner(ScenarioRunner runner, ScenarioPlan plan, Listener listener) {
 
     /**
-     * Runs it once.
+     * Runs it once, without measuring its live memory.
      *
      * @throws LaunchException if the run fails
      */
     Run run(long deliveries, Start start) throws LaunchException, InterruptedException {
+        return run(new Next(deliveries, start, false));
+    }
+
+    /**
+     * Makes the run that a strategy asks for.
+     *
+     * @throws LaunchException if the run fails
+     */
+    Run run(Next next) throws LaunchException, InterruptedException {
+        long deliveries = next.deliveries();
         listener.runBegins(plan.name(), deliveries);
-        Run run = runner.run(plan, deliveries, start);
+        Run run = runner.run(plan, deliveries, next.start(), next.liveMemory());
         listener.runEnds(plan.name(), deliveries);
         return run;
     }

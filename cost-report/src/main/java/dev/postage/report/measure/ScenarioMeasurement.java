@@ -11,6 +11,7 @@ import dev.postage.report.runner.ScenarioRunner;
 import dev.postage.report.runs.Run;
 import dev.postage.report.runs.RunException;
 import dev.postage.report.runs.RunSet;
+import dev.postage.report.strategy.MissingLiveMemory;
 import dev.postage.report.strategy.RunStrategy;
 import dev.postage.report.verdict.Failed;
 import dev.postage.report.verdict.Judged;
@@ -37,7 +38,8 @@ record ScenarioMeasurement(
     ScenarioResult result() throws InterruptedException {
         String name = planned.scenario().name();
         try {
-            return judged(execute(Strategies.of(request.series(), planned).withRetries(runs -> judged(List.of(runs)))));
+            RunStrategy strategy = Strategies.of(request.series(), planned).withRetries(runs -> judged(List.of(runs)));
+            return judgedWithRetainedMemory(execute(strategy));
         } catch (LaunchException e) {
             listener.failed(name, e.lastLines());
             return new Failed(name, e.getMessage());
@@ -53,11 +55,19 @@ record ScenarioMeasurement(
             List<RunSet> measurements = execute(strategies.withoutRetries());
             return strategies.checksItself() && !OutlierFilter.agreed(measurements.get(0))
                     ? Optional.empty()
-                    : Optional.of(judged(measurements))
+                    : Optional.of(judgedWithRetainedMemory(measurements))
                             .filter(judged -> judged.cost().exact());
         } catch (LaunchException | RunException e) {
             return Optional.empty();
         }
+    }
+
+    private Judged judgedWithRetainedMemory(List<RunSet> measurements)
+            throws LaunchException, RunException, InterruptedException {
+        Judged judged = judged(measurements);
+        return MissingLiveMemory.isNeeded(judged, request.series().confirmed())
+                ? judged(execute(new MissingLiveMemory(measurements)))
+                : judged;
     }
 
     private List<RunSet> execute(RunStrategy strategy) throws LaunchException, RunException, InterruptedException {
@@ -65,7 +75,7 @@ record ScenarioMeasurement(
         List<Run> made = new ArrayList<>();
         RunStrategy.Step step = strategy.next(made);
         while (step instanceof RunStrategy.Next next) {
-            made.add(runs.run(next.deliveries(), next.start()));
+            made.add(runs.run(next));
             step = strategy.next(made);
         }
         return ((RunStrategy.Done) step).measurements();

@@ -21,8 +21,9 @@ record AgentArguments(AgentOptions agent, ScenarioPlan plan, AgentFiles files, P
      *
      * @param deliveries how many are planned
      * @param realDate whether the program is known to need the real date
+     * @param liveMemory whether to measure what the program keeps alive
      */
-    String flag(long deliveries, boolean realDate) {
+    String flag(long deliveries, boolean realDate, boolean liveMemory) {
         List<String> options = new ArrayList<>();
         options.add("out=" + files.counts());
         plan.deliveryPoints().forEach(point -> options.add("delivery=" + point));
@@ -35,6 +36,9 @@ record AgentArguments(AgentOptions agent, ScenarioPlan plan, AgentFiles files, P
         }
         plan.excluded().forEach(pattern -> options.add("exclude=" + pattern));
         plan.metrics().forEach(label -> options.add("metrics=" + label));
+        if (liveMemory) {
+            options.add("retained=on");
+        }
         // Postage owns this JVM, so it may fix the seeds that come from the clock and from addresses
         options.add("pin=on");
         if (jdk.hasWorkClock(plan.program())) {

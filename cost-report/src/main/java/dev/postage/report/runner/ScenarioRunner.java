@@ -75,12 +75,15 @@ public final class ScenarioRunner {
      * Runs a scenario once.
      *
      * @param deliveries how many messages it is to handle, at least 1
+     * @param liveMemory whether to measure what the program keeps alive. That takes a full collection after the last delivery,
+     *     which changes the counts of the whole run a little
      * @throws LaunchException if the feeder, the program or the agent fails, if the program times out, or if the counts are
      *     unusable
      */
-    public Run run(ScenarioPlan plan, long deliveries, Start start) throws LaunchException, InterruptedException {
+    public Run run(ScenarioPlan plan, long deliveries, Start start, boolean liveMemory)
+            throws LaunchException, InterruptedException {
         if (start == Start.REUSE) {
-            return run(plan, deliveries);
+            return run(plan, deliveries, liveMemory);
         }
         files.deleteInstrumented();
         ProgramClassCache cache = new ProgramClassCache(shared.jvm(), plan, files.instrumented());
@@ -88,30 +91,31 @@ public final class ScenarioRunner {
             cache.restore();
             restored = Optional.of(plan);
         }
-        Run run = run(plan, deliveries);
+        Run run = run(plan, deliveries, liveMemory);
         cache.store();
         return run;
     }
 
-    private Run run(ScenarioPlan plan, long deliveries) throws LaunchException, InterruptedException {
+    private Run run(ScenarioPlan plan, long deliveries, boolean liveMemory)
+            throws LaunchException, InterruptedException {
         return launcher.withProgram(plan, deliveries, program -> {
             Optional<Run> run = Optional.empty();
             // at most twice: the second attempt has the real date from its start
             while (run.isEmpty()) {
-                run = attempt(plan, program, deliveries);
+                run = attempt(plan, program, deliveries, liveMemory);
             }
             return run.get();
         });
     }
 
     /** Empty if the program had the fixed date and turned out to need the real one. */
-    private Optional<Run> attempt(ScenarioPlan plan, Program program, long deliveries)
+    private Optional<Run> attempt(ScenarioPlan plan, Program program, long deliveries, boolean liveMemory)
             throws LaunchException, InterruptedException {
         ChildJvm jvm = shared.jvm();
         PatchedJdk jdk = shared.jdk(plan.clock());
         boolean fixable = jdk.hasWorkClock(program);
         boolean real = !fixable || shared.dates().startsReal(plan, program, jvm.environment());
-        String agent = new AgentArguments(jvm.agent(), plan, files, jdk).flag(deliveries, real);
+        String agent = new AgentArguments(jvm.agent(), plan, files, jdk).flag(deliveries, real, liveMemory);
         try {
             ProcessResult result =
                     launcher.run(JvmCommands.measured(jvm, plan, program, jdk.options(program), agent), copy);

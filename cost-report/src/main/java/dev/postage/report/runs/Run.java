@@ -1,6 +1,7 @@
 package dev.postage.report.runs;
 
 import dev.postage.agent.counts.Handovers;
+import dev.postage.agent.counts.LiveMemory;
 import dev.postage.agent.counts.RawCounts;
 import java.util.Collections;
 import java.util.List;
@@ -30,6 +31,7 @@ import java.util.TreeMap;
  * @param handovers work handed to other threads and not followed, by the number of deliveries that had ended
  * @param extraMetrics the labels of the metrics that were counted besides the standard ones
  * @param uncountedMetrics why built-in metrics could not be counted, by label
+ * @param live what the program kept alive after its last delivery; empty if that was not measured
  */
 public record Run(
         long n,
@@ -45,7 +47,8 @@ public record Run(
         Fingerprint fingerprint,
         SortedMap<Long, Handovers> handovers,
         List<String> extraMetrics,
-        SortedMap<String, String> uncountedMetrics) {
+        SortedMap<String, String> uncountedMetrics,
+        Optional<LiveMemory> live) {
 
     public Run {
         beginnings = Collections.unmodifiableSortedMap(new TreeMap<>(beginnings));
@@ -82,7 +85,8 @@ public record Run(
                 fingerprint,
                 new TreeMap<>(),
                 List.of(),
-                new TreeMap<>());
+                new TreeMap<>(),
+                Optional.empty());
     }
 
     /** A run whose middle is not known. */
@@ -154,7 +158,30 @@ public record Run(
                 fingerprint.with(more),
                 handovers,
                 extraMetrics,
-                uncountedMetrics);
+                uncountedMetrics,
+                live);
+    }
+
+    /** This run with the live memory of another JVM that handled as many deliveries, or with the reasons why that has none. */
+    Run withLiveMemoryOf(Run other) {
+        TreeMap<String, String> uncounted = new TreeMap<>(uncountedMetrics);
+        other.uncountedMetrics.forEach(uncounted::putIfAbsent);
+        return new Run(
+                n,
+                deliveries,
+                whole,
+                window,
+                beginnings,
+                middle,
+                windowBytes,
+                threads,
+                paths,
+                coverage,
+                fingerprint,
+                handovers,
+                extraMetrics,
+                uncounted,
+                other.live);
     }
 
     /**
@@ -178,7 +205,8 @@ public record Run(
                         fingerprint,
                         handovers,
                         extraMetrics,
-                        uncountedMetrics));
+                        uncountedMetrics,
+                        Optional.empty()));
     }
 
     /** Whether it handed work to other threads that is missing from its counts. */

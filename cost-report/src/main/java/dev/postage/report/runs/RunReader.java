@@ -97,7 +97,8 @@ final class RunReader {
                 new Fingerprint(counts.fingerprint()),
                 handovers(exit, window.isPresent()),
                 decoder.labels(),
-                decoder.uncountedMetrics());
+                decoder.uncountedMetrics(),
+                counts.live());
     }
 
     private SortedMap<Long, Handovers> handovers(Snapshot exit, boolean marked) {

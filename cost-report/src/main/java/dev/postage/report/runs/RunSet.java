@@ -117,6 +117,20 @@ public record RunSet(List<Run> runs, Optional<Run> further, List<Run> controls, 
     }
 
     /**
+     * This set with the live memory of one more JVM, whose counts are not used.
+     *
+     * @param other handled as many deliveries as one of {@link #runs}
+     * @throws RunException if there is no such run, or it was made under other conditions
+     */
+    public RunSet withLiveMemoryOf(Run other) throws RunException {
+        RunSetValidator.checkRepeated(runs, other);
+        List<Run> completed = runs.stream()
+                .map(run -> run.n() == other.n() ? run.withLiveMemoryOf(other) : run)
+                .toList();
+        return new RunSet(completed, further, controls, disturbed, oneJvm);
+    }
+
+    /**
      * This set without a run; a control run of the same size takes its place.
      *
      * @return nothing when there is no such run

@@ -26,6 +26,12 @@ public record Deliveries(List<Long> counts, boolean oneJvm) {
      * @param index its position in the measurement, from 0
      */
     RunStrategy.Next run(long deliveries, int index) {
-        return new RunStrategy.Next(deliveries, index == 0 || counts.size() == 2 || oneJvm ? Start.FRESH : Start.REUSE);
+        Start start = index == 0 || counts.size() == 2 || oneJvm ? Start.FRESH : Start.REUSE;
+        return new RunStrategy.Next(deliveries, start, measuresLiveMemory(deliveries));
+    }
+
+    /** The collection would change the cold counts, so the first run has none. With only two runs, the second then needs none. */
+    private boolean measuresLiveMemory(long deliveries) {
+        return counts.size() > 2 && deliveries >= secondLargest();
     }
 }

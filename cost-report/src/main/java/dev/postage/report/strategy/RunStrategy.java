@@ -23,8 +23,12 @@ public interface RunStrategy {
     /** Either another run or the result. */
     sealed interface Step {}
 
-    /** Start another JVM, which handles this many deliveries. */
-    record Next(long deliveries, Start start) implements Step {}
+    /**
+     * Start another JVM, which handles this many deliveries.
+     *
+     * @param liveMemory whether it measures what the program keeps alive
+     */
+    record Next(long deliveries, Start start, boolean liveMemory) implements Step {}
 
     /**
      * No more runs are needed.

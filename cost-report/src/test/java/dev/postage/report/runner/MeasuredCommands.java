@@ -18,7 +18,7 @@ public final class MeasuredCommands {
             throws LaunchException {
         AgentFiles files = new AgentFiles(counts, counts.resolveSibling("woven"));
         files.deleteInstrumented();
-        String agent = new AgentArguments(jvm.agent(), plan, files, jdk).flag(1, false);
+        String agent = new AgentArguments(jvm.agent(), plan, files, jdk).flag(1, false, false);
         return JvmCommands.measured(jvm, plan, program, jdk.options(program), agent);
     }
 }

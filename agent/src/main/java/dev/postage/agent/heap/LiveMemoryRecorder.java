@@ -1,0 +1,110 @@
+package dev.postage.agent.heap;
+
+import dev.postage.agent.counts.CountedMetric;
+import dev.postage.agent.counts.LiveMemory;
+import dev.postage.agent.library.TestHarness;
+import java.lang.instrument.Instrumentation;
+import java.lang.ref.WeakReference;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Measures the live memory once: after the last planned delivery, or else at exit. It collects garbage, which clears weak
+ * references and so changes what the program does afterwards. Thread-safe; the caller must be muted.
+ */
+public final class LiveMemoryRecorder {
+    private final Instrumentation vm;
+    private final List<String> bootClasses;
+    private final long lastDelivery;
+    private final boolean harness;
+
+    /** Cleared by the first collection. */
+    private final WeakReference<Object> sentinel = new WeakReference<>(new Object());
+
+    private boolean due;
+    private Optional<HeapSample> sample = Optional.empty();
+    private String problem = "";
+
+    /**
+     * Create it before counting begins.
+     *
+     * @param on whether to measure at all
+     * @param lastDelivery the number of planned deliveries; 0 if there is no delivery point
+     * @param bootClasses the simple names of the boot classes
+     */
+    public LiveMemoryRecorder(Instrumentation vm, boolean on, long lastDelivery, List<String> bootClasses) {
+        this.vm = vm;
+        this.due = on;
+        this.lastDelivery = lastDelivery;
+        this.bootClasses = List.copyOf(bootClasses);
+        this.harness = System.getProperty("sun.java.command", "").startsWith(TestHarness.MAIN_CLASS);
+    }
+
+    /** A delivery has ended, counted from 1, and the counters have been copied. */
+    public synchronized void afterDelivery(long delivery) {
+        if (delivery == lastDelivery) {
+            measure();
+        }
+    }
+
+    /** The JVM exits, and the counters have been copied for the last time. */
+    public synchronized void atExit() {
+        if (lastDelivery == 0) {
+            measure();
+        }
+    }
+
+    private void measure() {
+        if (!due) {
+            return;
+        }
+        due = false;
+        try {
+            sample = Optional.of(new HeapSample(vm, roots(), sentinel.refersTo(null)));
+        } catch (UnsupportedOperationException e) {
+            problem = "The JVM does not collect garbage. Choose another collector.";
+        } catch (OutOfMemoryError e) {
+            problem = "The heap was too full to examine. Give the JVM a larger one with -Xmx.";
+        } catch (ReflectiveOperationException | RuntimeException | LinkageError | VirtualMachineError e) {
+            problem = "The agent could not examine the heap: " + (e.getCause() == null ? e : e.getCause());
+        }
+    }
+
+    private List<Class<?>> roots() throws ClassNotFoundException {
+        List<Class<?>> roots = new ArrayList<>();
+        for (String name : bootClasses) {
+            roots.add(Class.forName("java.lang." + name, false, null));
+        }
+        if (harness) {
+            roots.add(Class.forName(TestHarness.MAIN_CLASS, false, ClassLoader.getSystemClassLoader()));
+        }
+        return roots;
+    }
+
+    /**
+     * What was measured; empty if nothing was.
+     *
+     * @param uncounted receives the metrics that were wanted but could not be measured, each with its reason
+     */
+    public synchronized Optional<LiveMemory> result(List<CountedMetric> uncounted) {
+        if (sample.isEmpty()) {
+            return problem.isEmpty() ? Optional.empty() : failed(problem, uncounted);
+        }
+        LiveMemory memory = sample.get().ofProgram();
+        if (memory.types().isEmpty()) {
+            return failed("The JVM's class histogram has an unknown format.", uncounted);
+        }
+        if (memory.direct().isEmpty()) {
+            uncounted.add(new CountedMetric(LiveMemory.DIRECT, "The class jdk.internal.misc.Unsafe is excluded."));
+        }
+        return Optional.of(memory);
+    }
+
+    private static Optional<LiveMemory> failed(String reason, List<CountedMetric> uncounted) {
+        for (String label : List.of(LiveMemory.OBJECTS, LiveMemory.BYTES, LiveMemory.DIRECT)) {
+            uncounted.add(new CountedMetric(label, reason));
+        }
+        return Optional.empty();
+    }
+}

@@ -1,0 +1,43 @@
+package dev.postage.agent.probe.vm;
+
+import dev.postage.agent.instrument.MetricCode;
+import dev.postage.agent.instrument.MetricEmitter;
+import dev.postage.agent.instrument.Probe;
+import dev.postage.agent.instrument.ProbedClass;
+import java.util.Optional;
+import net.bytebuddy.jar.asm.Opcodes;
+
+/** Reports each block of native memory that {@code Unsafe} allocates or frees to {@code PostageDirectMemory}. */
+public final class DirectMemoryProbe implements Probe, MetricEmitter {
+    private static final String UNSAFE = "jdk/internal/misc/Unsafe";
+    private static final String TRACKER = "dev/postage/agent/boot/PostageDirectMemory";
+    private static final String ALLOCATE = "allocateMemory0";
+    private static final String REALLOCATE = "reallocateMemory0";
+    private static final String FREE = "freeMemory0";
+
+    @Override
+    public Optional<MetricEmitter> emitterFor(ProbedClass type) {
+        return type.name().equals(UNSAFE) ? Optional.of(this) : Optional.empty();
+    }
+
+    @Override
+    public void beforeCall(MetricCode code, Call call) {
+        boolean frees = call.name().equals(FREE) || call.name().equals(REALLOCATE);
+        if (frees || call.name().equals(ALLOCATE)) {
+            code.saveOperands(call);
+        }
+        if (frees) {
+            code.pushOperand(1); // address
+            code.visitor().visitMethodInsn(Opcodes.INVOKESTATIC, TRACKER, "freeing", "(J)V", false);
+        }
+    }
+
+    @Override
+    public void afterCall(MetricCode code, Call call) {
+        if (call.name().equals(ALLOCATE) || call.name().equals(REALLOCATE)) {
+            code.visitor().visitInsn(Opcodes.DUP2); // address, address
+            code.pushOperand(call.name().equals(ALLOCATE) ? 1 : 2); // address, address, size
+            code.visitor().visitMethodInsn(Opcodes.INVOKESTATIC, TRACKER, "allocated", "(JJ)V", false);
+        }
+    }
+}

@@ -1,0 +1,80 @@
+package dev.postage.report.cost;
+
+import dev.postage.report.runs.Counts;
+import dev.postage.report.runs.RetainedMemory;
+import dev.postage.report.runs.RunSet;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * Adds retained memory to the totals of a cost. That is done last, because it belongs to no method or window, and has no say in
+ * whether the cost is exact.
+ */
+final class RetainedCosts {
+    private static final Comparator<Counts> BY_SIZE = Comparator.<Counts>comparingLong(
+                    counts -> counts.extra(MetricType.RETAINED_BYTES.key()))
+            .thenComparing(Counts.BY_COST);
+
+    private final List<List<Counts>> byMeasurement;
+    private final List<Counts> all;
+    private final List<String> labels;
+
+    private RetainedCosts(List<RunSet> measurements, List<String> labels) {
+        this.byMeasurement = measurements.stream().map(RetainedMemory::of).toList();
+        this.all = byMeasurement.stream().flatMap(List::stream).toList();
+        this.labels = labels;
+    }
+
+    /** The cost with the median of what its JVMs retained, and their spread. Unchanged unless every measurement has it. */
+    static Cost addedTo(Cost cost, List<RunSet> measurements) {
+        List<String> labels = RetainedMemory.labels(measurements.get(0)).stream()
+                .filter(label -> measurements.stream()
+                        .allMatch(runs -> RetainedMemory.labels(runs).contains(label)))
+                .toList();
+        return labels.isEmpty() ? cost : new RetainedCosts(measurements, labels).addedTo(cost);
+    }
+
+    private Cost addedTo(Cost cost) {
+        Spread range = Spread.of(all);
+        Spread spread = cost.spread();
+        return new Cost(
+                cost.scenario(),
+                addedTo(cost.figures(), all),
+                cost.methods(),
+                cost.types(),
+                cost.owners(),
+                cost.coldOwners(),
+                cost.exactness(),
+                cost.linearity(),
+                cost.runs(),
+                IntStream.range(0, cost.repeats().size())
+                        .mapToObj(i -> addedTo(cost.repeats().get(i), byMeasurement.get(i)))
+                        .toList(),
+                new Spread(
+                        plus(spread.lowest(), range.lowest()), plus(spread.highest(), range.highest()), spread.jvms()),
+                cost.otherWindow().map(this::addedTo),
+                cost.uncountedCalls());
+    }
+
+    private Figures addedTo(Figures figures, List<Counts> retained) {
+        Counts median = retained.stream().sorted(BY_SIZE).toList().get((retained.size() - 1) / 2);
+        List<String> extra = Stream.concat(
+                        labels.stream(),
+                        figures.metrics().stream()
+                                .filter(metric -> !(metric instanceof Metric))
+                                .map(MetricId::label))
+                .toList();
+        return new Figures(
+                figures.messages(),
+                plus(figures.steady(), median),
+                figures.cold(),
+                figures.run(),
+                MetricId.standardAnd(extra));
+    }
+
+    private Counts plus(Counts counts, Counts retained) {
+        return counts.plus(retained.retaining(labels));
+    }
+}

@@ -1,0 +1,55 @@
+package dev.postage.report.runs;
+
+import dev.postage.agent.counts.LiveMemory;
+import dev.postage.agent.counts.LiveMemory.Size;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** The live objects of one run by type, named as in source code and without the numbers of generated classes. */
+record LiveTypes(Map<String, Size> sizes) {
+    static final Size NONE = new Size(0, 0);
+
+    private static final Map<String, String> PRIMITIVES = Map.of(
+            "Z", "boolean", "B", "byte", "C", "char", "S", "short", "I", "int", "J", "long", "F", "float", "D",
+            "double");
+
+    /** The agent has subtracted what it and the test harness hold, but not what they were working on at that moment. */
+    private static final List<String> HARNESS = List.of("java.lang.Postage", "dev.postage.junit.", "org.junit.");
+
+    static LiveTypes of(LiveMemory memory) {
+        Map<String, Size> sizes = new HashMap<>();
+        for (LiveMemory.Type type : memory.types()) {
+            String name = GeneratedClassNames.normalised(sourceName(type.name()));
+            if (HARNESS.stream().noneMatch(name::startsWith)) {
+                sizes.merge(name, type.size(), LiveTypes::sum);
+            }
+        }
+        return new LiveTypes(sizes);
+    }
+
+    Size of(String type) {
+        return sizes.getOrDefault(type, NONE);
+    }
+
+    /** Whether the instances of a type differ in size. */
+    static boolean hasVariableSize(String type) {
+        return type.endsWith("[]") || type.equals("java.lang.Class") || type.equals("jdk.internal.vm.StackChunk");
+    }
+
+    private static Size sum(Size one, Size other) {
+        return new Size(one.objects() + other.objects(), one.bytes() + other.bytes());
+    }
+
+    private static String sourceName(String name) {
+        int dimensions = name.lastIndexOf('[') + 1;
+        if (dimensions == 0) {
+            return name;
+        }
+        String element = name.substring(dimensions);
+        String type = element.endsWith(";")
+                ? element.substring(1, element.length() - 1)
+                : PRIMITIVES.getOrDefault(element, element);
+        return type + "[]".repeat(dimensions);
+    }
+}
