@@ -77,6 +77,7 @@ public final class PostageTasks {
 
     /** A method begins that may be the body of a task. */
     public static void begins(Object task) {
+        PostageHandoffs.runs(task);
         if (!PostageInside.on) {
             return;
         }

@@ -104,6 +104,12 @@ public final class PostageThread {
     /** Whether the thread has run a method that may be the body of a task. */
     boolean ranTask;
 
+    /** The task that the thread is submitting, for the metric {@code handoffs}; null until it is needed. */
+    PostageHandoffs handoffs;
+
+    /** The timed waits that the thread is in, for the metric {@code waits}; null until it is needed. */
+    PostageTimeouts timeouts;
+
     /** The innermost slice of a coroutine that the thread is running, or null. */
     PostageCoroutineSlice slice;
 

@@ -1,14 +1,56 @@
 package dev.postage.agent.probe.threads;
 
+import dev.postage.agent.boot.PostageHandoffs;
+import dev.postage.agent.boot.PostageVirtualThreads;
+import dev.postage.agent.instrument.MetricCode;
 import dev.postage.agent.instrument.MetricEmitter;
 import dev.postage.agent.instrument.Probe;
 import dev.postage.agent.instrument.ProbedClass;
+import dev.postage.agent.sites.BuiltInMetric;
 import java.util.Optional;
+import java.util.concurrent.Executor;
+import net.bytebuddy.jar.asm.MethodVisitor;
+import net.bytebuddy.jar.asm.Opcodes;
 
-/** Counts waits, handoffs, started threads and locks. */
+/** Counts the tasks that are handed to other threads, and the threads that are started. */
 public final class HandoffProbe implements Probe {
+    private static final String THREAD = "java/lang/Thread";
+
+    private final Optional<MetricEmitter> threadStarts = Optional.of(new ThreadStarts());
+
+    /** Creates the probe and initialises the classes that it needs. */
+    public HandoffProbe() {
+        PostageHandoffs.initialize(Executor.class);
+        PostageVirtualThreads.initialize();
+        var unused = new HandoffEmitter(THREAD);
+    }
+
     @Override
     public Optional<MetricEmitter> emitterFor(ProbedClass type) {
-        return Optional.empty();
+        return type.name().equals(THREAD) ? threadStarts : Optional.of(new HandoffEmitter(type.name()));
+    }
+
+    private static final class ThreadStarts implements MetricEmitter {
+        private static final String VIRTUAL_THREADS = "dev/postage/agent/boot/PostageVirtualThreads";
+
+        /** {@code VirtualThread} is not instrumented, but it calls this method of {@code Thread} once, when it starts. */
+        @Override
+        public void onEntry(MetricCode code) {
+            if (code.name().equals("inheritScopedValueBindings")) {
+                MethodVisitor mv = code.visitor();
+                mv.visitVarInsn(Opcodes.ALOAD, 0); // thread
+                mv.visitInsn(Opcodes.DUP); // thread, thread
+                mv.visitTypeInsn(Opcodes.INSTANCEOF, "java/lang/VirtualThread"); // thread, virtual
+                mv.visitMethodInsn(Opcodes.INVOKESTATIC, VIRTUAL_THREADS, "starts", "(Ljava/lang/Thread;Z)J", false);
+                code.add(BuiltInMetric.THREADS_STARTED);
+            }
+        }
+
+        @Override
+        public void afterCall(MetricCode code, Call call) {
+            if (call.name().equals("start0")) {
+                code.increment(BuiltInMetric.THREADS_STARTED);
+            }
+        }
     }
 }

@@ -1,14 +1,46 @@
 package dev.postage.agent.probe.threads;
 
+import dev.postage.agent.boot.PostageTimeouts;
 import dev.postage.agent.instrument.MetricEmitter;
 import dev.postage.agent.instrument.Probe;
 import dev.postage.agent.instrument.ProbedClass;
+import dev.postage.agent.library.EventLoops;
+import dev.postage.agent.sites.BuiltInMetric;
 import java.util.Optional;
 
-/** Counts waits, handoffs, started threads and locks. */
+/** Counts the sleeps and timed waits that run into their limit, and the time that they asked for. */
 public final class WaitProbe implements Probe {
+    private final Optional<MetricEmitter> nativeWaits = Optional.of(new NativeWaitEmitter());
+    private final Optional<MetricEmitter> epollWaits = Optional.of(new EpollWaitEmitter());
+
+    /** Creates the probe and initialises the classes that it needs. */
+    public WaitProbe() {
+        PostageTimeouts.initialize();
+        var unused = new JdkWaitEmitter("java/lang/Thread");
+        TimedMethod.initialize();
+        EventLoops.initialize();
+    }
+
     @Override
     public Optional<MetricEmitter> emitterFor(ProbedClass type) {
-        return Optional.empty();
+        if (TimedMethod.mayBeDeclaredBy(type.name())) {
+            return Optional.of(new JdkWaitEmitter(type.name()));
+        }
+        return EventLoops.callsEpoll(type.name()) ? epollWaits : nativeWaits;
+    }
+
+    @Override
+    public String problem(BuiltInMetric metric, Class<?>[] loadedClasses) {
+        if (metric != BuiltInMetric.WAITS && metric != BuiltInMetric.WAIT_MICROS) {
+            return "";
+        }
+        for (Class<?> loaded : loadedClasses) {
+            String transport = EventLoops.hidesWaits(loaded.getName().replace('.', '/'));
+            if (!transport.isEmpty()) {
+                return "Postage cannot see the waits of " + transport
+                        + ". Use the NIO or epoll transport to have them counted.";
+            }
+        }
+        return "";
     }
 }

@@ -1,0 +1,151 @@
+package dev.postage.agent.boot;
+
+/**
+ * Decides whether the task that a thread is submitting leaves that thread. The methods that accept tasks nest, because executors wrap
+ * each other. The outermost one counts the handoff when it returns, unless the task has run in the meantime, or the innermost
+ * executor has kept it for the current thread.
+ */
+public final class PostageHandoffs {
+    /** {@code java.util.concurrent.Executor}, which this package may not name. */
+    private static Class<?> executorType;
+
+    /** How many methods that accept tasks are on the stack. */
+    private int depth;
+
+    /** The depth at which the current submission began; 0 if there is none. */
+    private int submissionDepth;
+
+    /** The executor and the task of that outermost call. The task is null if the executor never runs it directly. */
+    private Object executor;
+
+    private Object task;
+
+    /** Whether the submission has turned out not to reach another thread. */
+    private boolean stays;
+
+    /** The outermost executor that is running a task inside the method that accepted it, or null, and that method's depth. */
+    private Object directExecutor;
+
+    private int directDepth;
+
+    /** The {@code ThreadPoolExecutor} whose worker the thread is, or null. */
+    private Object ownPool;
+
+    private PostageHandoffs() {}
+
+    /** To be called before the program starts, with the interface {@code Executor}. */
+    public static void initialize(Class<?> executor) {
+        executorType = executor;
+    }
+
+    /** A method named {@code execute} begins. It only accepts a task if its receiver is an {@code Executor}. */
+    public static void executes(Object receiver, Object task) {
+        if (executorType.isInstance(receiver)) {
+            accepts(receiver, task);
+        } else {
+            ofThread().depth++;
+        }
+    }
+
+    /**
+     * A method that accepts a task begins.
+     *
+     * @param task null if the method never runs it directly
+     */
+    public static void accepts(Object executor, Object task) {
+        PostageHandoffs state = ofThread();
+        state.depth++;
+        if (PostageVirtualThreads.isScheduler(executor) || PostageVirtualThreads.isCarrier(Thread.currentThread())) {
+            return;
+        }
+        if (state.submissionDepth == 0) {
+            state.submissionDepth = state.depth;
+            state.executor = executor;
+            state.task = task;
+        }
+        // a trampoline queues the tasks that it is given while it runs one
+        state.stays = executor == state.directExecutor;
+    }
+
+    /** That method returns. The result is 1 if that completes a handoff, otherwise 0. */
+    public static long returns() {
+        PostageHandoffs state = ofThread();
+        return state.leave() && !state.stays ? 1 : 0;
+    }
+
+    /** That method throws, as when it rejects the task. */
+    public static void thrown() {
+        ofThread().leave();
+    }
+
+    /** The executor has found out whether the task stays away from other threads. */
+    public static void stays(boolean stays) {
+        ofThread().stays = stays;
+    }
+
+    /** The executor will run the task on this thread. */
+    public static void runsOn(Thread thread) {
+        stays(thread == Thread.currentThread());
+    }
+
+    /** The task goes to a {@code ThreadPoolExecutor} with at most this many threads. */
+    public static void runsIn(Object pool, int threads) {
+        PostageHandoffs state = ofThread();
+        state.stays = pool == state.ownPool && threads <= 1;
+    }
+
+    /** The thread begins to work for a {@code ThreadPoolExecutor}; null when it stops. */
+    public static void worksFor(Object pool) {
+        ofThread().ownPool = pool;
+    }
+
+    /** A method begins that may be the body of a task. If the task is being submitted, its own submissions are new ones. */
+    static void runs(Object task) {
+        PostageHandoffs state = PostageThreads.current().primary().handoffs;
+        if (state == null || state.task != task) {
+            return;
+        }
+        if (state.directExecutor == null) {
+            state.directExecutor = state.executor;
+            state.directDepth = state.submissionDepth;
+        }
+        state.endSubmission();
+    }
+
+    /** Returns whether the method that is left began the current submission. */
+    private boolean leave() {
+        if (depth == 0) {
+            // it was entered before counting began
+            return false;
+        }
+        if (depth == directDepth) {
+            directExecutor = null;
+            directDepth = 0;
+        }
+        boolean outermost = depth-- == submissionDepth;
+        if (outermost) {
+            endSubmission();
+        }
+        return outermost;
+    }
+
+    private void endSubmission() {
+        submissionDepth = 0;
+        executor = null;
+        task = null;
+    }
+
+    private static PostageHandoffs ofThread() {
+        PostageThread thread = PostageThreads.current().primary();
+        if (thread.handoffs == null) {
+            // muted, so that the bytes count as the agent's
+            PostageThread muted = PostageThreads.mute();
+            try {
+                thread.handoffs = new PostageHandoffs();
+            } finally {
+                PostageThreads.unmute(muted);
+            }
+        }
+        return thread.handoffs;
+    }
+}

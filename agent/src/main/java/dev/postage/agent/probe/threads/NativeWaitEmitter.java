@@ -1,0 +1,47 @@
+package dev.postage.agent.probe.threads;
+
+import dev.postage.agent.instrument.MetricCode;
+import dev.postage.agent.instrument.MetricEmitter;
+import dev.postage.agent.sites.BuiltInMetric;
+import net.bytebuddy.jar.asm.Opcodes;
+
+/** Counts {@code Thread.sleep(long)} and {@code Object.wait(long)} where they are called, because they are native on JDK 17. */
+class NativeWaitEmitter implements MetricEmitter {
+    static final String TIMEOUTS = "dev/postage/agent/boot/PostageTimeouts";
+
+    @Override
+    public void beforeCall(MetricCode code, Call call) {
+        if (mayWait(call)) {
+            code.visitor().visitInsn(Opcodes.DUP2); // millis, millis
+            tell(code, "callsNativeMillis", "(J)V"); // millis
+        }
+    }
+
+    @Override
+    public void afterCall(MetricCode code, Call call) {
+        if (mayWait(call)) {
+            count(code, TIMEOUTS, "nativeReturned", "");
+        }
+    }
+
+    /** The owner says nothing, because a subclass of {@code Thread} calls {@code sleep} by its own name. */
+    private static boolean mayWait(Call call) {
+        return call.name().equals(call.opcode() == Opcodes.INVOKESTATIC ? "sleep" : "wait")
+                && call.descriptor().equals("(J)V");
+    }
+
+    static void tell(MetricCode code, String method, String descriptor) {
+        code.visitor().visitMethodInsn(Opcodes.INVOKESTATIC, TIMEOUTS, method, descriptor, false);
+    }
+
+    /**
+     * Stack: ..., arguments -> ...; calls a boot method that adds to the microseconds and returns the number of waits.
+     *
+     * @param arguments the descriptors of its leading parameters
+     */
+    static void count(MetricCode code, String owner, String method, String arguments) {
+        code.pushCounter(BuiltInMetric.WAIT_MICROS); // arguments, counters, slot
+        code.visitor().visitMethodInsn(Opcodes.INVOKESTATIC, owner, method, "(" + arguments + "[JI)J", false); // waits
+        code.add(BuiltInMetric.WAITS);
+    }
+}
