@@ -25,6 +25,7 @@ import dev.postage.agent.instrument.ClassFilter;
 import dev.postage.agent.instrument.ClassInstrumenter;
 import dev.postage.agent.instrument.CountingUnit;
 import dev.postage.agent.instrument.DeliveryPoints;
+import dev.postage.agent.instrument.OversizedMethods;
 import dev.postage.agent.instrument.Probe;
 import dev.postage.agent.instrument.TestMethods;
 import dev.postage.agent.library.LibraryCheck;
@@ -65,7 +66,9 @@ final class AgentInstaller {
         PostageDirectMemory.on = options.retained();
         VmLayout.measure(instrumentation);
         AllocatedBytes allocated = new AllocatedBytes();
-        List<Probe> probes = Probes.all();
+        OversizedMethods oversized = new OversizedMethods();
+        List<Probe> probes = new ArrayList<>(Probes.all());
+        probes.add(oversized);
         SiteRegistry registry = new SiteRegistry(Probes.numbered(probes, options.metrics()));
         CoverageLog coverage = new CoverageLog();
         SnapshotRecorder marks = new SnapshotRecorder(allocated, options.treeOfDeliveries());
@@ -92,7 +95,8 @@ final class AgentInstaller {
                 registry,
                 coverage,
                 options.metrics(),
-                libraries);
+                libraries,
+                oversized);
         ExitWriter exit = new ExitWriter(
                 instrumentation,
                 options.out(),

@@ -64,6 +64,8 @@ final class BootClasses {
         "PostageLayout",
         "PostageCounters",
         "PostageAllocations",
+        "PostageNatives",
+        "PostageCopies",
         "PostageJdkHooks",
         "PostageAttachedAgents",
         "PostageLoaders"
@@ -71,7 +73,13 @@ final class BootClasses {
 
     /** Instrumented code may first call these on any thread and at any stack depth, where initialising a class can fail. */
     private static final String[] INITIALIZED_EARLY = {
-        "PostageCounters", "PostageAllocations", "PostagePaths", "PostageJdkHooks", "PostageAttachedAgents"
+        "PostageCounters",
+        "PostageAllocations",
+        "PostageNatives",
+        "PostageCopies",
+        "PostagePaths",
+        "PostageJdkHooks",
+        "PostageAttachedAgents"
     };
 
     private BootClasses() {}

@@ -14,6 +14,7 @@ import dev.postage.agent.instrument.ClassMetrics;
 import dev.postage.agent.instrument.ExtraMetric;
 import dev.postage.agent.instrument.InstrumentationException;
 import dev.postage.agent.instrument.InstrumentedClass;
+import dev.postage.agent.instrument.OversizedMethods;
 import dev.postage.agent.library.LibraryCheck;
 import dev.postage.agent.sites.SiteRegistry;
 import java.io.IOException;
@@ -45,6 +46,7 @@ final class CountingTransformer implements ClassFileTransformer {
     private final CoverageLog coverage;
     private final List<ExtraMetric> metrics;
     private final LibraryCheck libraries;
+    private final OversizedMethods oversized;
 
     CountingTransformer(
             ClassFilter filter,
@@ -54,7 +56,8 @@ final class CountingTransformer implements ClassFileTransformer {
             SiteRegistry registry,
             CoverageLog coverage,
             List<ExtraMetric> metrics,
-            LibraryCheck libraries) {
+            LibraryCheck libraries,
+            OversizedMethods oversized) {
         this.filter = filter;
         this.patcher = patcher;
         this.instrumenter = instrumenter;
@@ -63,6 +66,7 @@ final class CountingTransformer implements ClassFileTransformer {
         this.coverage = coverage;
         this.metrics = metrics;
         this.libraries = libraries;
+        this.oversized = oversized;
     }
 
     @Override
@@ -134,12 +138,15 @@ final class CountingTransformer implements ClassFileTransformer {
         if (excluded.isPresent()) {
             coverage.excluded(name, excluded.get());
             showToMetrics(className, classFile);
+            showToProbes(className, classFile);
             return AgentLaunchVisitor.concerns(className)
                     ? AgentLaunchVisitor.reported(classFile)
                     : uncounted(className, classFile);
         }
         try {
+            instrumenter.inspect(className, classFile);
             InstrumentedClass instrumented = fromCacheOrInstrument(className, classFile);
+            oversized.add(name, instrumented.gaps());
             libraries.inspect(className, classFile);
             int number = registry.add(instrumented.sites(), loader);
             PostagePages.reserve(number, instrumented.extent().slots());
@@ -175,6 +182,18 @@ final class CountingTransformer implements ClassFileTransformer {
             }
         } catch (InstrumentationException e) {
             coverage.failed(className.replace('/', '.'), e.getMessage());
+        }
+    }
+
+    /** Counted code may still call the native methods of an excluded class. */
+    private void showToProbes(String className, byte[] classFile) {
+        try {
+            if (!ClassFilter.isOwn(className)) {
+                instrumenter.inspect(className, classFile);
+            }
+        } catch (InstrumentationException e) {
+            // being unreadable may be the very reason why the user excluded it
+            return;
         }
     }
 

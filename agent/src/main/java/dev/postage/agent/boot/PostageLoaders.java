@@ -14,6 +14,8 @@ public final class PostageLoaders {
     private static final Class<?>[] COUNTERS = {
         PostageCounters.class,
         PostageAllocations.class,
+        PostageNatives.class,
+        PostageCopies.class,
         PostagePaths.class,
         PostageThreads.class,
         PostageThread.class,

@@ -128,6 +128,9 @@ public final class PostageThread {
     /** The JDBC calls that the thread is in; null until it makes one. */
     PostageSqlCalls sqlCalls;
 
+    /** Whether no override has returned since the thread last called {@code hashCode} or {@code clone}. */
+    boolean reachedNative;
+
     /** How many uncounted methods are on the stack; kept in the scratch counters. */
     int silences;
 

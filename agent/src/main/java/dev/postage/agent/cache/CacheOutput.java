@@ -85,6 +85,11 @@ final class CacheOutput {
         for (String method : instrumented.tooLarge()) {
             text(method);
         }
+        number(instrumented.gaps().size());
+        for (InstrumentedClass.Gap gap : instrumented.gaps()) {
+            number(gap.metric());
+            text(gap.method());
+        }
         sites(instrumented.sites().sites());
         if (filled >= BUFFER) {
             flush();

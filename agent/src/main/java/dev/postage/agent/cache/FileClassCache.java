@@ -134,9 +134,13 @@ final class FileClassCache implements InstrumentedClassCache, CacheLookup {
         for (int left = in.number(); left > 0; left--) {
             tooLarge.add(in.text());
         }
+        List<InstrumentedClass.Gap> gaps = new ArrayList<>();
+        for (int left = in.number(); left > 0; left--) {
+            gaps.add(new InstrumentedClass.Gap(in.number(), in.text()));
+        }
         CachedSites sites = new CachedSites(file, in.position(), slots, methods);
         return new InstrumentedClass(
-                classFile, numberOffset, new InstrumentedClass.Extent(slots, methods), sites, tooLarge);
+                classFile, numberOffset, new InstrumentedClass.Extent(slots, methods), sites, tooLarge, gaps);
     }
 
     @Override

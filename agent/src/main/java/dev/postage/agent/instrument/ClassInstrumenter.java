@@ -2,10 +2,8 @@ package dev.postage.agent.instrument;
 
 import dev.postage.agent.sites.ClassSites;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import net.bytebuddy.jar.asm.ClassReader;
 import net.bytebuddy.jar.asm.ClassTooLargeException;
 import net.bytebuddy.jar.asm.ClassVisitor;
@@ -52,6 +50,7 @@ public final class ClassInstrumenter {
      */
     public static void initializeRarelyUsed() throws ClassNotFoundException {
         Class.forName(StartupRaceCalls.class.getName());
+        Class.forName(InstrumentedClass.Gap.class.getName());
         Class.forName(ClassWriter.class.getPackageName().concat(".RecordComponentWriter"));
     }
 
@@ -81,34 +80,66 @@ public final class ClassInstrumenter {
     }
 
     private InstrumentedClass instrument(OffsetReader reader, ClockCalls clock, ClassMetrics metrics) {
-        Set<String> left = new HashSet<>();
-        List<String> tooLarge = new ArrayList<>();
-        while (true) {
-            try {
-                return instrument(reader, clock, metrics, left, tooLarge);
-            } catch (MethodTooLargeException e) {
-                if (!left.add(e.getMethodName() + e.getDescriptor())) {
-                    throw e;
-                }
-                tooLarge.add(e.getMethodName() + e.getDescriptor());
-            }
+        SizeFallback fallback = new SizeFallback();
+        Optional<InstrumentedClass> instrumented = Optional.empty();
+        while (instrumented.isEmpty()) {
+            instrumented = attempt(reader, clock, metrics, fallback);
         }
+        return instrumented.get();
     }
 
-    private InstrumentedClass instrument(
-            OffsetReader reader, ClockCalls clock, ClassMetrics metrics, Set<String> left, List<String> tooLarge) {
+    /** Returns empty if the result was too large, and the fallback has given something up. */
+    private Optional<InstrumentedClass> attempt(
+            OffsetReader reader, ClockCalls clock, ClassMetrics metrics, SizeFallback fallback) {
         ClassScanner scan = new ClassScanner(deliveries, unit, byPath, clock, reader, emitters(reader));
         // reading frames is slow, and only version 50 leaves it open whether there are any
         boolean look = reader.readUnsignedShort(VERSION) == Opcodes.V1_6;
         reader.accept(scan, ClassReader.SKIP_DEBUG | (look ? 0 : ClassReader.SKIP_FRAMES));
         ClassWriter writer = new ClassWriter(reader, 0);
         int numberOffset = scan.facts().isEmpty() ? -1 : numberOffset(reader, writer);
-        reader.accept(new Rewriting(tracked(writer), scan, metrics, left, tooLarge, timed), ClassReader.EXPAND_FRAMES);
+        reader.accept(new Rewriting(tracked(writer), scan, metrics, fallback, timed), ClassReader.EXPAND_FRAMES);
         ClassSites sites =
                 scan.context().sites().build(scan.context().className().replace('/', '.'));
         InstrumentedClass.Extent extent =
                 new InstrumentedClass.Extent(sites.slots(), sites.methods().size());
-        return new InstrumentedClass(writer.toByteArray(), numberOffset, extent, sites, tooLarge);
+        Optional<byte[]> written = write(writer, sites, fallback);
+        return written.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new InstrumentedClass(
+                        written.get(), numberOffset, extent, sites, fallback.tooLarge(), fallback.gaps()));
+    }
+
+    private static Optional<byte[]> write(ClassWriter writer, ClassSites sites, SizeFallback fallback) {
+        try {
+            return Optional.of(writer.toByteArray());
+        } catch (MethodTooLargeException e) {
+            if (!fallback.shrinkMethod(e.getMethodName() + e.getDescriptor(), sites)) {
+                throw e;
+            }
+        } catch (ClassTooLargeException e) {
+            if (!fallback.shrinkClass(sites)) {
+                throw e;
+            }
+        }
+        return Optional.empty();
+    }
+
+    /**
+     * Shows a class that is being loaded to the probes, even if it is excluded or comes from the cache.
+     *
+     * @param className internal name with slashes
+     * @throws InstrumentationException if the class file is unreadable
+     */
+    public void inspect(String className, byte[] classFile) {
+        ClassFileHeader.require(classFile);
+        try {
+            ClassReader reader = new ClassReader(classFile);
+            for (int i = 0; i < probes.size(); i++) {
+                probes.get(i).inspect(className, reader);
+            }
+        } catch (RuntimeException e) {
+            throw ClassFileHeader.unreadable(e);
+        }
     }
 
     private MetricEmitter[] emitters(ClassReader reader) {
@@ -166,23 +197,16 @@ public final class ClassInstrumenter {
     private static final class Rewriting extends ClassVisitor {
         private final ClassScanner scan;
         private final ClassMetrics metrics;
-        private final Set<String> left;
-        private final List<String> tooLarge;
+        private final SizeFallback fallback;
         private final boolean timed;
         private int bodies;
 
         private Rewriting(
-                ClassVisitor next,
-                ClassScanner scan,
-                ClassMetrics metrics,
-                Set<String> left,
-                List<String> tooLarge,
-                boolean timed) {
+                ClassVisitor next, ClassScanner scan, ClassMetrics metrics, SizeFallback fallback, boolean timed) {
             super(Opcodes.ASM9, next);
             this.scan = scan;
             this.metrics = metrics;
-            this.left = left;
-            this.tooLarge = tooLarge;
+            this.fallback = fallback;
             this.timed = timed;
         }
 
@@ -196,13 +220,12 @@ public final class ClassInstrumenter {
             MethodVisitor next =
                     timed ? new ClockMethodVisitor(written, scan.context().clock()) : written;
             MethodFacts facts = scan.facts().get(bodies++);
-            if ((!left.isEmpty() && left.contains(name + descriptor))
+            if (!fallback.counts(name, descriptor)
                     || ClassFilter.skipsBody(scan.context().className(), name, descriptor, facts)) {
                 return next;
             }
             if (facts.full()) {
-                left.add(name + descriptor);
-                tooLarge.add(name + descriptor);
+                fallback.giveUp(name + descriptor);
                 return next;
             }
             if (JdkHooks.followsAgent(scan.context().className(), name, descriptor)) {
@@ -214,7 +237,7 @@ public final class ClassInstrumenter {
                         written,
                         new MethodPlan(scan.context(), facts, access, name, descriptor, false),
                         metrics,
-                        scan.probes());
+                        fallback.probes(name, descriptor) ? scan.probes() : new MetricEmitter[0]);
             }
             if (body == Intrinsics.Body.MUTED) {
                 return new MutingMethodVisitor(next, CounterCalls.COUNTERS);

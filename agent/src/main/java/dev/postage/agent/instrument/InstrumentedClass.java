@@ -10,6 +10,7 @@ public final class InstrumentedClass {
     private final Extent extent;
     private final SiteSource sites;
     private final List<String> tooLarge;
+    private final List<Gap> gaps;
 
     /**
      * @param classFile its bytes, not copied
@@ -17,14 +18,21 @@ public final class InstrumentedClass {
      * @param extent the size of its counters
      * @param sites what each slot counts
      * @param tooLarge methods that would have exceeded 65,535 bytes and were left as they are
+     * @param gaps the built-in metrics that a method does not count, because it had no room for their code
      */
     public InstrumentedClass(
-            byte[] classFile, int numberOffset, Extent extent, SiteSource sites, List<String> tooLarge) {
+            byte[] classFile,
+            int numberOffset,
+            Extent extent,
+            SiteSource sites,
+            List<String> tooLarge,
+            List<Gap> gaps) {
         this.classFile = classFile;
         this.numberOffset = numberOffset;
         this.extent = extent;
         this.sites = sites;
         this.tooLarge = List.copyOf(tooLarge);
+        this.gaps = List.copyOf(gaps);
     }
 
     /** Its bytes, not copied. */
@@ -52,6 +60,11 @@ public final class InstrumentedClass {
         return tooLarge;
     }
 
+    /** Returns the built-in metrics that a method had no room for. */
+    public List<Gap> gaps() {
+        return gaps;
+    }
+
     /** Writes the class number into the bytes and returns them, without copying. */
     public byte[] withClassNumber(int number) {
         if (numberOffset >= 0) {
@@ -70,4 +83,12 @@ public final class InstrumentedClass {
      * @param methods how many of its methods are counted
      */
     public record Extent(int slots, int methods) {}
+
+    /**
+     * A built-in metric that a method does not count.
+     *
+     * @param metric its number
+     * @param method name and descriptor
+     */
+    public record Gap(int metric, String method) {}
 }

@@ -73,8 +73,13 @@ public final class MetricCode {
 
     /** Stack: ... -> ..., long[], int; the counters and the index of a metric in them, for a boot method that adds to it. */
     public void pushCounter(BuiltInMetric metric) {
+        pushCounter(metric, "");
+    }
+
+    /** Like {@link #pushCounter(BuiltInMetric)}, for one of the metric's items. */
+    public void pushCounter(BuiltInMetric metric, String item) {
         mv.visitVarInsn(Opcodes.ALOAD, method.pageLocal);
-        push(method.slot(metric.number(), ""));
+        push(method.slot(metric.number(), item));
     }
 
     /**

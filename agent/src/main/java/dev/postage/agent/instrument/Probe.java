@@ -2,6 +2,7 @@ package dev.postage.agent.instrument;
 
 import dev.postage.agent.sites.BuiltInMetric;
 import java.util.Optional;
+import net.bytebuddy.jar.asm.ClassReader;
 
 /**
  * Counts a family of {@linkplain BuiltInMetric built-in metrics}, such as those of sockets. A probe only decides where to count and
@@ -17,6 +18,14 @@ public interface Probe {
      * the emitted code must depend only on the class file. The emitter may be shown a method more than once.
      */
     Optional<MetricEmitter> emitterFor(ProbedClass type);
+
+    /**
+     * Sees each class of the program or the JDK before it is defined, even if it is excluded or comes from the cache. It
+     * must be quick, and must not affect the emitted code.
+     *
+     * @param className internal name with slashes
+     */
+    default void inspect(String className, ClassReader reader) {}
 
     /**
      * Why the counts of a metric are incomplete in this JVM, in a sentence or two for the user; empty if they are correct or the

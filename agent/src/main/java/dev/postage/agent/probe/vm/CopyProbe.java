@@ -1,14 +1,106 @@
 package dev.postage.agent.probe.vm;
 
+import dev.postage.agent.instrument.CountingUnit;
+import dev.postage.agent.instrument.MetricCode;
 import dev.postage.agent.instrument.MetricEmitter;
 import dev.postage.agent.instrument.Probe;
 import dev.postage.agent.instrument.ProbedClass;
+import dev.postage.agent.sites.BuiltInMetric;
 import java.util.Optional;
+import net.bytebuddy.jar.asm.Opcodes;
 
-/** Counts work that the JVM does in native code: native calls, copying and stack traces. */
+/** Counts the bytes that the JVM copies in bulk. It counts after the call, so a copy that throws adds nothing. */
 public final class CopyProbe implements Probe {
+    private final Emitter everywhere = new Emitter(false);
+    private final Emitter outsideIntrinsics = new Emitter(true);
+
     @Override
     public Optional<MetricEmitter> emitterFor(ProbedClass type) {
-        return Optional.empty();
+        return Optional.of(type.unit() == CountingUnit.OUTSIDE_INTRINSICS ? outsideIntrinsics : everywhere);
+    }
+
+    private static final class Emitter implements MetricEmitter {
+        private static final String COPIES = "dev/postage/agent/boot/PostageCopies";
+
+        /** Operands of {@code arraycopy(source, from, target, to, length)}. */
+        private static final int TARGET = 2;
+
+        private static final int LENGTH = 4;
+
+        /** The operand of {@code unsafe.copyMemory0(source, from, target, to, bytes)} and its byte-swapping twin. */
+        private static final int BYTES = 5;
+
+        private final boolean outsideIntrinsics;
+
+        Emitter(boolean outsideIntrinsics) {
+            this.outsideIntrinsics = outsideIntrinsics;
+        }
+
+        @Override
+        public void beforeCall(MetricCode code, Call call) {
+            if (isArraycopy(call) || isCopyMemory(call) || isUncountedCopyOf(call)) {
+                code.saveOperands(call);
+            }
+        }
+
+        @Override
+        public void afterCall(MetricCode code, Call call) {
+            if (isArraycopy(call)) {
+                code.pushOperand(TARGET); // array
+                code.pushOperand(LENGTH); // array, length
+                count(code, "elements", "(Ljava/lang/Object;I[JI)V"); // (empty)
+            } else if (isCopyMemory(call)) {
+                code.pushOperand(BYTES); // bytes
+                code.add(BuiltInMetric.BYTES_COPIED); // (empty)
+            } else if (mayCloneArray(call)) {
+                code.visitor().visitInsn(Opcodes.DUP); // clone, clone
+                count(code, "cloned", "(Ljava/lang/Object;[JI)V"); // clone
+            } else if (isUncountedCopyOf(call)) {
+                countRange(code, call);
+            }
+        }
+
+        private static void countRange(MetricCode code, Call call) {
+            code.visitor().visitInsn(Opcodes.DUP); // copy, copy
+            code.pushOperand(0); // copy, copy, original
+            if (call.name().equals("copyOfRange")) {
+                code.pushOperand(1); // copy, copy, original, from
+            } else {
+                code.push(0); // copy, copy, original, from
+            }
+            count(code, "range", "([Ljava/lang/Object;[Ljava/lang/Object;I[JI)V"); // copy
+        }
+
+        private static void count(MetricCode code, String helper, String descriptor) {
+            code.pushCounter(BuiltInMetric.BYTES_COPIED);
+            code.visitor().visitMethodInsn(Opcodes.INVOKESTATIC, COPIES, helper, descriptor, false);
+        }
+
+        private static boolean isArraycopy(Call call) {
+            return call.name().equals("arraycopy")
+                    && call.owner().equals("java/lang/System")
+                    && call.descriptor().equals("(Ljava/lang/Object;ILjava/lang/Object;II)V");
+        }
+
+        private static boolean isCopyMemory(Call call) {
+            return call.owner().equals("jdk/internal/misc/Unsafe")
+                    && (call.name().equals("copyMemory0") || call.name().equals("copySwapMemory0"));
+        }
+
+        /** Kotlin and old Java compilers name {@code Object} as the owner of an array's {@code clone}. */
+        private static boolean mayCloneArray(Call call) {
+            return call.opcode() == Opcodes.INVOKEVIRTUAL
+                    && call.name().equals("clone")
+                    && call.descriptor().equals("()Ljava/lang/Object;")
+                    && (call.owner().startsWith("[") || call.owner().equals("java/lang/Object"));
+        }
+
+        /** These two are intrinsics. If their bodies are counted, their own call of {@code arraycopy} counts the bytes. */
+        private boolean isUncountedCopyOf(Call call) {
+            return outsideIntrinsics
+                    && call.owner().equals("java/util/Arrays")
+                    && (call.name().equals("copyOf") || call.name().equals("copyOfRange"))
+                    && call.descriptor().endsWith("Ljava/lang/Class;)[Ljava/lang/Object;");
+        }
     }
 }

@@ -1,14 +1,40 @@
 package dev.postage.agent.probe.vm;
 
+import dev.postage.agent.instrument.MetricCode;
 import dev.postage.agent.instrument.MetricEmitter;
 import dev.postage.agent.instrument.Probe;
 import dev.postage.agent.instrument.ProbedClass;
+import dev.postage.agent.sites.BuiltInMetric;
 import java.util.Optional;
+import net.bytebuddy.jar.asm.Opcodes;
 
-/** Counts work that the JVM does in native code: native calls, copying and stack traces. */
-public final class ExceptionProbe implements Probe {
+/** Counts the throwables that are created and the stack frames that they capture, both inside {@code Throwable}. */
+public final class ExceptionProbe implements Probe, MetricEmitter {
+    private static final String THROWABLE = "java/lang/Throwable";
+
     @Override
     public Optional<MetricEmitter> emitterFor(ProbedClass type) {
-        return Optional.empty();
+        return type.name().equals(THROWABLE) ? Optional.of(this) : Optional.empty();
+    }
+
+    @Override
+    public void beforeCall(MetricCode code, Call call) {
+        // every chain of constructors ends in this call, exactly once
+        if (code.name().equals("<init>")
+                && call.name().equals("<init>")
+                && call.owner().equals("java/lang/Object")) {
+            code.increment(BuiltInMetric.EXCEPTIONS);
+        }
+    }
+
+    @Override
+    public void afterCall(MetricCode code, Call call) {
+        // the native overload, which sets the depth and returns its receiver
+        if (call.name().equals("fillInStackTrace") && call.descriptor().startsWith("(I)")) {
+            code.visitor().visitInsn(Opcodes.DUP); // this, this
+            code.visitor().visitFieldInsn(Opcodes.GETFIELD, THROWABLE, "depth", "I"); // this, frames
+            code.visitor().visitInsn(Opcodes.I2L); // this, frames
+            code.add(BuiltInMetric.EXCEPTION_FRAMES); // this
+        }
     }
 }

@@ -3,12 +3,35 @@ package dev.postage.agent.probe.vm;
 import dev.postage.agent.instrument.MetricEmitter;
 import dev.postage.agent.instrument.Probe;
 import dev.postage.agent.instrument.ProbedClass;
+import dev.postage.agent.sites.BuiltInMetric;
 import java.util.Optional;
+import net.bytebuddy.jar.asm.ClassReader;
 
-/** Counts work that the JVM does in native code: native calls, copying and stack traces. */
+/**
+ * Counts the calls of native methods, by method. A native method has no bytecode, so its callers count. Wrapping it in a
+ * Java method instead would change stack traces, reflection and the linking of JNI functions.
+ */
 public final class NativeCallProbe implements Probe {
+    private final LoadedNatives loaded = new LoadedNatives();
+
+    /** Initialises the classes that the probe needs. */
+    public NativeCallProbe() {
+        var unusedMethod = new DeclaredMethods.Method(0, "", "");
+        var unusedOwner = JdkNatives.canonical("");
+    }
+
+    @Override
+    public void inspect(String className, ClassReader reader) {
+        loaded.inspect(className, reader);
+    }
+
     @Override
     public Optional<MetricEmitter> emitterFor(ProbedClass type) {
-        return Optional.empty();
+        return Optional.of(new NativeCallEmitter(type));
+    }
+
+    @Override
+    public String problem(BuiltInMetric metric, Class<?>[] loadedClasses) {
+        return metric == BuiltInMetric.NATIVE_CALLS ? loaded.problem() : "";
     }
 }

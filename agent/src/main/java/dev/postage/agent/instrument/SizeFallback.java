@@ -1,0 +1,87 @@
+package dev.postage.agent.instrument;
+
+import dev.postage.agent.sites.BuiltInMetric;
+import dev.postage.agent.sites.ClassSites;
+import dev.postage.agent.sites.MethodSite;
+import dev.postage.agent.sites.MetricSite;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Decides what to give up when an instrumented class exceeds a limit of the class file format. A method first loses the
+ * code of the probes, and only then its instruction and allocation counts. Methods are named with their descriptors.
+ */
+final class SizeFallback {
+    private final List<String> unprobed = new ArrayList<>();
+    private final List<String> tooLarge = new ArrayList<>();
+    private final List<InstrumentedClass.Gap> gaps = new ArrayList<>();
+
+    /** Whether the method gets the code of the probes. */
+    boolean probes(String name, String descriptor) {
+        return unprobed.isEmpty() || !unprobed.contains(name + descriptor);
+    }
+
+    /** Whether the method gets any counting code. */
+    boolean counts(String name, String descriptor) {
+        return tooLarge.isEmpty() || !tooLarge.contains(name + descriptor);
+    }
+
+    /** Leaves a method as it is. */
+    void giveUp(String method) {
+        tooLarge.add(method);
+    }
+
+    /**
+     * Takes some code out of a method that has become too long.
+     *
+     * @param sites those of the attempt that failed
+     * @return false if there is nothing left to take out
+     */
+    boolean shrinkMethod(String method, ClassSites sites) {
+        if (tooLarge.contains(method)) {
+            return false;
+        }
+        if (!dropProbes(method, sites)) {
+            giveUp(method);
+        }
+        return true;
+    }
+
+    /** Like {@link #shrinkMethod}, for a class with too many constants. */
+    boolean shrinkClass(ClassSites sites) {
+        boolean shrunk = false;
+        for (MethodSite method : sites.methods()) {
+            shrunk |= dropProbes(method.name() + method.descriptor(), sites);
+        }
+        return shrunk;
+    }
+
+    private boolean dropProbes(String method, ClassSites sites) {
+        if (unprobed.contains(method)) {
+            return false;
+        }
+        unprobed.add(method);
+        boolean[] lost = new boolean[BuiltInMetric.COUNT];
+        for (MetricSite site : sites.metrics()) {
+            if (site.metric() < lost.length
+                    && !lost[site.metric()]
+                    && is(sites.methods().get(site.method()), method)) {
+                lost[site.metric()] = true;
+                gaps.add(new InstrumentedClass.Gap(site.metric(), method));
+            }
+        }
+        return true;
+    }
+
+    private static boolean is(MethodSite site, String method) {
+        return method.startsWith(site.name()) && method.equals(site.name() + site.descriptor());
+    }
+
+    List<String> tooLarge() {
+        return tooLarge;
+    }
+
+    List<InstrumentedClass.Gap> gaps() {
+        return gaps;
+    }
+}

@@ -1,0 +1,86 @@
+package dev.postage.agent.probe.vm;
+
+import java.util.ArrayList;
+import java.util.List;
+import net.bytebuddy.jar.asm.ClassReader;
+import net.bytebuddy.jar.asm.Opcodes;
+
+/**
+ * The method table of a class file. It is walked by hand, because a visitor is too slow for every class that a JVM loads,
+ * and would initialise JDK classes by boxing the values of constant fields. Not thread-safe.
+ */
+final class DeclaredMethods {
+    /** The access flags, name and descriptor that a field or method starts with, in bytes. */
+    private static final int MEMBER_HEADER = 6;
+
+    private final ClassReader reader;
+
+    /** Where each method starts in the class file. */
+    private final int[] offsets;
+
+    private final char[] buffer;
+
+    DeclaredMethods(ClassReader reader) {
+        this.reader = reader;
+        this.buffer = new char[reader.getMaxStringLength()];
+        int interfaces = reader.header + 6;
+        int offset = interfaces + 2 + 2 * reader.readUnsignedShort(interfaces);
+        int fields = reader.readUnsignedShort(offset);
+        for (offset += 2; fields > 0; fields--) {
+            offset = endOfMember(offset);
+        }
+        this.offsets = new int[reader.readUnsignedShort(offset)];
+        offset += 2;
+        for (int i = 0; i < offsets.length; i++) {
+            offsets[i] = offset;
+            offset = endOfMember(offset);
+        }
+    }
+
+    private int endOfMember(int start) {
+        int offset = start + MEMBER_HEADER + 2;
+        for (int attributes = reader.readUnsignedShort(start + MEMBER_HEADER); attributes > 0; attributes--) {
+            // name, length, content
+            offset += 2 + 4 + reader.readInt(offset + 2);
+        }
+        return offset;
+    }
+
+    List<Method> natives() {
+        List<Method> natives = new ArrayList<>();
+        for (int offset : offsets) {
+            int access = reader.readUnsignedShort(offset);
+            if ((access & Opcodes.ACC_NATIVE) != 0) {
+                natives.add(new Method(access, name(offset), descriptor(offset)));
+            }
+        }
+        return natives;
+    }
+
+    boolean declares(String name, String descriptor) {
+        for (int offset : offsets) {
+            if (name(offset).equals(name) && descriptor(offset).equals(descriptor)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private String name(int offset) {
+        return reader.readUTF8(offset + 2, buffer);
+    }
+
+    private String descriptor(int offset) {
+        return reader.readUTF8(offset + 4, buffer);
+    }
+
+    record Method(int access, String name, String descriptor) {
+        boolean isStatic() {
+            return (access & Opcodes.ACC_STATIC) != 0;
+        }
+
+        boolean isPrivate() {
+            return (access & Opcodes.ACC_PRIVATE) != 0;
+        }
+    }
+}

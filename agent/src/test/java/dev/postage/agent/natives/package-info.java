@@ -1,0 +1,2 @@
+/** Programs that call native methods, copy arrays and create exceptions. */
+package dev.postage.agent.natives;
