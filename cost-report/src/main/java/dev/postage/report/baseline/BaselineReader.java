@@ -112,7 +112,7 @@ final class BaselineReader {
     private SortedMap<String, Recorded> entries(Predicate<Map<String, String>> hadUnit) {
         SortedMap<String, Recorded> entries = new TreeMap<>();
         scenarios.forEach((name, section) -> entries.put(name, new EntryReader(section, shared, columns).read()));
-        // the format has no end mark, but the shared conditions come last and are sorted, so a cut loses the unit
+        // the unit is the last line of a file, so any cut loses it
         entries.forEach((name, entry) -> {
             Map<String, String> conditions = entry.fingerprint().entries();
             if (!converted && hadUnit.test(conditions) && !conditions.containsKey(Fingerprint.UNIT)) {

@@ -11,6 +11,7 @@ import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.Fingerprint;
 import dev.postage.report.runs.MethodKey;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.function.Function;
@@ -26,6 +27,8 @@ import java.util.stream.Stream;
  *   messages NUMBER
  *   steady|lowest|highest|cold|run COUNTS
  *   uncounted HIDDEN EXCLUDED FAILED
+ *   metric NAME STEADY [LOWEST HIGHEST]
+ *   item NAME STEADY TEXT
  *   method CLASS NAME DESCRIPTOR COUNTS
  *   package NAME COUNTS
  *   type NAME OBJECTS BYTES
@@ -37,7 +40,7 @@ import java.util.stream.Stream;
  *   metrics|limits|condition ...
  * </pre>
  *
- * <p>{@link Columns} describes COUNTS. Numbers are per message, except that {@code cold} and {@code run} are whole runs
+ * <p>{@link Columns} describes COUNTS, and {@link MetricLines} the steady cost in built-in metrics. Numbers are per message, except that {@code cold} and {@code run} are whole runs
  * and {@code uncounted} counts classes; these three lines are omitted if they hold only zeros. {@code lowest} and {@code
  * highest} are present if several JVMs measured the cost. Each scenario has the metrics, limits and conditions below
  * {@code all scenarios} in addition to its own.
@@ -75,6 +78,7 @@ final class BaselineWriter {
     private void scenario(String name, Recorded entry) {
         text.append("\nscenario ").append(escapeLast(name)).append('\n');
         costs(entry);
+        MetricLines.format(entry).forEach(this::line);
         methods(entry);
         long messages = entry.figures().messages();
         entry.types()
@@ -95,11 +99,11 @@ final class BaselineWriter {
     private void costs(Recorded entry) {
         Figures figures = entry.figures();
         line("messages", Long.toString(figures.messages()));
-        line("steady", perMessage(entry, figures.steady()));
+        line("steady", perMessage(entry, figures.steady().exactPart()));
         Spread spread = entry.spread();
-        if (spread.jvms() > 1 || !spread.lowest().equals(spread.highest())) {
-            line("lowest", perMessage(entry, spread.lowest()));
-            line("highest", perMessage(entry, spread.highest()));
+        if (spread.jvms() > 1 || spread.affectsExactness()) {
+            line("lowest", perMessage(entry, spread.lowest().exactPart()));
+            line("highest", perMessage(entry, spread.highest().exactPart()));
         }
         CoverageSize coverage = entry.coverage();
         if (!figures.cold().equals(Counts.ZERO)
@@ -131,7 +135,10 @@ final class BaselineWriter {
         text.append('\n').append(SHARED).append('\n');
         optionalLine("metrics", sharedMetrics);
         optionalLine("limits", sharedLimits);
-        sharedConditions.forEach(condition -> line("condition", condition));
+        // the unit marks the end of the file, so that a reader notices any cut
+        sharedConditions.stream()
+                .sorted(Comparator.comparing(condition -> condition.startsWith(Fingerprint.UNIT + " ")))
+                .forEach(condition -> line("condition", condition));
     }
 
     /** The three fields of a method, here and in call tree files. */

@@ -122,7 +122,8 @@ record Columns(List<MetricId> positional, List<MetricId> named) {
         return total;
     }
 
-    private MetricId listed(String label, Line line) {
+    /** The metric with this label, which the {@code metrics} line must list. */
+    MetricId listed(String label, Line line) {
         return named.stream()
                 .filter(metric -> metric.label().equals(label))
                 .findFirst()

@@ -39,18 +39,26 @@ final class EntryReader {
         // first, because missing limits reveal a file that was cut off, which would otherwise be blamed on another line
         List<DefaultLimit> limits = limits();
         Counts steady = counts(own.one("steady"), messages);
+        MetricLines builtIn = MetricLines.read(own, columns, messages, steady);
         boolean wholeRuns = Stream.of("cold", "run", "uncounted").anyMatch(own::has);
         Figures figures = new Figures(
                 messages,
-                steady,
+                steady.plus(builtIn.steady()),
                 wholeRuns ? wholeRun("cold") : Counts.ZERO,
                 wholeRuns ? wholeRun("run") : Counts.ZERO,
                 columns.measured());
-        Spread spread = own.has("lowest") || own.has("highest")
-                ? new Spread(counts(own.one("lowest"), messages), counts(own.one("highest"), messages), 2)
-                : Spread.none(steady);
+
         CoverageSize coverage = wholeRuns ? coverage() : CoverageSize.NONE;
-        return new Recorded(figures, coverage, fingerprint(shared, own), methods(), types(), spread, limits);
+        return new Recorded(
+                figures, coverage, fingerprint(shared, own), methods(), types(), spread(steady, builtIn), limits);
+    }
+
+    private Spread spread(Counts steady, MetricLines builtIn) {
+        boolean differed = own.has("lowest") || own.has("highest");
+        return new Spread(
+                builtIn.lowest().plus(differed ? counts(own.one("lowest"), messages) : steady),
+                builtIn.highest().plus(differed ? counts(own.one("highest"), messages) : steady),
+                differed ? 2 : 1);
     }
 
     private Counts wholeRun(String kind) {

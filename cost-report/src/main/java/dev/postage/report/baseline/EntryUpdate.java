@@ -2,6 +2,7 @@ package dev.postage.report.baseline;
 
 import dev.postage.report.cost.Figures;
 import dev.postage.report.cost.Measure;
+import dev.postage.report.cost.MetricId;
 import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.Fingerprint;
 import dev.postage.report.runs.Observations;
@@ -20,6 +21,12 @@ record EntryUpdate(Recorded earlier, Recorded now) {
     /** Whole runs that differ by no more than one part in this many count as unchanged. */
     private static final long TOLERANCE = 1_000;
 
+    /** The same for the built-in metrics, whose small totals one more lock or read moves further. */
+    private static final long BUILT_IN_TOLERANCE = 20;
+
+    /** An item is rare if it is at most this many times its metric's noise. */
+    private static final int RARE_ITEM = 4;
+
     /** The entry to save. It always has the metrics and default limits of the new measurement. */
     Recorded merged() {
         Figures before = earlier.figures();
@@ -30,15 +37,17 @@ record EntryUpdate(Recorded earlier, Recorded now) {
                 || earlier.declaredToVary() != now.declaredToVary()) {
             return now;
         }
-        boolean same = before.metrics().equals(after.metrics()) && sameSteadyCost();
+        boolean same = sameMetrics()
+                && sameSteadyCost()
+                && MetricLines.builtIn(now).stream().allMatch(this::isUnchanged);
         Figures figures = new Figures(
                 after.messages(),
                 same ? before.steady() : after.steady(),
-                unlessClose(before.cold(), after.cold()),
-                same ? unlessClose(before.run(), after.run()) : after.run(),
+                wholeRun(before.cold(), after.cold()),
+                same ? wholeRun(before.run(), after.run()) : after.run(),
                 after.metrics());
         // an exact cost has the same methods as before, but the new measurement knows all of them by name
-        Recorded detailed = same && !isExact(now) ? earlier : now;
+        Recorded detailed = same && !(isExact(now) && earlier.summarizes(now)) ? earlier : now;
         return new Recorded(
                 figures,
                 now.coverage(),
@@ -66,11 +75,21 @@ record EntryUpdate(Recorded earlier, Recorded now) {
                 .allMatch(difference -> isIncidental(difference.name()));
     }
 
+    private boolean sameMetrics() {
+        return earlier.figures().metrics().equals(now.figures().metrics());
+    }
+
+    /** In the metrics that decide exactness. */
     private boolean sameSteadyCost() {
         if (isExact(earlier) && isExact(now)) {
-            return earlier.figures().steady().equals(now.figures().steady()) && earlier.summarizes(now);
+            return earlier.figures()
+                            .steady()
+                            .exactPart()
+                            .equals(now.figures().steady().exactPart())
+                    && earlier.withExactMethods().summarizes(now.withExactMethods());
         }
         return now.figures().metrics().stream()
+                .filter(metric -> !metric.type().isBuiltIn())
                 .map(Measure::steady)
                 .allMatch(measure -> earlier.movedTo(now, measure) == 0
                         // otherwise every later comparison would report growth
@@ -78,8 +97,39 @@ record EntryUpdate(Recorded earlier, Recorded now) {
                                 <= earlier.highest(measure).difference());
     }
 
+    /** Whether a built-in metric and its items differ by no more than noise. */
+    private boolean isUnchanged(MetricId metric) {
+        if (earlier.movedTo(now, Measure.steady(metric)) != 0) {
+            return false;
+        }
+        Map<String, Long> before = MetricLines.items(earlier, metric);
+        Map<String, Long> after = MetricLines.items(now, metric);
+        if (Noise.isExact(earlier, metric) && Noise.isExact(now, metric)) {
+            return before.equals(after);
+        }
+        return keepsMainItems(before, after, metric) && keepsMainItems(after, before, metric);
+    }
+
+    /** Rare items may come and go. */
+    private boolean keepsMainItems(Map<String, Long> items, Map<String, Long> others, MetricId metric) {
+        double rare = RARE_ITEM * Noise.perMessage(metric) * now.figures().messages();
+        return items.entrySet().stream().allMatch(item -> item.getValue() <= rare || others.containsKey(item.getKey()));
+    }
+
     private static boolean isExact(Recorded entry) {
-        return entry.spread().lowest().equals(entry.spread().highest());
+        return !entry.spread().affectsExactness();
+    }
+
+    /** The built-in metrics of a whole run are renewed together, and only if the run has changed. */
+    private Counts wholeRun(Counts before, Counts after) {
+        Counts exact = unlessClose(before.exactPart(), after.exactPart());
+        boolean same = sameMetrics()
+                && exact.equals(before.exactPart())
+                && MetricLines.builtIn(now).stream()
+                        .filter(metric -> !metric.type().isWaiting())
+                        .allMatch(metric -> Math.abs(metric.of(after) - metric.of(before))
+                                <= metric.of(before) / BUILT_IN_TOLERANCE);
+        return exact.plus((same ? before : after).builtInPart());
     }
 
     private static Counts unlessClose(Counts before, Counts after) {

@@ -7,6 +7,7 @@ import dev.postage.report.cost.Expectation;
 import dev.postage.report.cost.Figures;
 import dev.postage.report.cost.Measure;
 import dev.postage.report.cost.MetricId;
+import dev.postage.report.cost.MetricType;
 import dev.postage.report.cost.Spread;
 import dev.postage.report.runs.Allocation;
 import dev.postage.report.runs.Counts;
@@ -16,6 +17,7 @@ import dev.postage.report.runs.Items;
 import dev.postage.report.runs.MethodKey;
 import dev.postage.report.runs.Run;
 import dev.postage.report.runs.RunSet;
+import dev.postage.report.runs.Tally;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -23,6 +25,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
 
 /**
  * One entry of a baseline: the saved cost of a scenario or test.
@@ -81,7 +84,15 @@ public record Recorded(
         if (cost.scenario().expectation() == Expectation.VARIES
                 && cost.repeats().size() > 1) {
             fingerprint = fingerprint.with(Map.of(Fingerprint.EXPECT, "varies"));
-            spread = Spread.of(cost.repeats().stream().map(Figures::steady).toList());
+            Spread all = Spread.of(Stream.concat(
+                            cost.repeats().stream().map(Figures::steady), Stream.of(spread.lowest(), spread.highest()))
+                    .toList());
+            spread = new Spread(all.lowest(), all.highest(), cost.repeats().size());
+        } else if (cost.exactness().comparison().middle().isEmpty()
+                && !spread.affectsExactness()
+                && !spread.lowest().equals(spread.highest())) {
+            // in a baseline, several JVMs mean that the standard metrics were taken from the middle of the runs
+            spread = new Spread(spread.lowest(), spread.highest(), 1);
         }
         return new Recorded(
                 cost.figures(),
@@ -119,7 +130,7 @@ public record Recorded(
 
     /**
      * The direction in which a steady measure moved from this entry to a later one: -1 for down, 1 for up, and 0 if the two
-     * differ by no more than the wider of their spreads.
+     * differ by no more than the wider of their spreads. A built-in metric that may be noisy must also move by a share of its default limit.
      */
     public int movedTo(Recorded later, Measure measure) {
         long lowest = later.lowest(measure).difference();
@@ -128,9 +139,19 @@ public record Recorded(
         long most = highest(measure).difference();
         long varies = Math.max(highest - lowest, most - before);
         if (highest < before - varies) {
-            return -1;
+            return Noise.explains(later, this, measure) ? 0 : -1;
         }
-        return lowest > most + varies ? 1 : 0;
+        return lowest > most + varies && !Noise.explains(this, later, measure) ? 1 : 0;
+    }
+
+    /** The highest value to expect of unchanged code. That is the highest measured, except for the timeouts of idle threads. */
+    public Amount highestExpected(Measure measure) {
+        return Noise.highestExpected(this, measure);
+    }
+
+    /** Whether at least every other message waits. Rarer waits are taken for the timeouts of idle threads. */
+    public boolean waitsRegularly() {
+        return 2 * spread.lowest().extra(MetricType.WAITS.key()) >= figures.messages();
     }
 
     /** Later methods, added up by package wherever this entry is, so that the two can be compared key by key. */
@@ -173,6 +194,11 @@ public record Recorded(
     boolean summarizes(Recorded other) {
         return methodsLikeThese(other.methods).equals(methods)
                 && typesLikeThese(other.types).equals(types);
+    }
+
+    /** This entry with only the counts that decide exactness in its methods. */
+    Recorded withExactMethods() {
+        return with(new Tally(figures.steady(), methods, types).exactPart().methods(), types);
     }
 
     /** This entry with other methods and types. */

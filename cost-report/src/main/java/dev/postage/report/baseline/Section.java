@@ -14,7 +14,8 @@ final class Section {
             Set.of("messages", "metrics", "steady", "lowest", "highest", "cold", "run", "uncounted", "limits", "place");
 
     /** The kinds of lines that may repeat, with the number of fields that tell them apart. */
-    private static final Map<String, Integer> NAMED = Map.of("method", 3, "package", 1, "type", 1, "condition", 1);
+    private static final Map<String, Integer> NAMED =
+            Map.of("method", 3, "package", 1, "type", 1, "condition", 1, "metric", 1, "item", 1);
 
     private final Line heading;
     private final Map<String, List<Line>> byKind = new HashMap<>();
@@ -40,6 +41,11 @@ final class Section {
         StringBuilder key = new StringBuilder(kind);
         for (int i = 0; i < NAMED.getOrDefault(kind, 0); i++) {
             key.append(' ').append(fields.word());
+        }
+        if (kind.equals("item")) {
+            // its text comes last, after the number
+            fields.word();
+            key.append(' ').append(fields.rest());
         }
         Line earlier = byKey.putIfAbsent(key.toString(), line);
         if (earlier != null && kind.equals("messages") && !earlier.equals(last)) {

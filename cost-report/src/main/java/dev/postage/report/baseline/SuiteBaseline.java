@@ -2,6 +2,7 @@ package dev.postage.report.baseline;
 
 import dev.postage.report.cost.Figures;
 import dev.postage.report.cost.MetricId;
+import dev.postage.report.cost.MetricType;
 import dev.postage.report.cost.Phase;
 import dev.postage.report.cost.RunCosts;
 import dev.postage.report.cost.Spread;
@@ -18,6 +19,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -29,6 +31,21 @@ import java.util.TreeMap;
 public final class SuiteBaseline {
     /** Which test pays for loading a class depends on the other tests, so first runs get at least this allowance. */
     private static final BigDecimal FIRST_RUN_PERCENT = BigDecimal.valueOf(5);
+
+    /**
+     * A suite has no spread, so it only gets default limits on metrics that do not depend on timing or on which test ran before.
+     */
+    private static final Set<MetricType> SOUND =
+            Set.of(MetricType.SQL_STATEMENTS, MetricType.SQL_COMMITS, MetricType.FILE_SYNCS);
+
+    /** A full buffer or a pool's keep-alive falls to whichever run comes next, which only evens out over many runs. */
+    private static final Set<MetricType> SOUND_OVER_MANY_RUNS = Set.of(
+            MetricType.SOCKET_WRITES,
+            MetricType.SOCKET_BYTES_WRITTEN,
+            MetricType.FILE_WRITES,
+            MetricType.FILE_BYTES_WRITTEN);
+
+    private static final long MANY_RUNS = 200;
 
     private final String name;
     private final Path file;
@@ -85,12 +102,13 @@ public final class SuiteBaseline {
         read().ifPresent(earlier -> entries.putAll(earlier.scenarios()));
         entries.values().removeIf(entry -> !entry.fingerprint().equals(suite.fingerprint()));
         for (Phase phase : List.of(Phase.COLD, Phase.STEADY)) {
-            List<DefaultLimit> limits = currentDefaults(suite.metrics(), phase);
+
             for (TestCost test : suite.tests()) {
                 String key = key(test.names().get(0), test, phase);
                 entries.remove(key);
                 if (test.available(phase) == phase) {
-                    entries.put(key, entry(test.runs(phase), suite, limits));
+                    RunCosts runs = test.runs(phase);
+                    entries.put(key, entry(runs, suite, currentDefaults(suite.metrics(), phase, runs.runs())));
                 }
             }
         }
@@ -106,12 +124,17 @@ public final class SuiteBaseline {
                 .findFirst();
     }
 
-    /** The default limits that this release saves for first runs ({@link Phase#COLD}) or later runs. */
-    public static List<DefaultLimit> currentDefaults(List<MetricId> metrics, Phase phase) {
+    /** The default limits that this release saves for this many first runs ({@link Phase#COLD}) or later runs. */
+    public static List<DefaultLimit> currentDefaults(List<MetricId> metrics, Phase phase, long runs) {
         BigDecimal least = phase == Phase.COLD ? FIRST_RUN_PERCENT : BigDecimal.ZERO;
         return DefaultLimit.current(metrics).stream()
+                .filter(limit -> isSound(limit.metric().type(), runs))
                 .map(limit -> new DefaultLimit(limit.metric(), limit.percent().max(least), limit.floor()))
                 .toList();
+    }
+
+    private static boolean isSound(MetricType type, long runs) {
+        return !type.isBuiltIn() || SOUND.contains(type) || (runs >= MANY_RUNS && SOUND_OVER_MANY_RUNS.contains(type));
     }
 
     private static String key(String name, TestCost test, Phase phase) {
@@ -120,13 +143,15 @@ public final class SuiteBaseline {
 
     /** A test has no whole runs, coverage, methods or types, so its entry has no lines for them. */
     private static Recorded entry(RunCosts runs, SuiteCost suite, List<DefaultLimit> limits) {
+        Counts total = runs.total()
+                .retaining(suite.metrics().stream().map(MetricId::label).toList());
         return new Recorded(
-                new Figures(runs.runs(), runs.total(), Counts.ZERO, Counts.ZERO, suite.metrics()),
+                new Figures(runs.runs(), total, Counts.ZERO, Counts.ZERO, suite.metrics()),
                 Recorded.CoverageSize.NONE,
                 suite.fingerprint(),
                 Collections.emptySortedMap(),
                 Collections.emptySortedMap(),
-                Spread.none(runs.total()),
+                Spread.none(total),
                 limits);
     }
 }

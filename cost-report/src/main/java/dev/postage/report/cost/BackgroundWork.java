@@ -38,14 +38,12 @@ final class BackgroundWork {
                             && later.instructions() > meanwhile.instructions()
                     ? later
                     : meanwhile;
-            // one call may matter however few instructions it takes, so extra metrics need not be large
-            return new Counts(
-                    work.instructions(),
-                    work.blocks(),
-                    work.bytes(),
-                    later.combine(meanwhile, Math::max).extra());
+            // one call may matter however few instructions it takes, so requested metrics need not be large
+            Counts requested = later.combine(meanwhile, Math::max).exactPart();
+            return new Counts(work.instructions(), work.blocks(), work.bytes(), requested.extra())
+                    .plus(work.builtInPart());
         });
-        others.values().removeIf(Counts.ZERO::equals);
+        others.values().removeIf(work -> work.exactPart().equals(Counts.ZERO));
         return Collections.unmodifiableSortedMap(others);
     }
 

@@ -25,7 +25,7 @@ import java.util.function.Function;
  * @param linearity whether later messages cost what earlier ones do; empty when that was not asked
  * @param runs the runs these numbers come from
  * @param repeats the numbers of every measurement in the order they were made, at least one
- * @param spread how far apart the JVMs are that say what the steady cost is
+ * @param spread the range of the steady cost over the JVMs; even an exact cost may have one in built-in metrics
  * @param otherWindow the cost of the same runs over other messages, where that is a different number: over the middle
  *     half of the largest run instead of its second half, or the reverse
  * @param uncountedCalls JDK methods that the counted code calls, but whose bytecode the JVM never runs

@@ -17,12 +17,14 @@ final class CostCalculator {
     private final List<RunSet> measurements;
     private final List<Tally> steady;
     private final Owners owners;
+    private final BuiltInCosts builtIn;
 
     CostCalculator(List<RunSet> measurements, Owners owners) {
         requireAlike(measurements);
         this.measurements = List.copyOf(measurements);
         this.steady = measurements.stream().map(RunSet::steady).toList();
         this.owners = owners;
+        this.builtIn = new BuiltInCosts(this.measurements);
     }
 
     Cost cost(Scenario scenario) {
@@ -52,13 +54,11 @@ final class CostCalculator {
     /** The median of what each JVM counted by itself, which needs no agreement on whole runs. */
     private Cost fromEachJvm(Scenario scenario, Exactness whole, PerJvmCosts each) {
         boolean byNumber = followsNumberOfMessages(whole);
-        List<Tally> tallies = each.tallies();
+        List<Tally> tallies = each.tallies().stream().map(builtIn::plausible).toList();
         int middle = middle(tallies);
         Tally tally = tallies.get(middle);
         RunSet runs = measurements.get(middle % measurements.size());
-        Figures difference = Figures.of(runs);
-        Figures figures =
-                new Figures(runs.messages(), tally.total(), difference.cold(), difference.run(), difference.metrics());
+        Figures figures = builtIn.figures(Figures.of(runs), tally.total());
         Exactness.Comparison comparison = each.middle()
                 ? Exactness.Comparison.ofMiddle(measurements.size(), tallies.size(), runs.messages())
                 : new Exactness.Comparison(tallies.size(), 2 * tallies.size(), OptionalLong.empty());
@@ -82,16 +82,17 @@ final class CostCalculator {
                 runs,
                 measurements.size() == 1
                         ? List.of(figures)
-                        : measurements.stream().map(Figures::of).toList(),
+                        : measurements.stream().map(builtIn::figures).toList(),
                 Spread.of(values));
     }
 
     private Cost told(Scenario scenario, Exactness exactness) {
         int middle = middle(steady);
-        Tally tally = steady.get(middle);
+        Tally tally = builtIn.steady(measurements.get(middle), steady.get(middle));
+        List<Figures> repeats = measurements.stream().map(builtIn::figures).toList();
         return new Cost(
                 scenario,
-                Figures.of(measurements.get(middle)),
+                repeats.get(middle),
                 tally.methods(),
                 tally.types(),
                 owners.split(tally.methods()),
@@ -99,7 +100,8 @@ final class CostCalculator {
                 exactness,
                 Linearity.of(measurements, !(exactness instanceof Exactness.Differing)),
                 withAllDisturbed(middle),
-                measurements.stream().map(Figures::of).toList());
+                repeats,
+                builtIn.spread(repeats.get(middle).steady()));
     }
 
     /** The runs of one measurement, and whatever was left out of any. */

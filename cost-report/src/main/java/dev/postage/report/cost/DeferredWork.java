@@ -1,7 +1,6 @@
 package dev.postage.report.cost;
 
 import dev.postage.report.runs.Counts;
-import dev.postage.report.runs.Middle;
 import dev.postage.report.runs.Run;
 import dev.postage.report.runs.RunSet;
 import java.util.List;
@@ -23,7 +22,7 @@ final class DeferredWork {
     private static List<Counts> after(List<Run> runs) {
         return runs.stream()
                 .flatMap(run -> run.middle().stream())
-                .map(Middle::after)
+                .map(middle -> middle.after().exactPart())
                 .toList();
     }
 }

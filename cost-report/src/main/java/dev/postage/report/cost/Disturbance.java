@@ -3,6 +3,7 @@ package dev.postage.report.cost;
 import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.Run;
 import dev.postage.report.runs.RunSet;
+import dev.postage.report.runs.Tally;
 import java.util.List;
 import java.util.Optional;
 
@@ -20,11 +21,13 @@ public record Disturbance(long deliveries, Counts more, Optional<MethodSpread> m
     }
 
     private static Disturbance of(Run disturbed, Run peer) {
-        List<MethodSpread> differing = MethodSpreads.of(List.of(peer.measured(), disturbed.measured()));
+        Tally usual = peer.measured().exactPart();
+        Tally outlier = disturbed.measured().exactPart();
+        List<MethodSpread> differing = MethodSpreads.of(List.of(usual, outlier));
         return new Disturbance(
                 disturbed.n(),
-                disturbed.measured().total().minus(peer.measured().total()),
-                RaceDetector.named(differing, NondeterminismSources.of(peer.measured(), differing)).stream()
+                outlier.total().minus(usual.total()),
+                RaceDetector.named(differing, NondeterminismSources.of(usual, differing)).stream()
                         .findFirst());
     }
 }

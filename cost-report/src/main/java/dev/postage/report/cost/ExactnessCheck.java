@@ -24,6 +24,8 @@ import java.util.stream.Stream;
  *
  * <p>Repeated measurements must have the same steady cost. If linearity is being proven, they must also have the same
  * counts in every run.
+ *
+ * <p>Only the {@linkplain Counts#exactPart() exact part} of the counts is compared.
  */
 final class ExactnessCheck {
     private final List<RunSet> measurements;
@@ -67,10 +69,8 @@ final class ExactnessCheck {
                         .map(set::repeated)
                         .allMatch(same -> same.size() > 1
                                 && same.stream()
-                                                .map(run -> run.measured().methods())
-                                                .distinct()
-                                                .count()
-                                        == 1));
+                                        .allMatch(run -> run.measured()
+                                                .agreesWith(same.get(0).measured()))));
     }
 
     private Optional<Exactness.Differing> controls() {
@@ -141,10 +141,11 @@ final class ExactnessCheck {
 
     /** How tallies of the same messages differ; nothing where they are the same for each method. */
     static Optional<Exactness.Differing> differing(
-            Exactness.Comparison comparison, long messages, List<Tally> tallies) {
-        if (tallies.stream().map(Tally::methods).distinct().count() <= 1) {
+            Exactness.Comparison comparison, long messages, List<Tally> compared) {
+        if (compared.stream().skip(1).allMatch(compared.get(0)::agreesWith)) {
             return Optional.empty();
         }
+        List<Tally> tallies = compared.stream().map(Tally::exactPart).toList();
         List<MethodSpread> spreads = MethodSpreads.of(tallies);
         List<Counts> totals = tallies.stream().map(Tally::total).toList();
         return Optional.of(new Exactness.Differing(

@@ -46,8 +46,9 @@ public record Linearity(long first, long messages, Counts earlier, Counts later,
     }
 
     private static Optional<Linearity> of(RunSet runs, boolean repeatable) {
-        Tally earlier = runs.steady();
+        Tally earlier = runs.steady().exactPart();
         return runs.beyond()
+                .map(Tally::exactPart)
                 .map(later -> new Linearity(
                         runs.lower().n() + 1,
                         runs.messages(),

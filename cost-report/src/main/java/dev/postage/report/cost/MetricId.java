@@ -5,7 +5,6 @@ import dev.postage.report.runs.MetricLabels;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -57,8 +56,7 @@ public sealed interface MetricId permits Metric, ExtraMetric {
 
     /** The error message for a text that {@link #parse} rejects. */
     static String unknown(String text) {
-        return "unknown metric '" + text + "': use one of "
-                + Stream.of(MetricType.values()).map(MetricType::syntax).collect(Collectors.joining(", "));
+        return "unknown metric '" + text + "': " + MetricSuggestions.forUnknown(text);
     }
 
     /** Its entry in the registry. */

@@ -12,43 +12,43 @@ public enum MetricType {
     /** Objects and arrays allocated. Files and JSON call them blocks. */
     OBJECTS("blocks", "objects", Argument.NONE, "+0%"),
     /** The size of the allocated objects. */
-    BYTES("bytes", "bytes", Argument.NONE, ""),
+    BYTES("bytes", "bytes", Argument.NONE, "+10%+256"),
     /** Objects that are still reachable after the message, by type. */
-    RETAINED_OBJECTS("retained.objects", "objects retained", Argument.NONE, ""),
+    RETAINED_OBJECTS("retained.objects", "objects retained", Argument.NONE, "+10%+0.5"),
     /** The size of those objects, by type. */
-    RETAINED_BYTES("retained.bytes", "bytes retained", Argument.NONE, ""),
+    RETAINED_BYTES("retained.bytes", "bytes retained", Argument.NONE, "+10%+32"),
     /** Memory outside the heap that is still allocated after the message. */
-    RETAINED_DIRECT("retained.direct", "bytes of direct memory retained", Argument.NONE, ""),
+    RETAINED_DIRECT("retained.direct", "bytes of direct memory retained", Argument.NONE, "+10%+64"),
     /** System calls that write to a socket. */
-    SOCKET_WRITES("socket.writes", "socket writes", Argument.NONE, ""),
+    SOCKET_WRITES("socket.writes", "socket writes", Argument.NONE, "+5%+0.2"),
     /** Bytes written to sockets. */
-    SOCKET_BYTES_WRITTEN("socket.bytes.written", "bytes sent", Argument.NONE, ""),
+    SOCKET_BYTES_WRITTEN("socket.bytes.written", "bytes sent", Argument.NONE, "+10%+64"),
     /** Bytes read from sockets. */
     SOCKET_BYTES_READ("socket.bytes.read", "bytes received", Argument.NONE, ""),
     /** Connections opened. */
-    SOCKET_CONNECTIONS("socket.connections", "connections opened", Argument.NONE, ""),
+    SOCKET_CONNECTIONS("socket.connections", "connections opened", Argument.NONE, "+5%+0.1"),
     /** System calls that write to a file. */
-    FILE_WRITES("file.writes", "file writes", Argument.NONE, ""),
+    FILE_WRITES("file.writes", "file writes", Argument.NONE, "+5%+0.2"),
     /** Bytes written to files. */
-    FILE_BYTES_WRITTEN("file.bytes.written", "bytes written to files", Argument.NONE, ""),
+    FILE_BYTES_WRITTEN("file.bytes.written", "bytes written to files", Argument.NONE, "+10%+64"),
     /** Bytes read from files. */
     FILE_BYTES_READ("file.bytes.read", "bytes read from files", Argument.NONE, ""),
     /** System calls that force a file to the disk. */
-    FILE_SYNCS("file.syncs", "file syncs", Argument.NONE, ""),
+    FILE_SYNCS("file.syncs", "file syncs", Argument.NONE, "+5%+0.1"),
     /** Other calls to the file system, such as open, stat and rename. */
-    FILE_OPERATIONS("file.operations", "other file operations", Argument.NONE, ""),
+    FILE_OPERATIONS("file.operations", "other file operations", Argument.NONE, "+5%+0.2"),
     /** SQL statements executed through JDBC, by their text without literals. */
-    SQL_STATEMENTS("sql.statements", "SQL statements", Argument.NONE, ""),
+    SQL_STATEMENTS("sql.statements", "SQL statements", Argument.NONE, "+0%+0.2"),
     /** Transactions committed through JDBC. */
-    SQL_COMMITS("sql.commits", "SQL commits", Argument.NONE, ""),
+    SQL_COMMITS("sql.commits", "SQL commits", Argument.NONE, "+0%+0.2"),
     /** Sleeps, and waits that ran into their timeout. */
-    WAITS("waits", "waits", Argument.NONE, ""),
+    WAITS("waits", "waits", Argument.NONE, "+50%+0.4"),
     /** The time that those waits asked for. */
-    WAIT_MICROS("waits.micros", "microseconds of waiting", Argument.NONE, ""),
+    WAIT_MICROS("waits.micros", "microseconds of waiting", Argument.NONE, "+50%+500"),
     /** Tasks handed to another thread. */
-    HANDOFFS("handoffs", "task handoffs", Argument.NONE, ""),
+    HANDOFFS("handoffs", "task handoffs", Argument.NONE, "+10%+0.5"),
     /** Threads started. */
-    THREADS_STARTED("threads.started", "threads started", Argument.NONE, ""),
+    THREADS_STARTED("threads.started", "threads started", Argument.NONE, "+10%+0.2"),
     /** Monitors entered and {@code java.util.concurrent} locks acquired, by kind. */
     LOCKS("locks", "locks taken", Argument.NONE, ""),
     /** Exceptions created. */
@@ -100,7 +100,7 @@ public enum MetricType {
         return plural;
     }
 
-    /** The growth that a newly saved baseline allows unless the user sets a limit, such as {@code +5%}; empty for any growth. */
+    /** The growth that a newly saved baseline allows unless the user sets a limit, such as {@code +5%}, or {@code +5%+0.2} with a floor per message; empty for any growth. */
     public Optional<String> defaultLimit() {
         return Optional.of(defaultLimit).filter(limit -> !limit.isEmpty());
     }
@@ -120,6 +120,11 @@ public enum MetricType {
         return this == RETAINED_OBJECTS || this == RETAINED_BYTES || this == RETAINED_DIRECT;
     }
 
+    /** Whether it counts waiting, of which an idle thread does more on a slower machine. */
+    public boolean isWaiting() {
+        return this == WAITS || this == WAIT_MICROS;
+    }
+
     /** Whether baseline files keep its items, such as the text of each SQL statement. */
     public boolean hasStoredItems() {
         return this == SQL_STATEMENTS || isRetained();
@@ -131,6 +136,8 @@ public enum MetricType {
     }
 
     boolean matches(String label) {
-        return label.startsWith(key) && label.substring(key.length()).matches(argument.pattern);
+        return onRequest()
+                ? label.startsWith(key) && label.substring(key.length()).matches(argument.pattern)
+                : label.equals(key);
     }
 }

@@ -72,7 +72,7 @@ public final class Segments {
     }
 
     private static boolean same(Tally one, Tally other) {
-        return one.methods().equals(other.methods());
+        return one.agreesWith(other);
     }
 
     private boolean hasSteadyMarks() {

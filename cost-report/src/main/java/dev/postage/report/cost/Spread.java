@@ -1,6 +1,7 @@
 package dev.postage.report.cost;
 
 import dev.postage.report.runs.Counts;
+import dev.postage.report.runs.Items;
 import java.util.List;
 
 /**
@@ -11,6 +12,12 @@ import java.util.List;
  * @param jvms how many said so, at least 1
  */
 public record Spread(Counts lowest, Counts highest, int jvms) {
+
+    /** Items are dropped: only whole metrics have a range. */
+    public Spread {
+        lowest = Items.removedFrom(lowest);
+        highest = Items.removedFrom(highest);
+    }
 
     /** Nothing else was measured. */
     public static Spread none(Counts steady) {
@@ -42,10 +49,15 @@ public record Spread(Counts lowest, Counts highest, int jvms) {
                 : otherwise.amount(measure);
     }
 
-    /** Whether the two ranges have a value in common in every metric. */
+    /** Whether the two ranges have a value in common in every metric that decides exactness. */
     boolean overlaps(Spread other) {
-        return !lowest.minus(other.highest).any(gap -> gap > 0)
-                && !other.lowest.minus(highest).any(gap -> gap > 0);
+        return !lowest.minus(other.highest).exactPart().any(gap -> gap > 0)
+                && !other.lowest.minus(highest).exactPart().any(gap -> gap > 0);
+    }
+
+    /** Whether the JVMs differ in a metric that decides exactness. Otherwise at most built-in metrics have a range. */
+    public boolean affectsExactness() {
+        return !lowest.exactPart().equals(highest.exactPart());
     }
 
     /** How far apart the values of a metric are, over all messages. */

@@ -17,7 +17,9 @@ public record Windows(Counts middle, Counts secondHalf) {
         return runs.upper()
                 .middle()
                 .filter(middle -> runs.oneJvm() && middle.messages() == runs.messages())
-                .map(middle -> new Windows(middle.tally().total(), runs.steady().total()))
+                .map(middle -> new Windows(
+                        middle.tally().total().exactPart(),
+                        runs.steady().total().exactPart()))
                 .filter(windows -> !windows.middle().equals(windows.secondHalf()));
     }
 }

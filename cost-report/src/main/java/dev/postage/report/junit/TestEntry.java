@@ -1,6 +1,7 @@
 package dev.postage.report.junit;
 
 import dev.postage.report.baseline.Recorded;
+import dev.postage.report.cost.Measure;
 import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.Fingerprint;
 import dev.postage.report.runs.MethodKey;
@@ -84,14 +85,17 @@ public record TestEntry(String baseline, String name, Recorded recorded) {
         return steadyChanges(other).anyMatch(change -> change < 0);
     }
 
-    /** Whether the steady costs are equal in all metrics that both have. */
+    /** Whether the steady costs are equal in all metrics that both have, apart from the noise of built-in ones. */
     boolean costsTheSameAs(Recorded other) {
         return steadyChanges(other).allMatch(change -> change == 0);
     }
 
     private LongStream steadyChanges(Recorded other) {
         Counts change = other.figures().steady().minus(recorded.figures().steady());
-        return recorded.figures().metricsSharedWith(other.figures()).stream().mapToLong(metric -> metric.of(change));
+        return recorded.figures().metricsSharedWith(other.figures()).stream()
+                .mapToLong(metric -> metric.type().isBuiltIn()
+                        ? recorded.movedTo(other, Measure.steady(metric))
+                        : metric.of(change));
     }
 
     /** The class in the test's name. */

@@ -1,14 +1,12 @@
 package dev.postage.report.runs;
 
 import java.util.Collection;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.SortedMap;
-import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.function.LongBinaryOperator;
 import java.util.function.LongPredicate;
 import java.util.function.LongUnaryOperator;
+import java.util.function.Predicate;
 
 /**
  * One number for each metric: a total, or the difference of two totals. Immutable.
@@ -22,7 +20,6 @@ import java.util.function.LongUnaryOperator;
  * @param extra the other metrics by label, such as {@code calls(com.acme.Prices#lookUp)}, and their {@link Items}; zeros are dropped
  */
 public record Counts(long instructions, long blocks, long bytes, SortedMap<String, Long> extra) {
-    private static final SortedMap<String, Long> NO_EXTRA = Collections.emptySortedMap();
 
     /** Zero in every metric. */
     public static final Counts ZERO = new Counts(0, 0, 0);
@@ -34,18 +31,16 @@ public record Counts(long instructions, long blocks, long bytes, SortedMap<Strin
             .thenComparing(Counts::compareExtra);
 
     public Counts {
-        extra = extra.isEmpty() ? NO_EXTRA : withoutZeros(extra);
+        extra = SparseValues.of(extra);
     }
 
     /** Counts that are zero in all but the standard metrics. */
     public Counts(long instructions, long blocks, long bytes) {
-        this(instructions, blocks, bytes, NO_EXTRA);
+        this(instructions, blocks, bytes, SparseValues.NONE);
     }
 
-    private static SortedMap<String, Long> withoutZeros(SortedMap<String, Long> extra) {
-        TreeMap<String, Long> copy = new TreeMap<>(extra);
-        copy.values().removeIf(value -> value == 0);
-        return Collections.unmodifiableSortedMap(copy);
+    private SparseValues sparse() {
+        return (SparseValues) extra;
     }
 
     private static int compareExtra(Counts one, Counts other) {
@@ -57,7 +52,7 @@ public record Counts(long instructions, long blocks, long bytes, SortedMap<Strin
 
     /** The value of an extra metric; 0 if it has no entry. */
     public long extra(String label) {
-        return extra.getOrDefault(label, 0L);
+        return sparse().value(label);
     }
 
     /**
@@ -66,7 +61,7 @@ public record Counts(long instructions, long blocks, long bytes, SortedMap<Strin
      * @throws ArithmeticException if a sum exceeds 64 bits
      */
     public Counts plus(Counts other) {
-        return combine(other, Math::addExact);
+        return other.extra.isEmpty() ? combineStandard(other, Math::addExact, extra) : combine(other, Math::addExact);
     }
 
     /**
@@ -75,7 +70,9 @@ public record Counts(long instructions, long blocks, long bytes, SortedMap<Strin
      * @throws ArithmeticException if a difference exceeds 64 bits
      */
     public Counts minus(Counts other) {
-        return combine(other, Math::subtractExact);
+        return other.extra.isEmpty()
+                ? combineStandard(other, Math::subtractExact, extra)
+                : combine(other, Math::subtractExact);
     }
 
     /** Applies a function to each metric. The function must map zero to zero. */
@@ -85,19 +82,18 @@ public record Counts(long instructions, long blocks, long bytes, SortedMap<Strin
 
     /** Applies a function to each metric of these counts and the others. The function must map two zeros to zero. */
     public Counts combine(Counts other, LongBinaryOperator function) {
+        return combineStandard(
+                other,
+                function,
+                extra.isEmpty() && other.extra.isEmpty() ? extra : sparse().combine(other.sparse(), function));
+    }
+
+    private Counts combineStandard(Counts other, LongBinaryOperator function, SortedMap<String, Long> combinedExtra) {
         return new Counts(
                 function.applyAsLong(instructions, other.instructions),
                 function.applyAsLong(blocks, other.blocks),
                 function.applyAsLong(bytes, other.bytes),
-                extra.isEmpty() && other.extra.isEmpty() ? NO_EXTRA : combineExtra(other, function));
-    }
-
-    private SortedMap<String, Long> combineExtra(Counts other, LongBinaryOperator function) {
-        TreeSet<String> labels = new TreeSet<>(extra.keySet());
-        labels.addAll(other.extra.keySet());
-        TreeMap<String, Long> combined = new TreeMap<>();
-        labels.forEach(label -> combined.put(label, function.applyAsLong(extra(label), other.extra(label))));
-        return combined;
+                combinedExtra);
     }
 
     /** These counts with every negative value replaced by zero. */
@@ -107,20 +103,30 @@ public record Counts(long instructions, long blocks, long bytes, SortedMap<Strin
 
     /** These counts with only the standard metrics and the extra metrics that have one of these labels, with their items. */
     public Counts retaining(Collection<String> labels) {
-        if (extra.isEmpty()) {
-            return this;
-        }
-        TreeMap<String, Long> retained = new TreeMap<>(extra);
-        retained.keySet().removeIf(key -> !labels.contains(Items.metricOf(key)));
-        return new Counts(instructions, blocks, bytes, retained);
+        return filter(key -> labels.contains(Items.metricOf(key)));
+    }
+
+    /**
+     * The part on which JVMs must agree for a cost to be exact: the standard metrics and the requested ones. The other built-in
+     * metrics may depend on timing even if the same bytecode runs.
+     */
+    public Counts exactPart() {
+        return filter(MetricLabels::isRequested);
+    }
+
+    /** Everything but the {@link #exactPart()}. */
+    public Counts builtInPart() {
+        return minus(exactPart());
+    }
+
+    /** These counts with only the standard metrics and the keys of {@link #extra()} that pass the test. */
+    public Counts filter(Predicate<String> keys) {
+        return extra.isEmpty() ? this : new Counts(instructions, blocks, bytes, sparse().filter(keys));
     }
 
     /** Whether the value of any metric passes a test. The test must be false for zero. */
     public boolean any(LongPredicate test) {
-        return test.test(instructions)
-                || test.test(blocks)
-                || test.test(bytes)
-                || (!extra.isEmpty() && extra.values().stream().anyMatch(test::test));
+        return test.test(instructions) || test.test(blocks) || test.test(bytes) || sparse().any(test);
     }
 
     boolean anyNegative() {

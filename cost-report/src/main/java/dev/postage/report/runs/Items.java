@@ -40,8 +40,6 @@ public final class Items {
 
     /** The counts without any item. */
     public static Counts removedFrom(Counts counts) {
-        SortedMap<String, Long> metrics = new TreeMap<>(counts.extra());
-        metrics.keySet().removeIf(Items::isItem);
-        return new Counts(counts.instructions(), counts.blocks(), counts.bytes(), metrics);
+        return counts.filter(key -> !isItem(key));
     }
 }

@@ -7,6 +7,7 @@ import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BinaryOperator;
+import java.util.function.UnaryOperator;
 
 /**
  * What the selected threads cost between two snapshots: in total, by method and by allocated type.
@@ -32,6 +33,24 @@ public record Tally(Counts total, SortedMap<MethodKey, Counts> methods, SortedMa
                 total.minus(earlier.total),
                 difference(methods, earlier.methods, Counts.ZERO, Counts::minus),
                 difference(types, earlier.types, Allocation.ZERO, Allocation::minus));
+    }
+
+    /** This tally with only the {@linkplain Counts#exactPart() part that decides exactness}. */
+    public Tally exactPart() {
+        return map(Counts::exactPart);
+    }
+
+    /** Whether each method has the same {@linkplain Counts#exactPart() exact part} in both. */
+    public boolean agreesWith(Tally other) {
+        return methods.equals(other.methods) || exactPart().methods.equals(other.exactPart().methods);
+    }
+
+    /** Applies a function to the total and to each method, and leaves out the methods that become zero. */
+    public Tally map(UnaryOperator<Counts> function) {
+        TreeMap<MethodKey, Counts> mapped = new TreeMap<>(methods);
+        mapped.replaceAll((method, counts) -> function.apply(counts));
+        mapped.values().removeIf(Counts.ZERO::equals);
+        return new Tally(function.apply(total), mapped, types);
     }
 
     private static <K extends Comparable<K>, V> SortedMap<K, V> difference(

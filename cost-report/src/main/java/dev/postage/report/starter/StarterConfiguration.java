@@ -150,6 +150,10 @@ record StarterConfiguration(ScenarioPlan plan, long messages, Optional<Clock> cl
     private String limit(SuggestedLimits.Start limit) {
         String measured = Numbers.perMessage(cost.steady(limit.metric()));
         String text = limit.metric().displayName() + "<=" + limit.atMost().toPlainString();
+        if (limit.metric().type().isBuiltIn()) {
+            return text + "  # " + measured + " " + limit.metric().type().plural()
+                    + ", with the room of the default limit";
+        }
         String unit = limit.metric().displayName();
         return text + "  # " + measured + " " + unit
                 + (limit.tight()

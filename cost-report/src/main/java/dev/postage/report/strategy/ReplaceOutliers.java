@@ -51,12 +51,7 @@ public record ReplaceOutliers(RunStrategy measurements, Deliveries deliveries) i
     /** The positions of the measurements whose run at this index counted something other than the given run. */
     private static List<Integer> differing(List<RunSet> sets, int index, Run run) {
         return IntStream.range(0, sets.size())
-                .filter(i -> !sets.get(i)
-                        .all()
-                        .get(index)
-                        .measured()
-                        .methods()
-                        .equals(run.measured().methods()))
+                .filter(i -> !sets.get(i).all().get(index).measured().agreesWith(run.measured()))
                 .boxed()
                 .toList();
     }

@@ -86,10 +86,7 @@ public record RetryUntilDecided(
             return all.upper();
         }
         boolean largestAgree = all.largest().stream()
-                        .map(run -> run.measured().methods())
-                        .distinct()
-                        .count()
-                == 1;
+                .allMatch(run -> run.measured().agreesWith(all.upper().measured()));
         boolean smallerAlone = largestAgree && all.repeated(all.lower()).size() == 1;
         return smallerAlone || retriesInPairs(all) ? all.lower() : all.upper();
     }

@@ -56,14 +56,16 @@ public final class Bisection {
     public Found among(List<String> all, Optional<MetricId> asked) throws LaunchException, InterruptedException {
         MeasuredRelease lowest = releases.release(all.get(0));
         MeasuredRelease highest = releases.release(all.get(all.size() - 1));
-        MetricId metric = asked.orElseGet(() -> most(lowest, highest));
+        MetricId metric = asked.orElseGet(() -> MostChanged.between(lowest.cost(), highest.cost()));
+        requireMeasured(lowest, metric);
+        requireMeasured(highest, metric);
         steps.measured(lowest, metric);
         steps.measured(highest, metric);
         requireStep(lowest, highest, metric);
         List<String> left = new ArrayList<>(all);
         while (left.size() > 2) {
             int middle = (left.size() - 1) / 2;
-            Optional<MeasuredRelease> here = tried(left.get(middle));
+            Optional<MeasuredRelease> here = tried(left.get(middle), metric);
             if (here.isEmpty()) {
                 left.remove(middle);
                 continue;
@@ -81,12 +83,22 @@ public final class Bisection {
     }
 
     /** The program may fail with a release in the middle; the search goes on with its neighbours. */
-    private Optional<MeasuredRelease> tried(String version) throws InterruptedException {
+    private Optional<MeasuredRelease> tried(String version, MetricId metric) throws InterruptedException {
         try {
-            return Optional.of(releases.release(version));
+            MeasuredRelease release = releases.release(version);
+            requireMeasured(release, metric);
+            return Optional.of(release);
         } catch (LaunchException e) {
             steps.failed(version, e.getMessage());
             return Optional.empty();
+        }
+    }
+
+    private static void requireMeasured(MeasuredRelease release, MetricId metric) throws LaunchException {
+        if (!release.cost().metrics().contains(metric)) {
+            throw new LaunchException((metric.displayName() + " was not measured with " + release.version() + ". "
+                            + release.cost().uncountedMetrics().getOrDefault(metric.label(), ""))
+                    .strip());
         }
     }
 
@@ -106,17 +118,5 @@ public final class Bisection {
 
     private static Amount more(MeasuredRelease one, MeasuredRelease other, MetricId metric) {
         return other.cost().steady(metric).minus(one.cost().steady(metric));
-    }
-
-    /** The metric with the largest relative change. */
-    private static MetricId most(MeasuredRelease lowest, MeasuredRelease highest) {
-        return lowest.cost().metrics().stream()
-                .max((one, other) -> Double.compare(growth(lowest, highest, one), growth(lowest, highest, other)))
-                .orElseThrow();
-    }
-
-    private static double growth(MeasuredRelease lowest, MeasuredRelease highest, MetricId metric) {
-        long before = Math.max(1, lowest.cost().steady(metric).difference());
-        return (double) distance(lowest, highest, metric) / before;
     }
 }

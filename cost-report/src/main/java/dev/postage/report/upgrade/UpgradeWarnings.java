@@ -1,6 +1,8 @@
 package dev.postage.report.upgrade;
 
+import dev.postage.report.baseline.Recorded;
 import dev.postage.report.cost.Cost;
+import dev.postage.report.cost.Measure;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -75,8 +77,11 @@ final class UpgradeWarnings {
     }
 
     private static boolean grew(Cost before, Cost after) {
-        return after.metrics().stream()
-                .anyMatch(metric ->
-                        after.steady(metric).minus(before.steady(metric)).difference() > 0);
+        Recorded earlier = Recorded.of(before);
+        Recorded later = Recorded.of(after);
+        return after.figures().metricsSharedWith(before.figures()).stream()
+                .anyMatch(metric -> metric.type().isBuiltIn()
+                        ? earlier.movedTo(later, Measure.steady(metric)) > 0
+                        : after.steady(metric).compareTo(before.steady(metric)) > 0);
     }
 }

@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -29,22 +30,25 @@ record BaselineDiff(Recorded baseline, Cost cost) {
         return cost.figures().metricsSharedWith(baseline.figures());
     }
 
-    /** The metrics that moved by more than their spread, in one direction: -1 for less than before, 1 for more. */
-    List<MetricId> moved(int sign) {
-        Recorded now = Recorded.of(cost);
-        return metrics().stream()
-                .filter(metric -> baseline.movedTo(now, Measure.steady(metric)) == sign)
-                .toList();
-    }
-
     /** The metrics that fell and those that grew. */
     Movement movement() {
-        return new Movement(moved(-1), moved(1));
+        Recorded now = Recorded.of(cost);
+        Map<Integer, List<MetricId>> byDirection = metrics().stream()
+                .collect(Collectors.groupingBy(metric -> baseline.movedTo(now, Measure.steady(metric))));
+        return new Movement(byDirection.getOrDefault(-1, List.of()), byDirection.getOrDefault(1, List.of()));
     }
 
     /** Whether any metric moved by more than its spread. */
     boolean moved() {
-        return !moved(1).isEmpty() || !moved(-1).isEmpty();
+        return !movement().all().isEmpty();
+    }
+
+    /** The metrics by which to rank methods. A built-in metric that did not move would only point at noise. */
+    List<MetricId> rankingMetrics() {
+        List<MetricId> moved = movement().all();
+        return metrics().stream()
+                .filter(metric -> !metric.type().isBuiltIn() || moved.contains(metric))
+                .toList();
     }
 
     /** Every method of either side, in order. A renamed method is paired with its old name. */
@@ -81,7 +85,7 @@ record BaselineDiff(Recorded baseline, Cost cost) {
 
     /** For each metric that moved, the items that changed most in either direction. */
     List<ItemGrowth> changedItems() {
-        return Stream.concat(moved(1).stream(), moved(-1).stream())
+        return movement().all().stream()
                 .flatMap(metric -> Rankings.items(items(metric), item -> Math.abs(item.more())).stream())
                 .toList();
     }
@@ -100,7 +104,7 @@ record BaselineDiff(Recorded baseline, Cost cost) {
     }
 
     private Map<MethodKey, Counts> shared(Map<MethodKey, Counts> methods) {
-        List<String> labels = metrics().stream().map(MetricId::label).toList();
+        Set<String> labels = metrics().stream().map(MetricId::label).collect(Collectors.toSet());
         Map<MethodKey, Counts> shared = new TreeMap<>(methods);
         shared.replaceAll((method, counts) -> counts.retaining(labels));
         return shared;

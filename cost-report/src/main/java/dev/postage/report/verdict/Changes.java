@@ -26,8 +26,8 @@ public record Changes(List<MethodGrowth> methods, List<TypeGrowth> types) {
         }
 
         return new Changes(
-                Rankings.moved(diff.methods(), MethodGrowth::more, diff.metrics()),
-                Rankings.moved(diff.types(), TypeGrowth::more, diff.metrics()));
+                Rankings.moved(diff.methods(), MethodGrowth::more, diff.rankingMetrics()),
+                Rankings.moved(diff.types(), TypeGrowth::more, diff.rankingMetrics()));
     }
 
     /** Whether there is anything to tell. */

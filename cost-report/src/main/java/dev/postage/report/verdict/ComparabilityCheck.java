@@ -99,7 +99,7 @@ final class ComparabilityCheck {
                 && (others.instructions() >= figures.steady().instructions() / 100
                         || others.blocks() >= Math.max(2, figures.messages() / 2));
         return standard
-                || others.extra().entrySet().stream()
+                || others.exactPart().extra().entrySet().stream()
                         .anyMatch(extra -> extra.getValue()
                                 >= Math.max(figures.steady().extra(extra.getKey()), figures.messages()) / 100);
     }

@@ -10,6 +10,7 @@ import dev.postage.report.cost.Exactness;
 import dev.postage.report.cost.Expectation;
 import dev.postage.report.cost.Linearity;
 import dev.postage.report.cost.Measure;
+import dev.postage.report.cost.Metric;
 import dev.postage.report.cost.MetricId;
 import dev.postage.report.cost.Phase;
 import dev.postage.report.cost.SuiteCost;
@@ -76,8 +77,8 @@ public final class Judge {
         Cost cost =
                 before.map(recorded -> MatchingWindow.of(measured, recorded)).orElse(measured);
         // without an entry nothing can grow, and today's defaults are only listed as unchecked
-        List<Limit> defaults = before.map(recorded -> Limit.of(recorded.defaultLimits()))
-                .orElseGet(() -> Limit.defaultsFor(cost.metrics()));
+        List<Limit> defaults =
+                before.map(recorded -> DefaultLimits.applicable(recorded, cost)).orElseGet(Limit::builtIn);
         boolean withDefaults = known.filter(entry -> takesDefaults(cost, entry)).isPresent();
         AppliedLimits limits = AppliedLimits.choose(
                 List.of(cost.scenario().name()), configured, commandLine, withDefaults ? defaults : List.of());
@@ -130,8 +131,11 @@ public final class Judge {
                 ? List.of()
                 : test.before(Phase.STEADY)
                         .map(Recorded::defaultLimits)
+                        // without an entry nothing can grow, and two unchecked limits are enough to show that
                         .orElseGet(() -> SuiteBaseline.currentDefaults(
-                                metrics, test.cost().available(Phase.STEADY)));
+                                List.of(Metric.INSTRUCTIONS, Metric.BLOCKS),
+                                test.cost().available(Phase.STEADY),
+                                1));
         return AppliedLimits.choose(test.cost().names(), List.of(), commandLine, Limit.of(defaults)).applied().stream()
                 .filter(limit -> !isAbsentBuiltIn(limit.measure().id(), metrics))
                 .toList();
@@ -242,19 +246,25 @@ public final class Judge {
                     : Optional.empty());
         }
 
-        // Numbers that vary are lower than the baseline's every other time, and the JDK may have improved: neither is
-        // the
-        // program.
+        // Numbers that vary are lower than the baseline's every other time, and another JDK may be cheaper by itself.
         private Optional<Verdict> improved() {
             if (cost.scenario().expectation() == Expectation.VARIES || build.isPresent()) {
                 return Optional.empty();
             }
-            return comparable.flatMap(recorded -> {
-                BaselineDiff diff = new BaselineDiff(recorded, cost);
-                List<MetricId> lower = diff.moved(-1);
-                boolean onlyLower = !lower.isEmpty() && diff.moved(1).isEmpty();
-                return onlyLower ? Optional.of(new Verdict.Improved(lower)) : Optional.empty();
-            });
+            return comparable
+                    // a metric that was not counted may have got worse
+                    .filter(recorded -> recorded.limitedBeyond(cost.metrics()).isEmpty())
+                    .map(recorded -> new BaselineDiff(recorded, cost).movement())
+                    .filter(movement -> movement.higher().isEmpty()
+                            && movement.lower().stream().anyMatch(this::provesImprovement))
+                    .map(movement -> new Verdict.Improved(movement.lower()));
+        }
+
+        /** Locks, native calls and the like follow the threads' timing too closely, unless the cost is exact. */
+        private boolean provesImprovement(MetricId lower) {
+            return !lower.type().isBuiltIn()
+                    || lower.type().defaultLimit().isPresent()
+                    || (cost.repeatable() && cost.spread().width(lower) == 0);
         }
     }
 }

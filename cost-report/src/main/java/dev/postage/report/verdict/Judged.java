@@ -49,24 +49,24 @@ public record Judged(
         if (verdict instanceof Verdict.Breach breach) {
             return breach.grown();
         }
-        return diff().map(diff -> Rankings.most(diff.methods(), MethodGrowth::more, diff.metrics()))
+        return diff().map(diff -> Rankings.most(diff.methods(), MethodGrowth::more, diff.rankingMetrics()))
                 .orElse(List.of());
     }
 
     /**
      * Of a breach, at most five methods of the program's own packages that grew, however little and in whichever metric. Empty
-     * where {@link #grown()} is.
+     * where {@link #grown()} is, unless the broken limit is on retained memory, which belongs to no method.
      */
     public List<MethodGrowth> grownOwn() {
         OwnMethods own = new OwnMethods(cost.runs().fingerprint());
         // by all metrics, because a method that makes the JDK allocate more grows only in instructions
-        return diff().filter(diff -> verdict instanceof Verdict.Breach && !grown().isEmpty())
+        return diff().filter(diff -> verdict instanceof Verdict.Breach breach && (!grown().isEmpty() || isLeak(breach)))
                 .map(diff -> Rankings.most(
                         diff.methods().stream()
                                 .filter(growth -> own.test(growth.method()))
                                 .toList(),
                         MethodGrowth::more,
-                        diff.metrics()))
+                        diff.rankingMetrics()))
                 .orElse(List.of());
     }
 
@@ -103,11 +103,16 @@ public record Judged(
      * @param most how many of each metric at most
      */
     public List<MethodGrowth> changed(int most) {
-        return diff().map(diff -> Rankings.movedByEach(diff.methods(), MethodGrowth::more, diff.metrics(), most))
+        return diff().map(diff -> Rankings.movedByEach(diff.methods(), MethodGrowth::more, diff.rankingMetrics(), most))
                 .orElse(List.of());
     }
 
     private Optional<BaselineDiff> diff() {
         return comparable().map(recorded -> new BaselineDiff(recorded, cost));
+    }
+
+    private static boolean isLeak(Verdict.Breach breach) {
+        return breach.broken().stream()
+                .anyMatch(check -> check.limit().measure().id().type().isRetained());
     }
 }

@@ -51,7 +51,11 @@ final class LimitChecker {
         Allowance allowed = Allowance.of(growth, comparable.get().highest(measure))
                 .wider(releaseDrift(measure, comparable.get(), cost));
         Outcome outcome;
-        if (cost.scenario().expectation() == Expectation.VARIES && limit.origin() instanceof Origin.BuiltIn) {
+        if (DefaultLimits.isLenient(limit)) {
+            Recorded now = Recorded.of(cost);
+            allowed = DefaultLimits.allowance(limit, comparable.get(), now);
+            outcome = allowed.permits(now.lowest(measure)) ? Outcome.HELD : Outcome.BROKEN;
+        } else if (cost.scenario().expectation() == Expectation.VARIES && limit.origin() instanceof Origin.BuiltIn) {
             // the user has accepted that the numbers vary, so only growth beyond their spread fails and nothing is
             // undecided
             Recorded now = Recorded.of(cost);
@@ -63,6 +67,7 @@ final class LimitChecker {
         }
         boolean known = build.isEmpty()
                 || outcome == Outcome.UNCHECKED
+                || (outcome == Outcome.HELD && DefaultLimits.isLenient(limit))
                 || (measure.phase() == Phase.STEADY && stays(outcome, allowed, cost, measure, build.get()));
         return known
                 ? new LimitCheck(limit, actual, before, Optional.of(allowed), outcome)
@@ -118,7 +123,9 @@ final class LimitChecker {
     /** Whether the outcome would be the same with what the JDK's classes cost in the baseline, as far as that can be told. */
     private static boolean stays(Outcome outcome, Allowance allowed, Cost cost, Measure measure, OtherBuild build) {
         MetricId metric = measure.id();
-        if (build.same(metric)) {
+        // I/O and waits are always counted in the JDK's methods, but it is the program that asks for them
+        if (build.same(metric)
+                || (metric.type().isBuiltIn() && metric.type().defaultLimit().isPresent())) {
             return true;
         }
         return outcome == Outcome.HELD
@@ -134,6 +141,7 @@ final class LimitChecker {
         if (allowed.permits(cost.highest(measure))) {
             // no message costs less than nothing: such a number is no sign that a limit holds
             boolean unknown = cost.scenario().expectation() == Expectation.OPEN
+                    && !measure.id().type().isRetained()
                     && cost.figures().amount(measure).difference() < 0;
             return unknown ? Outcome.UNCHECKED : Outcome.HELD;
         }

@@ -60,9 +60,18 @@ final class LimitParser {
     }
 
     private Measure measure(String label) throws LimitException {
-        return Measure.labelled(label)
-                .orElseThrow(() ->
-                        failure(start, MetricId.unknown(label) + "; put 'cold.' or 'run.' in front for a whole run"));
+        Measure measure = Measure.labelled(label)
+                .orElseThrow(() -> failure(
+                        start,
+                        MetricId.unknown(label.replaceFirst("^(cold|run)\\.", ""))
+                                + "; put 'cold.' or 'run.' in front for a whole run"));
+        if (measure.phase() != Phase.STEADY && measure.id().type().isRetained()) {
+            throw failure(
+                    start,
+                    measure.id().label() + " is only measured per message: leave out '"
+                            + measure.phase().prefix() + "'");
+        }
+        return measure;
     }
 
     private Bound bound(int valueStart, Measure measure) throws LimitException {

@@ -15,8 +15,13 @@ final class MatchingWindow {
         return cost.otherWindow()
                 .filter(other ->
                         other.figures().messages() == baseline.figures().messages())
-                .filter(other -> new BaselineDiff(baseline, cost).moved() && isRecordedOver(other, cost, baseline))
+                .filter(other -> moved(cost, baseline) && isRecordedOver(other, cost, baseline))
                 .orElse(cost);
+    }
+
+    private static boolean moved(Cost cost, Recorded baseline) {
+        return new BaselineDiff(baseline, cost)
+                .movement().all().stream().anyMatch(metric -> !metric.type().isBuiltIn());
     }
 
     /** A baseline does not name its window, but it only has a spread if its JVMs differed. */

@@ -2,6 +2,7 @@ package dev.postage.report.verdict;
 
 import dev.postage.report.cost.MetricId;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * The metrics whose steady cost differs from the baseline's by more than they vary. Only metrics that both sides measured
@@ -22,5 +23,10 @@ public record Movement(List<MetricId> lower, List<MetricId> higher) {
     /** Whether one metric fell and another grew, which is never an improvement. */
     public boolean isMixed() {
         return !lower.isEmpty() && !higher.isEmpty();
+    }
+
+    /** Those that grew, then those that fell. */
+    List<MetricId> all() {
+        return Stream.concat(higher.stream(), lower.stream()).toList();
     }
 }

@@ -20,8 +20,8 @@ final class RenameDetector {
             (method, cost) -> method.className() + " " + numberless(method.name()) + " " + method.descriptor(),
             (method, cost) -> method.className() + " " + method.name(),
             (method, cost) -> simple(method.className()) + " " + method.name() + " " + method.descriptor(),
-            (method, cost) -> method.className() + " " + method.descriptor() + " " + cost,
-            (method, cost) -> method.name() + " " + method.descriptor() + " " + cost);
+            (method, cost) -> method.className() + " " + method.descriptor() + " " + cost.exactPart(),
+            (method, cost) -> method.name() + " " + method.descriptor() + " " + cost.exactPart());
 
     private final SortedMap<MethodKey, Counts> gone;
     private final SortedMap<MethodKey, Counts> come;

@@ -1,15 +1,18 @@
 package dev.postage.report.verdict;
 
+import dev.postage.report.baseline.Recorded;
 import dev.postage.report.cost.Amount;
 import dev.postage.report.cost.Cost;
 import dev.postage.report.cost.Measure;
 import dev.postage.report.cost.Metric;
+import dev.postage.report.cost.MetricId;
 import dev.postage.report.cost.Phase;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.math.RoundingMode;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Suggests first limits from a measured cost. They pass today and fail as soon as a message allocates one more object.
@@ -30,9 +33,9 @@ public final class SuggestedLimits {
      * @param atMost the value
      * @param tight whether the measured number has no room above it
      */
-    public record Start(Metric metric, BigDecimal atMost, boolean tight) {}
+    public record Start(MetricId metric, BigDecimal atMost, boolean tight) {}
 
-    /** Objects first; none on a metric of which nothing certain is known. */
+    /** Objects first; none on a metric of which nothing certain is known, or on a built-in one that is zero. */
     public static List<Start> of(Cost cost) {
         List<Start> limits = new ArrayList<>();
         for (Metric metric : List.of(Metric.BLOCKS, Metric.BYTES, Metric.INSTRUCTIONS)) {
@@ -42,7 +45,30 @@ public final class SuggestedLimits {
                 limits.add(metric == Metric.BLOCKS ? blocks(cost, measure) : roomy(metric, cost.highest(measure)));
             }
         }
+        for (Limit usual : Limit.defaultsFor(cost.metrics())) {
+            builtIn(cost, usual).ifPresent(limits::add);
+        }
         return limits;
+    }
+
+    /** What the default limit would allow after today's cost. */
+    private static Optional<Start> builtIn(Cost cost, Limit usual) {
+        MetricId metric = usual.measure().id();
+        Recorded today = Recorded.of(cost);
+        BigDecimal least = metric.type().isRetained() ? ((Bound.Growth) usual.bound()).floor() : BigDecimal.ZERO;
+        boolean matters = metric.type().isBuiltIn()
+                && value(cost.lowest(usual.measure()), 3).compareTo(least) > 0
+                && (!metric.type().isWaiting() || today.waitsRegularly());
+        if (!matters) {
+            return Optional.empty();
+        }
+        Allowance allowed = DefaultLimits.allowance(usual, today, today);
+        return Optional.of(new Start(
+                metric,
+                allowed.total()
+                        .divide(BigDecimal.valueOf(allowed.messages()), THREE_DIGITS)
+                        .stripTrailingZeros(),
+                false));
     }
 
     /** Objects that vary by less than half a one leave room for that, so that one more still breaks the limit. */

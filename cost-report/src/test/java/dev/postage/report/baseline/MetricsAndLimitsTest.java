@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A baseline states which metrics were measured and which default limits apply. */
 final class MetricsAndLimitsTest {
-    private static final String TODAY = "limits instructions<=+5% objects<=+0%";
+    private static final String TODAY = "limits instructions<=+5% objects<=+0% bytes<=+10%+256";
     private static final String CALLS = "calls(a.B.C#<init>)";
     private static final String ENTRIES = """
             baseline-version 4
@@ -119,7 +119,7 @@ final class MetricsAndLimitsTest {
                 .filteredOn(line -> line.matches(".*(scenario|limits).*"))
                 .containsExactly(
                         "scenario other",
-                        "  limits instructions<=+5%",
+                        "  limits instructions<=+5% bytes<=+10%+256",
                         "scenario raw",
                         "  limits instructions<=+9%",
                         "all scenarios",

@@ -92,7 +92,8 @@ final class BaselinePolicyTest {
 
         assertThat(judged.checks())
                 .extracting(LimitCheck::outcome)
-                .containsExactly(LimitCheck.Outcome.UNCHECKED, LimitCheck.Outcome.UNCHECKED);
+                .containsExactly(
+                        LimitCheck.Outcome.UNCHECKED, LimitCheck.Outcome.UNCHECKED, LimitCheck.Outcome.UNCHECKED);
     }
 
     @Test

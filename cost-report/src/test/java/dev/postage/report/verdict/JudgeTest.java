@@ -162,7 +162,8 @@ final class JudgeTest {
                 .containsExactly(
                         org.assertj.core.api.Assertions.tuple("blocks", false),
                         org.assertj.core.api.Assertions.tuple("instructions", false),
-                        org.assertj.core.api.Assertions.tuple("instructions", true));
+                        org.assertj.core.api.Assertions.tuple("instructions", true),
+                        org.assertj.core.api.Assertions.tuple("bytes", true));
     }
 
     @Test

@@ -50,7 +50,11 @@ final class LimitTest {
             delimiter = '|',
             value = {
                 "blocks<160 | 1 | no '<=' found, expected METRIC<=VALUE",
-                "block<=160 | 1 | unknown metric 'block': use one of instructions, objects, bytes, calls(package.Class#method)",
+                "block<=160 | 1 | unknown metric 'block': use objects",
+                "socket_write<=1 | 1 | unknown metric 'socket_write': use socket.writes;",
+                "cold.sql<=1 | 1 | unknown metric 'sql': use one of sql.statements, sql.commits;",
+                "time<=1 | 1 | use one of instructions, objects, bytes, retained.*, socket.*, file.*, sql.*, waits,",
+                "cold.retained.bytes<=1 | 1 | retained.bytes is only measured per message",
                 "<=160 | 1 | unknown metric ''",
                 "blocks<= | 9 | value '' found, expected a number",
                 "blocks<=many | 9 | value 'many' found, expected a number such as 160",

@@ -46,9 +46,9 @@ final class VaryingBaselineTest {
         Judge judge = new Judge(Optional.of(baselines.read("main")), List.of());
 
         assertThat(judge.needsSpread()).isTrue();
-        assertThat(outcomes(judge.judge(withObjects(14, 14, 15), List.of()))).containsExactly(HELD, HELD);
-        assertThat(outcomes(judge.judge(withObjects(15, 15, 16), List.of()))).containsExactly(HELD, BROKEN);
-        assertThat(outcomes(judge.judge(withObjects(11, 40, 90), List.of()))).containsExactly(HELD, HELD);
+        assertThat(outcomes(judge.judge(withObjects(14, 14, 15), List.of()))).containsExactly(HELD, HELD, HELD);
+        assertThat(outcomes(judge.judge(withObjects(15, 15, 16), List.of()))).containsExactly(HELD, BROKEN, HELD);
+        assertThat(outcomes(judge.judge(withObjects(11, 40, 90), List.of()))).containsExactly(HELD, HELD, HELD);
     }
 
     @Test
@@ -57,7 +57,7 @@ final class VaryingBaselineTest {
                 .keeping(BaselineFile.of("main", List.of(withObjects(10))));
 
         assertThat(outcomes(new Judge(Optional.of(renewed), List.of()).judge(withObjects(11, 11, 11), List.of())))
-                .containsExactly(HELD, BROKEN);
+                .containsExactly(HELD, BROKEN, HELD);
     }
 
     @Test
@@ -66,7 +66,7 @@ final class VaryingBaselineTest {
         ReportDocument report = ReportDocument.read(
                 ReportDocument.of(new Report(List.of(judged), false)).json());
 
-        assertThat(outcomes(judged)).containsExactly(UNCHECKED, UNCHECKED);
+        assertThat(outcomes(judged)).containsExactly(UNCHECKED, UNCHECKED, UNCHECKED);
         assertThat(TerminalReport.render(report, false))
                 .endsWith("1 scenario: 1 not checked (exit code 0)\n")
                 .doesNotContain("pass");
@@ -76,7 +76,7 @@ final class VaryingBaselineTest {
                         HtmlReport.render(report, List.of()),
                         JUnitXml.render(report)))
                 .allSatisfy(text -> assertThat(text)
-                        .contains("NOT CHECKED against 2 default limits", "objects from 111.0 to 115.0"));
+                        .contains("NOT CHECKED against 3 default limits", "objects from 111.0 to 115.0"));
     }
 
     @Test
@@ -84,7 +84,7 @@ final class VaryingBaselineTest {
         Judged judged = judge(List.of()).judge(withObjects(14), Limit.withDefaults(limits("blocks<=+1%")));
 
         assertThat(TerminalReport.render(ReportDocument.of(new Report(List.of(judged), false)), false))
-                .contains("raw was NOT CHECKED against 1 limit and 1 default limit on growth")
+                .contains("raw was NOT CHECKED against 1 limit and 2 default limits on growth")
                 .endsWith("1 scenario: 1 not checked (exit code 0)\n");
     }
 

@@ -1,0 +1,59 @@
+package dev.postage.report.baseline;
+
+import dev.postage.report.cost.Amount;
+import dev.postage.report.cost.Measure;
+import dev.postage.report.cost.MetricId;
+import dev.postage.report.cost.MetricType;
+import java.util.List;
+
+/** Knows how far the built-in metrics of unchanged code can move beyond the spread that a few JVMs on one machine show. */
+final class Noise {
+    /** How many times slower another machine may be. Its idle threads time out that much more often per message. */
+    private static final int SLOWER_MACHINE = 3;
+
+    private static final double RELATIVE = 0.05;
+
+    /** The share of a default limit's floor that counts as noise. */
+    private static final double SHARE_OF_FLOOR = 0.25;
+
+    /** The noise per message of a metric without a default limit. */
+    private static final double WITHOUT_FLOOR = 0.1;
+
+    private Noise() {}
+
+    /** Whether chance may be all that puts one entry above the other. Never for counts that JVMs reproduce exactly. */
+    static boolean explains(Recorded lower, Recorded higher, Measure measure) {
+        MetricId metric = measure.id();
+        if (!metric.type().isBuiltIn() || (isExact(lower, metric) && isExact(higher, metric))) {
+            return false;
+        }
+        if (metric.type() == MetricType.WAIT_MICROS && !higher.waitsRegularly()) {
+            return true;
+        }
+        long expected = highestExpected(lower, measure).difference();
+        double noise = Math.max(
+                RELATIVE * expected, perMessage(metric) * lower.figures().messages());
+        return higher.lowest(measure).difference() - expected <= noise;
+    }
+
+    static Amount highestExpected(Recorded entry, Measure measure) {
+        Amount highest = entry.highest(measure);
+        boolean polls = measure.id().type().isWaiting() && entry.spread().width(measure.id()) > 0;
+        return polls ? new Amount(SLOWER_MACHINE * highest.difference(), highest.messages()) : highest;
+    }
+
+    /** Whether the entry gives no reason to think that another JVM would count anything else. */
+    static boolean isExact(Recorded entry, MetricId metric) {
+        return !metric.type().isRetained()
+                && entry.spread().width(metric) == 0
+                && !entry.spread().affectsExactness();
+    }
+
+    /** The least change per message that is more than noise. */
+    static double perMessage(MetricId metric) {
+        return DefaultLimit.current(List.of(metric)).stream()
+                .mapToDouble(limit -> SHARE_OF_FLOOR * limit.floor().doubleValue())
+                .findFirst()
+                .orElse(WITHOUT_FLOOR);
+    }
+}

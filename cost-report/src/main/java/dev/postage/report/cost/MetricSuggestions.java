@@ -1,0 +1,70 @@
+package dev.postage.report.cost;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** Tells a user who mistyped a metric what to write instead, without listing every metric. */
+final class MetricSuggestions {
+    private static final int MAX_TYPOS = 2;
+
+    private MetricSuggestions() {}
+
+    /** The end of an error message, such as {@code use socket.writes}. */
+    static String forUnknown(String text) {
+        List<String> near = near(text.toLowerCase(Locale.ROOT).replaceAll("[_ -]", "."));
+        List<String> names = near.isEmpty() ? overview() : near;
+        return (names.size() == 1 ? "use " : "use one of ") + String.join(", ", names);
+    }
+
+    /** The metrics that are a typo away or, failing that, those that share a word with the text. */
+    private static List<String> near(String text) {
+        if (text.contains("(")) {
+            return names(MetricType::onRequest);
+        }
+        int least = Stream.of(MetricType.values())
+                .mapToInt(type -> distance(text, type))
+                .min()
+                .orElseThrow();
+        if (least <= MAX_TYPOS) {
+            return names(type -> distance(text, type) == least);
+        }
+        List<String> words = List.of(text.split("\\.", -1));
+        return names(type -> Stream.of(type.key().split("\\.", -1)).anyMatch(words::contains));
+    }
+
+    /** All metrics, with each family as one pattern. */
+    private static List<String> overview() {
+        return names(type -> true).stream()
+                .map(name -> name.replaceFirst("^(retained|socket|file|sql)\\..*", "$1.*"))
+                .distinct()
+                .toList();
+    }
+
+    private static List<String> names(Predicate<MetricType> wanted) {
+        return Stream.of(MetricType.values())
+                .filter(wanted)
+                .map(MetricType::syntax)
+                .toList();
+    }
+
+    private static int distance(String text, MetricType type) {
+        return Math.min(distance(text, type.key()), distance(text, type.syntax()));
+    }
+
+    /** The Levenshtein distance. */
+    private static int distance(String one, String other) {
+        int[] row = IntStream.rangeClosed(0, other.length()).toArray();
+        for (int i = 0; i < one.length(); i++) {
+            int diagonal = row[0]++;
+            for (int j = 0; j < other.length(); j++) {
+                int replacing = diagonal + (one.charAt(i) == other.charAt(j) ? 0 : 1);
+                diagonal = row[j + 1];
+                row[j + 1] = Math.min(replacing, Math.min(row[j], row[j + 1]) + 1);
+            }
+        }
+        return row[other.length()];
+    }
+}

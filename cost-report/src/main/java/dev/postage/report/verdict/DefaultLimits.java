@@ -1,0 +1,45 @@
+package dev.postage.report.verdict;
+
+import dev.postage.report.baseline.Recorded;
+import dev.postage.report.cost.Amount;
+import dev.postage.report.cost.Cost;
+import dev.postage.report.cost.Measure;
+import dev.postage.report.cost.MetricId;
+import dev.postage.report.cost.MetricType;
+import java.math.BigDecimal;
+import java.util.List;
+
+/**
+ * Checks the default limits on allocated bytes and on built-in metrics. Nobody asked for them, so they must never fail a build by
+ * chance: such a limit is broken if even the lowest value is beyond both the limit and the spread, and holds otherwise.
+ */
+final class DefaultLimits {
+    private DefaultLimits() {}
+
+    /** The default limits of an entry that can be applied to a cost. */
+    static List<Limit> applicable(Recorded baseline, Cost cost) {
+        List<MetricId> shared = cost.figures().metricsSharedWith(baseline.figures());
+        // one long timeout of an idle thread would otherwise look like a delay of every message
+        boolean waits = Recorded.of(cost).waitsRegularly();
+        return Limit.of(baseline.defaultLimits().stream()
+                .filter(limit -> !limit.metric().type().isBuiltIn() || shared.contains(limit.metric()))
+                .filter(limit -> waits || limit.metric().type() != MetricType.WAIT_MICROS)
+                .toList());
+    }
+
+    /** Whether this class checks the limit. The defaults on instructions and objects are as strict as a user's limits. */
+    static boolean isLenient(Limit limit) {
+        MetricType type = limit.measure().id().type();
+        return limit.origin() instanceof Origin.BuiltIn && (type.isBuiltIn() || type == MetricType.BYTES);
+    }
+
+    static Allowance allowance(Limit limit, Recorded before, Recorded now) {
+        Measure measure = limit.measure();
+        Amount expected = before.highestExpected(measure);
+        // memory that was being released is no reason to demand that it still is
+        Amount base = new Amount(Math.max(0, expected.difference()), expected.messages());
+        Allowance byLimit = Allowance.of((Bound.Growth) limit.bound(), base);
+        long spread = Math.max(before.spread().width(measure.id()), now.spread().width(measure.id()));
+        return new Allowance(byLimit.total().max(BigDecimal.valueOf(base.difference() + spread)), base.messages());
+    }
+}

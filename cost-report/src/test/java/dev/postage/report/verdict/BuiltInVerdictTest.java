@@ -1,0 +1,231 @@
+package dev.postage.report.verdict;
+
+import static dev.postage.report.sample.Samples.consumer;
+import static dev.postage.report.verdict.Judging.judge;
+import static dev.postage.report.verdict.Judging.limits;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.postage.report.cost.Cost;
+import dev.postage.report.cost.Metric;
+import dev.postage.report.cost.MetricId;
+import dev.postage.report.runs.Fingerprint;
+import dev.postage.report.sample.BuiltIns;
+import dev.postage.report.sample.SampleProgram;
+import dev.postage.report.sample.Samples;
+import dev.postage.report.verdict.Verdict.Obstacle.UnmeasuredMetric;
+import java.math.BigDecimal;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The default limits on built-in metrics catch real regressions, and never fail by chance. */
+final class BuiltInVerdictTest {
+    private static final String WRITES = "file.writes";
+    private static final String SQL = "sql.statements";
+
+    @ParameterizedTest
+    @CsvSource({
+        "file.writes, 0.01, 1, true",
+        "file.writes, 0, 0.01, false",
+        "file.operations, 0, 1, true",
+        "file.syncs, 0, 1, true",
+        "file.bytes.written, 80, 86, false",
+        "socket.writes, 2, 3, true",
+        "socket.connections, 0, 1, true",
+        "socket.bytes.written, 98, 99, false",
+        "socket.bytes.written, 98, 1000, true",
+        "sql.statements, 30, 31, true",
+        "sql.commits, 1, 2, true",
+        "retained.objects, 0, 1, true",
+        "retained.bytes, 0, 56, true",
+        "retained.bytes, -200, 1, false",
+        "retained.direct, 0, 1024, true",
+        "handoffs, 0, 1, true",
+        "threads.started, 0, 1, true",
+        "waits, 1, 2, true",
+        "socket.bytes.read, 0, 9000, false",
+        "locks, 0, 90, false",
+        "exceptions, 0, 9, false",
+        "native.calls, 0, 90, false",
+        "bytes.copied, 0, 65536, false"
+    })
+    void growthBreaksADefaultLimitOnlyIfItMatters(String metric, double before, double now, boolean broken)
+            throws Exception {
+        assertThat(judged(BuiltIns.of(metric, before), BuiltIns.of(metric, now)).verdict())
+                .isInstanceOf(broken ? Verdict.Breach.class : Verdict.Pass.class);
+    }
+
+    @Test
+    void aLargerBufferFailsAndALongerIdDoesNot() throws Exception {
+        Judge judge = judge(List.of(), Samples.cost("raw", consumer(1, 1, 272)));
+
+        assertThat(broken(judge.judge(Samples.cost("raw", consumer(1, 1, 65_552)), List.of())))
+                .containsExactly("bytes");
+        assertThat(judge.judge(Samples.cost("raw", consumer(1, 1, 280)), List.of())
+                        .verdict())
+                .isEqualTo(new Verdict.Pass());
+    }
+
+    @Test
+    void waitingForEachMessageFails() throws Exception {
+        assertThat(broken(judged(new BuiltIns(), waiting(0.6, 1, 5_000)))).containsExactly("waits", "waits.micros");
+        assertThat(broken(judged(waiting(1, 1, 1_000), waiting(1, 1, 50_000)))).containsExactly("waits.micros");
+    }
+
+    @Test
+    void theTimeoutsOfIdleThreadsPassOnASlowerMachine() throws Exception {
+        assertThat(judged(new BuiltIns(), waiting(0.001, 0.001, 10_000_000)).verdict())
+                .isEqualTo(new Verdict.Pass());
+        assertThat(judged(waiting(1, 1.2, 1_000), waiting(3, 3.6, 1_000)).verdict())
+                .isEqualTo(new Verdict.Pass());
+        assertThat(judged(waiting(3, 3.6, 1_000), waiting(1, 1.2, 1_000)).verdict())
+                .isEqualTo(new Verdict.Pass());
+    }
+
+    @Test
+    void aRangeAcrossADefaultLimitPassesButLeavesTheUsersOwnUndecided() throws Exception {
+        Judge judge = judge(List.of(), BuiltIns.of(WRITES, 1).cost());
+        Cost varying = new BuiltIns().and(WRITES, 1.5, 3).cost();
+
+        assertThat(judge.judge(varying, List.of()).verdict()).isEqualTo(new Verdict.Pass());
+        assertThat(judge.judge(varying, limits(WRITES + "<=2")).verdict()).isInstanceOf(Verdict.Undecided.class);
+    }
+
+    @Test
+    void anotherBuildOfTheJdkDoesNotExcuseMoreWrites() throws Exception {
+        Cost before = Samples.cost("raw", consumer(1, 1, 16).metric(WRITES, 0));
+        Cost now = Samples.cost(
+                "raw", consumer(1, 1, 16).metric(WRITES, 1).fingerprint(Fingerprint.JAVA_VERSION, "17.0.16+8"));
+
+        assertThat(broken(judge(List.of(), before).judge(now, List.of()))).containsExactly(WRITES);
+    }
+
+    @Test
+    void fewerInstructionsAreNoImprovementIfAnythingGrew() throws Exception {
+        Judged judged = judge(List.of(), BuiltIns.of("native.calls", 2).cost())
+                .judge(BuiltIns.of("native.calls", 3).cost(500), List.of());
+
+        assertThat(judged.verdict()).isEqualTo(new Verdict.Pass());
+        assertThat(judged.movement())
+                .isEqualTo(new Movement(List.of(Metric.INSTRUCTIONS), List.of(id("native.calls"))));
+    }
+
+    @Test
+    void noiseNeitherMakesNorSpoilsAnImprovement() throws Exception {
+        Judge judge = judge(
+                List.of(), BuiltIns.of("retained.bytes", 1).and("locks", 10, 11).cost());
+
+        assertThat(judge.judge(
+                                BuiltIns.of("retained.bytes", 3)
+                                        .and("locks", 11, 12)
+                                        .cost(500),
+                                List.of())
+                        .verdict())
+                .isEqualTo(new Verdict.Improved(List.of(Metric.INSTRUCTIONS)));
+        assertThat(judge.judge(
+                                BuiltIns.of("retained.bytes", 0)
+                                        .and("locks", 5, 6)
+                                        .cost(),
+                                List.of())
+                        .verdict())
+                .isEqualTo(new Verdict.Pass());
+    }
+
+    @Test
+    void fixingALeakIsAnImprovementThatNamesTheType() throws Exception {
+        Judged judged = judged(BuiltIns.of("retained.bytes", 56).and("retained.bytes[a.Meter]", 56), new BuiltIns());
+
+        assertThat(judged.verdict()).isEqualTo(new Verdict.Improved(List.of(id("retained.bytes"))));
+        assertThat(judged.changedItems()).containsExactly(new ItemGrowth(id("retained.bytes"), "a.Meter", 56_000, 0));
+    }
+
+    @Test
+    void aBreachNamesTheStatementsThatGrewAndTheMetricsThatFell() throws Exception {
+        Cost before = BuiltIns.of(SQL, 2)
+                .and(SQL + "[select a]", 1)
+                .and(SQL + "[select b]", 1)
+                .cost();
+        Cost now = BuiltIns.of(SQL, 11)
+                .and(SQL + "[select a]", 1)
+                .and(SQL + "[select c]", 10)
+                .cost(500);
+        Judged judged = judge(List.of(), before).judge(now, List.of());
+
+        assertThat(((Verdict.Breach) judged.verdict()).items())
+                .containsExactly(new ItemGrowth(id(SQL), "select c", 0, 10_000));
+        assertThat(judged.movement().lower()).containsExactly(Metric.INSTRUCTIONS);
+    }
+
+    @Test
+    void aBreachInTheJdkOrInNoMethodStillPointsAtTheProgramsOwnMethod() throws Exception {
+        Judge judge = judge(List.of(), new BuiltIns().cost(own(10).metric(WRITES, 0)));
+
+        for (Cost now : List.of(
+                BuiltIns.of("retained.objects", 1).cost(own(12)), Samples.cost("raw", own(12).metric(WRITES, 1)))) {
+            assertThat(judge.judge(now, List.of()).grownOwn())
+                    .extracting(growth -> growth.method().name())
+                    .containsExactly("handle");
+        }
+    }
+
+    @Test
+    void aDefaultLimitOnAMetricThatIsNoLongerCountedIsNamedButDoesNotBlock() throws Exception {
+        Judge judge = judge(List.of(), Samples.cost("raw", consumer(100, 1, 16).metric(WRITES, 1)));
+        Cost now = Samples.cost("raw", consumer(50, 1, 16).uncountedMetric(WRITES, "It maps files."));
+        List<UnmeasuredMetric> named = List.of(new UnmeasuredMetric(WRITES, false, Optional.of("It maps files.")));
+
+        assertThat(judge.judge(now, List.of()).verdict()).isEqualTo(new Verdict.Pass());
+        assertThat(judge.judge(now, List.of()).skippedDefaults()).isEqualTo(named);
+        assertThat(judge.judge(now, limits(WRITES + "<=1")).verdict())
+                .isEqualTo(new Verdict.NotComparable(List.copyOf(named)));
+    }
+
+    @Test
+    void aBaselineWithoutBuiltInMetricsIgnoresThem() throws Exception {
+        Judged judged = judge(List.of(), Samples.cost("raw", consumer(1_000, 1, 16)))
+                .judge(BuiltIns.of(WRITES, 9).cost(500), List.of());
+
+        assertThat(judged.verdict()).isEqualTo(new Verdict.Improved(List.of(Metric.INSTRUCTIONS)));
+        assertThat(judged.skippedDefaults()).isEmpty();
+    }
+
+    @Test
+    void suggestsLimitsOnlyForMetricsThatMatterAndAreNotZero() throws Exception {
+        Cost cost = BuiltIns.of(SQL, 3)
+                .and("locks", 5)
+                .and("retained.bytes", 0.4)
+                .and("waits", 0.01)
+                .and("waits.micros", 900)
+                .cost();
+
+        assertThat(SuggestedLimits.of(cost))
+                .filteredOn(limit -> limit.metric().type().isBuiltIn())
+                .containsExactly(new SuggestedLimits.Start(id(SQL), new BigDecimal("3.2"), false));
+    }
+
+    private static SampleProgram own(long instructions) {
+        return consumer(instructions, 1, 16).fingerprint(Fingerprint.PACKAGES, "dev.postage");
+    }
+
+    private static BuiltIns waiting(double fewest, double most, double microsEach) {
+        return new BuiltIns().and("waits", fewest, most).and("waits.micros", fewest * microsEach, most * microsEach);
+    }
+
+    private static Judged judged(BuiltIns before, BuiltIns now) throws Exception {
+        return judge(List.of(), before.cost()).judge(now.cost(), List.of());
+    }
+
+    private static List<String> broken(Judged judged) {
+        return judged.verdict() instanceof Verdict.Breach breach
+                ? breach.broken().stream()
+                        .map(check -> check.limit().measure().label())
+                        .toList()
+                : List.of();
+    }
+
+    private static MetricId id(String label) {
+        return MetricId.parse(label).orElseThrow();
+    }
+}
