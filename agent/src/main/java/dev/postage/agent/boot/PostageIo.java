@@ -31,6 +31,13 @@ public final class PostageIo {
         return amount > 0 && kind == wanted && !state().inPipe ? amount : 0;
     }
 
+    /** Adds 1 to a counter if the condition holds, unless the thread is using a pipe. */
+    public static void countIf(boolean condition, long[] counters, int slot) {
+        if (condition && !state().inPipe) {
+            counters[slot]++;
+        }
+    }
+
     /** 1 if the amount is positive, otherwise 0. */
     public static long once(long amount) {
         return amount > 0 ? 1 : 0;

@@ -113,7 +113,7 @@ public final class PostageThread {
     /** The innermost slice of a coroutine that the thread is running, or null. */
     PostageCoroutineSlice slice;
 
-    /** Whether the thread is reading or writing a {@code java.nio.channels.Pipe}. */
+    /** Whether the thread is reading, writing or closing a {@code java.nio.channels.Pipe}. */
     boolean inPipe;
 
     /** What the thread's latest {@code FileChannel.transferTo} writes to: one of the kinds of {@link PostageIo}. */

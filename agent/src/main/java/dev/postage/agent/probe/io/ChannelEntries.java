@@ -43,8 +43,9 @@ final class ChannelEntries {
     }
 
     private static boolean usesPipe(String className, MetricCode code) {
-        return (className.equals(PIPE_SINK) && code.name().equals("write"))
-                || (className.equals(PIPE_SOURCE) && code.name().equals("read"));
+        String method = code.name();
+        return (className.equals(PIPE_SINK) || className.equals(PIPE_SOURCE))
+                && (method.equals("read") || method.equals("write") || method.equals("tryClose"));
     }
 
     private static void inPipe(MetricCode code, boolean inside) {

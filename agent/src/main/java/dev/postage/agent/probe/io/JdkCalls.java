@@ -95,10 +95,13 @@ final class JdkCalls {
                 .with(read(FILE, Amount.RESULT), "readBytes")
                 .with(write(FILE, Amount.ONE_BYTE), "write")
                 .with(write(FILE, Amount.LENGTH), "writeBytes")
-                .with(Operation.OPEN, "open")
+                // opening checks that the file is not a directory
+                .with(Operation.OPEN.then(Operation.STAT), "open")
                 .with(Operation.CLOSE, "close cleanupClose")
-                .with(Operation.SEEK, "seek skip position")
-                .with(Operation.STAT, "available isRegularFile")
+                .with(Operation.SEEK, "seek position")
+                .with(Operation.SEEK.then(Operation.SEEK), "skip")
+                .with(Operation.STAT, "isRegularFile")
+                .with(Operation.STAT.then(Operation.SEEK), "available")
                 .with(Effect.NONE, "initIDs getHandle getAppend");
         byCaller.put("java/io/FileOutputStream", streams);
         byCaller.put("java/io/FileCleanable", streams);
@@ -127,10 +130,10 @@ final class JdkCalls {
                 "java/io/FileSystem",
                 new NativeTable()
                         .with(Operation.STAT, "checkAccess getLastModifiedTime getLength getSpace")
-                        .with(Operation.CREATE, "createFileExclusively")
+                        .with(Operation.OPEN.then(Operation.STAT, Operation.CLOSE), "createFileExclusively")
                         .with(Operation.MKDIR, "createDirectory")
                         .with(Operation.LIST, "list")
-                        .with(Operation.SETATTR, "setLastModifiedTime setPermission setReadOnly"));
+                        .with(Operation.STAT.then(Operation.SETATTR), "setLastModifiedTime setPermission setReadOnly"));
     }
 
     private void addFileChannels() {
@@ -141,7 +144,8 @@ final class JdkCalls {
                 .with(new Transfer(FILE, FILE, Amount.RESULT), "transferFrom")
                 .with(Operation.SYNC, "force")
                 .with(Operation.SEEK, "seek")
-                .with(Operation.STAT, "size available isOther")
+                .with(Operation.STAT, "size isOther")
+                .with(Operation.STAT.then(Operation.SEEK), "available")
                 .with(Operation.TRUNCATE, "truncate")
                 .with(Operation.LOCK, "lock")
                 .with(Operation.UNLOCK, "release")
@@ -166,7 +170,7 @@ final class JdkCalls {
                 DISPATCHER,
                 new NativeTable()
                         .with(Operation.OPEN, "open openat")
-                        .with(Operation.CREATE, "mknod")
+                        .with(Operation.MKNOD, "mknod")
                         .with(Operation.STAT, "stat stat2 lstat fstat fstatat statvfs access exists")
                         .with(Operation.LIST, "opendir fdopendir")
                         .with(Operation.MKDIR, "mkdir")

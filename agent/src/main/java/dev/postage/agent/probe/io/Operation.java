@@ -3,20 +3,21 @@ package dev.postage.agent.probe.io;
 import dev.postage.agent.instrument.MetricCode;
 import dev.postage.agent.instrument.MetricEmitter.Call;
 import dev.postage.agent.sites.BuiltInMetric;
+import net.bytebuddy.jar.asm.Opcodes;
 
-/** A call that counts once, whether or not it succeeds. */
+/** A system call that counts whether or not it succeeds, and those that its native method makes next if it does. */
 final class Operation extends Effect {
     static final Operation CONNECT = new Operation(BuiltInMetric.SOCKET_CONNECTIONS, "");
     static final Operation SYNC = new Operation(BuiltInMetric.FILE_SYNCS, "");
 
     static final Operation OPEN = onFile("open");
     static final Operation CLOSE = onFile("close");
-    static final Operation CREATE = onFile("create");
     static final Operation STAT = onFile("stat");
     static final Operation SEEK = onFile("seek");
     static final Operation TRUNCATE = onFile("truncate");
     static final Operation LIST = onFile("list");
     static final Operation MKDIR = onFile("mkdir");
+    static final Operation MKNOD = onFile("mknod");
     static final Operation RENAME = onFile("rename");
     static final Operation DELETE = onFile("delete");
     static final Operation LINK = onFile("link");
@@ -31,18 +32,40 @@ final class Operation extends Effect {
 
     private final BuiltInMetric metric;
     private final String item;
+    private final Operation[] next;
 
-    private Operation(BuiltInMetric metric, String item) {
+    private Operation(BuiltInMetric metric, String item, Operation... next) {
         this.metric = metric;
         this.item = item;
+        this.next = next;
     }
 
     private static Operation onFile(String item) {
         return new Operation(BuiltInMetric.FILE_OPERATIONS, item);
     }
 
+    /** This operation, followed by others unless the native method throws or returns false. */
+    Operation then(Operation... others) {
+        return new Operation(metric, item, others);
+    }
+
     @Override
     void before(MetricCode code, Call call) {
-        code.increment(metric, item);
+        code.push(1);
+        countIf(code);
+    }
+
+    @Override
+    void after(MetricCode code, Call call) {
+        for (Operation operation : next) {
+            code.visitor().visitInsn(call.descriptor().endsWith(")Z") ? Opcodes.DUP : Opcodes.ICONST_1);
+            operation.countIf(code);
+        }
+    }
+
+    /** Stack: ..., condition -> ... */
+    private void countIf(MetricCode code) {
+        code.pushCounter(metric, item); // condition, counters, slot
+        BootCalls.call(code, "countIf", "(Z[JI)V"); // (empty)
     }
 }
