@@ -31,7 +31,12 @@ final class ChildJvm {
      * @param folder where its output is kept meanwhile
      */
     static Ended run(TestJdk jdk, List<String> arguments, Path folder) {
-        List<String> command = new ArrayList<>();
+        return runUnder(List.of(), jdk, arguments, folder);
+    }
+
+    /** The same under a tool that starts the JVM, given with its options. */
+    static Ended runUnder(List<String> tool, TestJdk jdk, List<String> arguments, Path folder) {
+        List<String> command = new ArrayList<>(tool);
         command.add(jdk.java().toString());
         command.addAll(arguments);
         Path out = folder.resolve("out.txt");
@@ -71,6 +76,7 @@ final class ChildJvm {
             Thread.currentThread().interrupt();
             throw new AssertionError("interrupted while waiting for " + String.join(" ", command), interrupted);
         } finally {
+            process.descendants().forEach(ProcessHandle::destroyForcibly);
             process.destroyForcibly();
         }
     }
