@@ -58,7 +58,7 @@ class SqlIT {
     @Test
     void countsCallsOfAnExcludedDriverAndKnowsTextsFromOutsideTheCountedMethod() throws IOException {
         MetricTotals totals = count(program()
-                .with("exclude=org\\.h2\\..*")
+                .with("exclude=org.h2.*")
                 .with("inside=" + PROGRAM + "#unit")
                 .quick());
 
