@@ -31,6 +31,7 @@ public final class PostageLoaders {
         PostageThreadSeeds.class,
         PostageAdders.class,
         PostageIo.class,
+        PostageSql.class,
         PostageLoaders.class
     };
 
