@@ -217,8 +217,10 @@ final class AgentHooks extends PostageHooks {
 
     @Override
     protected Class<?> loadedPlatformClass(String name) {
+        // the program shares interned strings, and would no longer pay for computing this one's hash code
+        String copy = String.valueOf(name.toCharArray());
         try {
-            return coverage.knows(name) ? Class.forName(name, false, platform) : null;
+            return coverage.knows(copy) ? Class.forName(name, false, platform) : null;
         } catch (ClassNotFoundException e) {
             return null;
         }
