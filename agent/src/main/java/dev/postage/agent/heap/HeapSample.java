@@ -4,6 +4,8 @@ import dev.postage.agent.boot.PostageDirectMemory;
 import dev.postage.agent.counts.LiveMemory;
 import dev.postage.agent.counts.LiveMemory.Size;
 import java.lang.instrument.Instrumentation;
+import java.lang.invoke.MethodType;
+import java.lang.ref.Reference;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -31,10 +33,12 @@ final class HeapSample {
      */
     HeapSample(Instrumentation vm, List<Class<?>> roots, boolean collectedBefore) throws ReflectiveOperationException {
         commands = new DiagnosticCommands(vm);
+        List<MethodType> held = MethodTypes.interned();
         collect();
         own = OwnObjects.reachableFrom(roots, vm);
         histogram = lastHistogram(collectedBefore);
         direct = directMemory();
+        Reference.reachabilityFence(held);
     }
 
     private void collect() throws ReflectiveOperationException {
