@@ -3,8 +3,8 @@ package dev.postage.agent.heap;
 import dev.postage.agent.boot.PostageDirectMemory;
 import dev.postage.agent.counts.LiveMemory;
 import dev.postage.agent.counts.LiveMemory.Size;
+import java.io.IOException;
 import java.lang.instrument.Instrumentation;
-import java.lang.invoke.MethodType;
 import java.lang.ref.Reference;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,12 +30,14 @@ final class HeapSample {
      * @param collectedBefore whether the program has caused a collection, so that the old generation may hold garbage
      * @throws UnsupportedOperationException if the JVM does not collect garbage
      * @throws ReflectiveOperationException if the JDK's internals are not the expected ones
+     * @throws IOException if the agent's jar cannot be read
      */
-    HeapSample(Instrumentation vm, List<Class<?>> roots, boolean collectedBefore) throws ReflectiveOperationException {
+    HeapSample(Instrumentation vm, List<Class<?>> roots, boolean collectedBefore)
+            throws ReflectiveOperationException, IOException {
         commands = new DiagnosticCommands(vm);
-        List<MethodType> held = MethodTypes.interned();
+        List<Object> held = List.of(MethodTypes.interned(), OwnConstants.interned(vm));
         collect();
-        own = OwnObjects.reachableFrom(roots, vm);
+        own = OwnObjects.reachableFrom(roots, held, vm);
         histogram = lastHistogram(collectedBefore);
         direct = directMemory();
         Reference.reachabilityFence(held);

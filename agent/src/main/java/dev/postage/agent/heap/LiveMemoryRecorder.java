@@ -3,6 +3,7 @@ package dev.postage.agent.heap;
 import dev.postage.agent.counts.CountedMetric;
 import dev.postage.agent.counts.LiveMemory;
 import dev.postage.agent.library.TestHarness;
+import java.io.IOException;
 import java.lang.instrument.Instrumentation;
 import java.lang.ref.WeakReference;
 import java.util.ArrayList;
@@ -66,7 +67,7 @@ public final class LiveMemoryRecorder {
             problem = "The JVM does not collect garbage. Choose another collector.";
         } catch (OutOfMemoryError e) {
             problem = "The heap was too full to examine. Give the JVM a larger one with -Xmx.";
-        } catch (ReflectiveOperationException | RuntimeException | LinkageError | VirtualMachineError e) {
+        } catch (ReflectiveOperationException | IOException | RuntimeException | LinkageError | VirtualMachineError e) {
             problem = "The agent could not examine the heap: " + (e.getCause() == null ? e : e.getCause());
         }
     }

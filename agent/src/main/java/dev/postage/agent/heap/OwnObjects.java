@@ -22,6 +22,7 @@ import jdk.internal.misc.Unsafe;
  */
 final class OwnObjects {
     private static final Unsafe UNSAFE = Unsafe.getUnsafe();
+    private static final int MOST_TYPES = 2048;
 
     private final Instrumentation vm;
     private final Map<String, Type> types = new HashMap<>();
@@ -33,16 +34,18 @@ final class OwnObjects {
         this.vm = vm;
     }
 
-    /** The objects that the static fields of these classes lead to, by class name. Call it just after a full collection. */
-    static Map<String, Size> reachableFrom(List<Class<?>> roots, Instrumentation vm) {
+    /** What the static fields of these classes and one more object lead to, by class name. Call it just after a full collection. */
+    static Map<String, Size> reachableFrom(List<Class<?>> roots, Object held, Instrumentation vm) {
         OwnObjects walk = new OwnObjects(vm);
+        walk.push(held);
         for (Class<?> root : roots) {
             walk.pushStatics(root);
         }
         while (walk.depth > 0) {
             walk.visit(walk.pending[--walk.depth]);
         }
-        Map<String, Size> sizes = new HashMap<>();
+        // the result is in the histogram, so its table must have the same size in every run
+        Map<String, Size> sizes = new HashMap<>(MOST_TYPES);
         for (Map.Entry<String, Type> type : walk.types.entrySet()) {
             sizes.put(type.getKey(), new Size(type.getValue().objects, type.getValue().bytes));
         }
@@ -50,7 +53,7 @@ final class OwnObjects {
     }
 
     private void pushStatics(Class<?> root) {
-        for (Field field : root.getDeclaredFields()) {
+        for (Field field : fieldsOf(root)) {
             if (Modifier.isStatic(field.getModifiers()) && isFollowed(field)) {
                 push(UNSAFE.getReference(UNSAFE.staticFieldBase(field), UNSAFE.staticFieldOffset(field)));
             }
@@ -118,7 +121,7 @@ final class OwnObjects {
         long[] offsets = new long[0];
         // what a weak reference refers to is not held
         for (Class<?> in = type; in != null && in != WeakReference.class; in = in.getSuperclass()) {
-            for (Field field : in.getDeclaredFields()) {
+            for (Field field : fieldsOf(in)) {
                 if (!Modifier.isStatic(field.getModifiers()) && isFollowed(field)) {
                     offsets = Arrays.copyOf(offsets, offsets.length + 1);
                     offsets[offsets.length - 1] = UNSAFE.objectFieldOffset(field);
@@ -126,6 +129,17 @@ final class OwnObjects {
             }
         }
         return offsets;
+    }
+
+    /** Leaves no reflection data behind, which would show up in the histogram. */
+    private static Field[] fieldsOf(Class<?> type) {
+        long cache = UNSAFE.objectFieldOffset(Class.class, "reflectionData");
+        boolean cached = UNSAFE.getReferenceVolatile(type, cache) != null;
+        Field[] fields = type.getDeclaredFields();
+        if (!cached) {
+            UNSAFE.putReferenceVolatile(type, cache, null);
+        }
+        return fields;
     }
 
     /** The agent refers to the program's objects through fields of type {@code Object}. */
