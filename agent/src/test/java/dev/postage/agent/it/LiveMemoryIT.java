@@ -1,0 +1,80 @@
+package dev.postage.agent.it;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.postage.agent.counts.CountedMetric;
+import dev.postage.agent.counts.CountsReader;
+import dev.postage.agent.counts.LiveMemory;
+import dev.postage.agent.counts.LiveMemory.Size;
+import dev.postage.agent.counts.RawCounts;
+import dev.postage.agent.memory.Littering;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The live memory in the counts file is the program's alone. */
+@Tag("ci")
+@Tag("each-jdk")
+class LiveMemoryIT {
+    private static final int UNITS = 100;
+
+    @TempDir
+    private Path folder;
+
+    @Test
+    void showsNeitherGarbageNorSnapshotsNorTheClassCache() throws IOException {
+        Path cache = folder.resolve("classes");
+        LiveMemory missed =
+                program(2 * UNITS).keeping(cache).counts(folder).live().orElseThrow();
+        LiveMemory hit = program(UNITS).keeping(cache).counts(folder).live().orElseThrow();
+
+        Map<String, Size> smaller =
+                hit.types().stream().collect(Collectors.toMap(LiveMemory.Type::name, LiveMemory.Type::size));
+        Map<String, Size> growth = new TreeMap<>();
+        for (LiveMemory.Type type : missed.types()) {
+            Size before = smaller.getOrDefault(type.name(), new Size(0, 0));
+            growth.put(
+                    type.name(),
+                    new Size(
+                            type.size().objects() - before.objects(),
+                            type.size().bytes() - before.bytes()));
+        }
+        assertThat(growth).hasSizeGreaterThan(100);
+        growth.entrySet().removeIf(type -> isOneOff(type.getKey(), type.getValue()));
+        assertThat(growth).isEmpty();
+        assertThat(missed.direct()).isPresent().isEqualTo(hit.direct());
+    }
+
+    @Test
+    void isAbsentWithAReasonIfTheJvmNeverCollects() throws IOException {
+        ChildRun usual = program(2);
+        List<String> command = usual.command(folder.resolve("run.counts")).stream()
+                .map(word -> word.equals("-XX:+UseSerialGC") ? "-XX:+UseEpsilonGC" : word)
+                .toList();
+        assertThat(ChildJvm.run(usual.jdk(), command, folder).exitCode()).isZero();
+
+        RawCounts counts = CountsReader.read(folder.resolve("run.counts"));
+        assertThat(counts.live()).isEmpty();
+        assertThat(counts.metrics())
+                .contains(new CountedMetric(
+                        LiveMemory.BYTES, "The JVM does not collect garbage. Choose another collector."));
+    }
+
+    /** The margins that the report allows. */
+    private static boolean isOneOff(String type, Size growth) {
+        return growth.objects() < 64
+                && (!type.startsWith("[") || growth.bytes() < UNITS + 256 * Math.abs(growth.objects()));
+    }
+
+    private static ChildRun program(int units) throws IOException {
+        return ChildRun.ofProgram(TestJdk.tested(), Mode.FIRST_COMPILER, Littering.class.getName(), units)
+                .quick()
+                .with("retained=on");
+    }
+}
