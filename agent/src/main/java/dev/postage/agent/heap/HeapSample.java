@@ -5,7 +5,6 @@ import dev.postage.agent.counts.LiveMemory;
 import dev.postage.agent.counts.LiveMemory.Size;
 import java.io.IOException;
 import java.lang.instrument.Instrumentation;
-import java.lang.ref.Reference;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -19,6 +18,11 @@ final class HeapSample {
 
     private final DiagnosticCommands commands;
     private final Fillers fillers = new Fillers();
+
+    /** Objects that the collections must not free. They count as the agent's. */
+    @SuppressWarnings("FieldCanBeLocal") // a local variable would not keep them alive
+    private final List<Object> held;
+
     private final Map<String, Size> own;
     private final ClassHistogram histogram;
     private final Optional<Size> direct;
@@ -35,12 +39,11 @@ final class HeapSample {
     HeapSample(Instrumentation vm, List<Class<?>> roots, boolean collectedBefore)
             throws ReflectiveOperationException, IOException {
         commands = new DiagnosticCommands(vm);
-        List<Object> held = List.of(MethodTypes.interned(), OwnConstants.interned(vm));
+        held = List.of(MethodTypes.interned(), OwnConstants.interned(vm));
         collect();
         own = OwnObjects.reachableFrom(roots, held, vm);
         histogram = lastHistogram(collectedBefore);
         direct = directMemory();
-        Reference.reachabilityFence(held);
     }
 
     private void collect() throws ReflectiveOperationException {
