@@ -49,7 +49,8 @@ final class ReportOptions {
             names = "--baseline",
             paramLabel = "NAME",
             description =
-                    "Compare with this baseline. Without a limit, 5 %% more instructions are allowed and no object more.")
+                    "Compare with this baseline. Its default limits allow 5 %% more instructions, no more objects, and"
+                            + " little more memory, I/O, SQL or waiting.")
     private Optional<String> baseline = Optional.empty();
 
     @Option(

@@ -86,7 +86,7 @@ final class UpgradeCommand extends LaunchingCommand {
             names = "--limit",
             paramLabel = "GLOB:METRIC<=VALUE",
             description = "A limit, as 'postage count' has it; growth is that from the old release. Default: 5 %% more"
-                    + " instructions and no more objects.")
+                    + " instructions, no more objects, and little more memory, I/O, SQL or waiting.")
     private List<String> limits = new ArrayList<>();
 
     @Option(names = "--flame", paramLabel = "FILE", description = "Write a flame graph of what has changed.")

@@ -6,6 +6,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import dev.postage.report.cost.Cost;
+import dev.postage.report.cost.Expectation;
+import dev.postage.report.cost.Owners;
+import dev.postage.report.cost.Scenario;
 import dev.postage.report.document.ReportDocument;
 import dev.postage.report.render.chart.CostChart;
 import dev.postage.report.render.ci.BenchmarkJson;
@@ -15,9 +19,12 @@ import dev.postage.report.render.markdown.MarkdownReport;
 import dev.postage.report.render.section.Verbosity;
 import dev.postage.report.render.terminal.TerminalReport;
 import dev.postage.report.render.terminal.TestOutput;
+import dev.postage.report.runs.RunSet;
+import dev.postage.report.runs.ThreadFilter;
 import dev.postage.report.sample.Golden;
 import dev.postage.report.sample.SampleProgram;
 import dev.postage.report.sample.SampleReports;
+import dev.postage.report.sample.Samples;
 import dev.postage.report.verdict.Judge;
 import dev.postage.report.verdict.Judged;
 import dev.postage.report.verdict.Report;
@@ -122,6 +129,15 @@ final class BuiltInMetricsTest {
     }
 
     @Test
+    void saysThatTwoRunsAreTooFewForRetainedMemory() throws Exception {
+        SampleProgram program = consumer(1, 1, 16).metric("locks", 1);
+        RunSet two = Samples.runs(program, ThreadFilter.standard(), 10, 20);
+        Cost cost = Cost.of(Scenario.of("orders", Expectation.EXACT), List.of(two), Owners.standard());
+
+        assertThat(TerminalReport.render(alone(cost), false)).contains("\nRetained memory was not measured, because");
+    }
+
+    @Test
     void aLongQueryLosesItsColumnsFirst() throws Exception {
         String query = "select " + "l.column,".repeat(30) + "l.id from line l where l.order_id=?";
         ReportDocument report =
@@ -135,7 +151,11 @@ final class BuiltInMetricsTest {
     }
 
     private static ReportDocument alone(SampleProgram program) throws Exception {
-        Judged judged = new Judge(Optional.empty(), List.of()).judge(cost("orders", program), List.of());
+        return alone(cost("orders", program));
+    }
+
+    private static ReportDocument alone(Cost cost) {
+        Judged judged = new Judge(Optional.empty(), List.of()).judge(cost, List.of());
         return ReportDocument.of(new Report(List.of(judged), false));
     }
 

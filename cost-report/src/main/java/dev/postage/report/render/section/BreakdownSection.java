@@ -106,11 +106,12 @@ final class BreakdownSection {
     }
 
     private void addMethods(String title, Stream<Item> methods) {
+        List<Item> rows = methods.limit(MAX_ROWS).toList();
+        List<MetricId> broken = MetricFormatter.broken(measured);
         List<MetricId> metrics = MetricFormatter.primaryAnd(
                 measured.metrics(),
-                metric ->
-                        measured.metricDetails().moved(metric) && !metric.type().isRetained());
-        add(title + WITHOUT_CALLEES, "method", metrics, methods);
+                metric -> broken.contains(metric) && rows.stream().anyMatch(row -> metric.of(row.now()) != 0));
+        add(title + WITHOUT_CALLEES, "method", metrics, rows.stream());
     }
 
     private void addTypes(String title, Stream<Item> types) {

@@ -46,7 +46,10 @@ public record MethodTables(List<MetricId> metrics, long messages) {
         return ItemTables.BRIEF
                 .changes(details.grownItems(), "grew", measured.messages())
                 .add(ItemTables.BRIEF.costs(details.items(), withoutGrowth))
-                .add(measured.grown().isEmpty() ? costliest(measured) : grown(measured));
+                .add(
+                        measured.grown().isEmpty() && measured.grownOwn().isEmpty()
+                                ? costliest(measured)
+                                : grown(measured));
     }
 
     private static Content grown(Measured measured) {

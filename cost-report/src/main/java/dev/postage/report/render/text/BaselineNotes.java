@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 /** Sentences about a scenario's baseline: that it is missing, how it was recorded, and what to do after a breach. */
 public final class BaselineNotes {
@@ -73,19 +74,26 @@ public final class BaselineNotes {
         if (breaches.stream()
                 .anyMatch(
                         measured -> LimitFormatter.defaults(measured.judgement().limits(Outcome.BROKEN)) > 0)) {
-            // each baseline has its own defaults, so name those that applied, or the broken ones if there are many
-            List<String> all = defaults(breaches, check -> true);
-            List<String> defaults =
-                    all.size() <= MAX_DEFAULTS ? all : defaults(breaches, check -> check.outcome() == Outcome.BROKEN);
-            notes.add("Against a baseline, " + PlainText.enumerated(defaults)
-                    + (defaults.size() == 1 ? " applies" : " apply")
-                    + " by default; a limit of yours in % replaces that of its metric.");
+            notes.add(defaultsNote(breaches));
         }
         breaches.stream()
                 .map(measured -> howToSeeCallers(report, measured))
                 .distinct()
                 .forEach(notes::add);
         return notes;
+    }
+
+    /** Each baseline has its own defaults. This names those that applied, else the broken ones, unless they are many too. */
+    private static String defaultsNote(List<Measured> breaches) {
+        return Stream.of(
+                        defaults(breaches, check -> true),
+                        defaults(breaches, check -> check.outcome() == Outcome.BROKEN))
+                .filter(defaults -> defaults.size() <= MAX_DEFAULTS)
+                .findFirst()
+                .map(defaults -> "Against a baseline, " + String.join(" and ", defaults)
+                        + (defaults.size() == 1 ? " applies" : " apply")
+                        + " by default; a limit of yours in % replaces that of its metric.")
+                .orElse("A limit of yours in % replaces the default limit of its metric.");
     }
 
     private static List<String> defaults(List<Measured> scenarios, Predicate<LimitCheck> chosen) {

@@ -19,8 +19,7 @@ public final class UncountedMetrics {
     public static List<String> notes(ReportDocument report) {
         Map<String, List<String>> scenariosByNote = new LinkedHashMap<>();
         for (Measured measured : report.measured()) {
-            MetricDetails details = measured.metricDetails();
-            notes(details.uncounted(), details.skippedDefaults())
+            notes(measured)
                     .forEach(note -> scenariosByNote
                             .computeIfAbsent(note, key -> new ArrayList<>())
                             .add(measured.name()));
@@ -30,6 +29,29 @@ public final class UncountedMetrics {
                         ? note.getKey()
                         : PlainText.abridged(note.getValue(), ", ", MAX_NAMED) + ": " + note.getKey())
                 .toList();
+    }
+
+    private static List<String> notes(Measured measured) {
+        MetricDetails details = measured.metricDetails();
+        // the engine spends no JVM on retained memory while the other counts are exactly those of the baseline
+        List<MetricId> unchecked = details.skippedDefaults().stream()
+                .filter(metric ->
+                        !metric.type().isRetained() || details.uncounted().containsKey(metric.label()))
+                .toList();
+        List<String> notes = notes(details.uncounted(), unchecked);
+        if (lacksRunForRetainedMemory(measured)) {
+            notes.add("Retained memory was not measured, because that takes three runs, such as --at 1,1000,2000.");
+        }
+        return notes;
+    }
+
+    private static boolean lacksRunForRetainedMemory(Measured measured) {
+        List<MetricId> builtIn = MetricFormatter.builtIn(measured.metrics());
+        return measured.costs().runs().size() == 2
+                && !measured.comesFromTest()
+                && !ExactnessFormatter.isFromOneJvm(measured)
+                && !builtIn.isEmpty()
+                && builtIn.stream().noneMatch(metric -> metric.type().isRetained());
     }
 
     /**
