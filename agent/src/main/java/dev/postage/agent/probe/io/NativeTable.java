@@ -29,10 +29,11 @@ final class NativeTable {
 
     /** @param names separated by spaces */
     NativeTable with(Effect effect, String names) {
-        for (int start = 0; start < names.length(); ) {
-            int space = names.indexOf(' ', start);
-            int end = space < 0 ? names.length() : space;
-            effects.put(names.substring(start, end), effect);
+        // hashing a literal would cache the hash code in it, and so spare the program that work
+        String copy = names.concat(" ");
+        for (int start = 0; start < copy.length(); ) {
+            int end = copy.indexOf(' ', start);
+            effects.put(copy.substring(start, end), effect);
             start = end + 1;
         }
         return this;
