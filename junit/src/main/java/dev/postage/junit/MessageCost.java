@@ -17,8 +17,9 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * every machine.
  *
  * <p>A limit is a number, such as {@code "12"}, or growth against the baseline, such as {@code "+2%"}. A test with a limit on growth,
- * or with no limit at all, also has the default limits of its baseline: 5 % more instructions and no more objects, unless it sets
- * its own limit on their growth. Baselines are saved in {@code src/test/postage}, one file for each class; commit them.
+ * or with no limit at all, also has the default limits of its baseline: 5 % more instructions, no more objects, and
+ * hardly more allocated bytes, retained memory, I/O, SQL statements or waiting. Its own limit on a metric's growth replaces the default.
+ * Baselines are saved in {@code src/test/postage}, one file for each class; commit them.
  */
 @Documented
 @Target({ElementType.METHOD, ElementType.ANNOTATION_TYPE})
@@ -37,7 +38,8 @@ public @interface MessageCost {
     String instructions() default "";
 
     /**
-     * Further limits, written as on the command line but without a scenario. {@code "calls(com.acme.Prices#lookUp)<=1"} limits how
+     * Further limits, written as on the command line but without a scenario, on any metric: {@code "sql.statements<=3"},
+     * {@code "socket.writes<=+0%"} or {@code "retained.bytes<=0"}. {@code "calls(com.acme.Prices#lookUp)<=1"} limits how
      * often a message calls a method; a nested class is written with {@code $}, and a constructor as {@code <init>}. {@code
      * "cold.instructions<=2000000"} limits the first message, which loads classes.
      */

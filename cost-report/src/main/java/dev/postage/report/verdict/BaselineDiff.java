@@ -7,6 +7,7 @@ import dev.postage.report.cost.MetricId;
 import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.Items;
 import dev.postage.report.runs.MethodKey;
+import dev.postage.report.runs.RetainedMemory;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -94,13 +95,25 @@ record BaselineDiff(Recorded baseline, Cost cost) {
         if (!metrics().contains(metric) || !baseline.hasItems(metric)) {
             return List.of();
         }
-        Map<String, Long> before = Items.of(baseline.figures().steady(), metric.label());
         Map<String, Long> now = Items.of(cost.figures().steady(), metric.label());
+        Map<String, Long> before = namedLike(now, Items.of(baseline.figures().steady(), metric.label()));
         return Stream.concat(before.keySet().stream(), now.keySet().stream())
                 .distinct()
                 .sorted()
                 .map(item -> new ItemGrowth(metric, item, before.getOrDefault(item, 0L), now.getOrDefault(item, 0L)))
                 .toList();
+    }
+
+    /** A retained type is the same item whether or not its growth levels off. */
+    private static Map<String, Long> namedLike(Map<String, Long> now, Map<String, Long> before) {
+        Map<String, Long> renamed = new TreeMap<>();
+        before.forEach((item, total) -> {
+            String other = item.endsWith(RetainedMemory.LEVELS_OFF)
+                    ? item.replace(RetainedMemory.LEVELS_OFF, "")
+                    : item + RetainedMemory.LEVELS_OFF;
+            renamed.put(now.containsKey(other) ? other : item, total);
+        });
+        return renamed;
     }
 
     private Map<MethodKey, Counts> shared(Map<MethodKey, Counts> methods) {

@@ -16,8 +16,8 @@ import java.util.stream.Stream;
 public record Limit(Measure measure, Bound bound, Origin origin) {
 
     /**
-     * Reads a limit of a scenario: {@code METRIC<=VALUE}. The metric is {@code instructions}, {@code blocks} or
-     * {@code bytes} for the steady cost, the same behind {@code cold.} or {@code run.} for whole runs. The value is a
+     * Reads a limit of a scenario: {@code METRIC<=VALUE}. The metric is the label of any {@link MetricId}, such
+     * as {@code objects} or {@code sql.statements}, for the steady cost; the same after {@code cold.} or {@code run.} for whole runs. The value is a
      * number, a growth against the baseline {@code +P%}, such a growth with a floor {@code +P%+F}, or a demanded
      * improvement {@code -P%}.
      *

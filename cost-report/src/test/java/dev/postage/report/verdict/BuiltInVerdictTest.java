@@ -142,6 +142,16 @@ final class BuiltInVerdictTest {
     }
 
     @Test
+    void aCacheThatNoLongerLevelsOffIsStillTheSameType() throws Exception {
+        Judged judged = judged(
+                BuiltIns.of("retained.objects", 1).and("retained.objects[a.Entry (levels off)]", 1),
+                BuiltIns.of("retained.objects", 2).and("retained.objects[a.Entry]", 2));
+
+        assertThat(judged.changedItems())
+                .containsExactly(new ItemGrowth(id("retained.objects"), "a.Entry", 1_000, 2_000));
+    }
+
+    @Test
     void aBreachNamesTheStatementsThatGrewAndTheMetricsThatFell() throws Exception {
         Cost before = BuiltIns.of(SQL, 2)
                 .and(SQL + "[select a]", 1)
