@@ -7,7 +7,8 @@ package dev.postage.agent.boot;
  * <p>The methods that return a number are like {@link PostageTimeouts#leaves}.
  */
 public final class PostageEpollWaits {
-    private static final long SECOND = 1_000_000_000;
+    private static final long MILLISECOND = 1_000_000;
+    private static final long SECOND = 1_000 * MILLISECOND;
 
     /** Where {@code epollWait0} puts the number of events in its result. The lowest byte says whether it set the timer. */
     private static final int EVENTS_SHIFT = 32;
@@ -24,16 +25,24 @@ public final class PostageEpollWaits {
             waitsMillis(-1);
             return;
         }
-        PostageTimeout timer = PostageTimeouts.ofThread().epollTimer;
-        timer.start = System.nanoTime();
-        timer.limit = seconds * SECOND + nanos;
+        PostageTimeouts waits = PostageTimeouts.ofThread();
+        long limit = seconds * SECOND + nanos;
+        waits.epollTimer.start = System.nanoTime();
+        waits.epollTimer.limit = waits.epollRoundedDown && limit < MILLISECOND ? 0 : limit;
+        waits.epollRoundedDown = false;
     }
 
     /** After {@code epollWait0}, with its result. */
     public static long waited(long result, long[] counters, int microsSlot) {
-        PostageTimeout timer = PostageTimeouts.ofThread().epollTimer;
-        if ((result & TIMER_SET) == 0 && result >> EVENTS_SHIFT != 0) {
+        PostageTimeouts waits = PostageTimeouts.ofThread();
+        PostageTimeout timer = waits.epollTimer;
+        boolean timerSet = (result & TIMER_SET) != 0;
+        if (!timerSet && result >> EVENTS_SHIFT != 0) {
             timer.limit = 0;
+        } else if (!timerSet && timer.limit > 0 && !timer.expired()) {
+            // without epoll_pwait2 the timeout is cut to milliseconds, and the next call waits for the rest
+            timer.start -= MILLISECOND;
+            waits.epollRoundedDown = true;
         }
         return timerFired(counters, microsSlot);
     }

@@ -53,6 +53,8 @@ class CoroutinesIT {
         RawCounts counts = counts(List.of("inside"), "follow=off");
         assertThat(arrays(counts, Mark.Kind.EXIT)).isEqualTo(ARRAYS);
         assertThat(snapshot(counts, Mark.Kind.EXIT).handovers().dispatches()).isEqualTo(6);
+        // to Dispatchers.IO and to the pool; what runBlocking's own thread dispatches to it stays there
+        assertThat(new MetricTotals(counts).total("handoffs", Mark.Kind.EXIT)).isEqualTo(6);
     }
 
     @Test

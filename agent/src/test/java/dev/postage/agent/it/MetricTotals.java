@@ -53,7 +53,8 @@ record MetricTotals(RawCounts counts) {
         return items;
     }
 
-    private Map<String, Long> items(String label, Mark.Kind mark) {
+    /** The items of a metric up to the mark, by name. */
+    Map<String, Long> items(String label, Mark.Kind mark) {
         Map<String, Long> items = new TreeMap<>();
         snapshot(mark).threads().stream()
                 .flatMap(thread -> thread.items().stream())

@@ -1,5 +1,6 @@
 package dev.postage.agent.it;
 
+import static dev.postage.agent.threads.ThreadCostsProgram.PASSES;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.postage.agent.counts.CountsReader;
@@ -37,7 +38,16 @@ class ThreadMetricsIT {
         ChildRun run = new ChildRun(jdk, Mode.FIRST_COMPILER.flags(jdk.feature()), CASES, PROGRAM, List.of());
         run(run.with("pin=on").with("clock=work").with("tree=on"));
 
-        assertStatedCosts(totals());
+        MetricTotals totals = totals();
+        assertStatedCosts(totals);
+        assertKinds(totals);
+        assertThat(totals.byCaller("waits.micros", Mark.Kind.EXIT))
+                .containsEntry("WaitCases#parksAgainAfterAnEarlyWakeUp > LinkedBlockingQueue#poll", PASSES * 5_000L);
+        // the threads that run and time virtual threads add nothing; the program's own pool forks once per pass
+        assertThat(ofThreads(totals, "waits", "VirtualThread-.*|.*-delayScheduler"))
+                .isZero();
+        assertThat(ofThreads(totals, "handoffs", "VirtualThread-.*|ForkJoinPool-.*"))
+                .isEqualTo(PASSES);
     }
 
     @Test
@@ -59,7 +69,7 @@ class ThreadMetricsIT {
                 .anyMatch(line -> line.matches(".* [23] +" + HOT_METHOD + ".*"))
                 .anyMatch(line -> line.matches(".* 4 +" + HOT_METHOD + ".*"));
         assertThat(totals().byMethod("locks", Mark.Kind.EXIT))
-                .containsEntry("LockCases#nestedMonitors", 3L * (LockCases.HOT_CALLS + ThreadCostsProgram.PASSES));
+                .containsEntry("LockCases#nestedMonitors", 3L * (LockCases.HOT_CALLS + PASSES));
     }
 
     private String run(ChildRun run) {
@@ -89,6 +99,29 @@ class ThreadMetricsIT {
                             .containsOnly(expected));
         }
         softly.assertAll();
+    }
+
+    private static void assertKinds(MetricTotals totals) {
+        assertThat(totals.items("waits.micros", Mark.Kind.EXIT))
+                .containsEntry("Selector.select", PASSES * 3_000L)
+                .containsEntry("socket timeout", PASSES * 14_000L)
+                .containsEntry("Condition.await", PASSES * 2_000L)
+                .containsKeys("Thread.sleep", "Object.wait");
+        assertThat(totals.items("locks", Mark.Kind.EXIT))
+                .containsEntry("StampedLock", PASSES * 9L)
+                .containsKeys(
+                        "synchronized",
+                        "ReentrantLock",
+                        "ReentrantReadWriteLock.ReadLock",
+                        "ReentrantReadWriteLock.WriteLock");
+    }
+
+    private static long ofThreads(MetricTotals totals, String label, String namePattern) {
+        return totals.snapshot(Mark.Kind.EXIT).threads().stream()
+                .filter(thread -> thread.name().matches(namePattern))
+                .flatMap(thread -> thread.methods().stream())
+                .mapToLong(method -> totals.value(label, method.extra()))
+                .sum();
     }
 
     private static Map<String, Costs> statedCosts() {

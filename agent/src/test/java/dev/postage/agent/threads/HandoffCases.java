@@ -117,7 +117,7 @@ public final class HandoffCases {
         for (ExecutorService executor : List.of(SINGLE, SCHEDULER, EVENT_LOOP)) {
             executor.submit(() -> submitsToItself(executor)).get();
         }
-        FORK_JOIN.submit(HandoffCases::forks).get();
+        CompletableFuture.runAsync(HandoffCases::forks, FORK_JOIN).get();
         ExecutorService perTask = ThreadCostsProgram.threadPerTask();
         startsAThreadForATask(perTask);
         perTask.shutdown();

@@ -9,7 +9,9 @@ import java.util.concurrent.Executors;
 /** Calls each method with {@link Costs} three times: on the main thread, and on two others that are virtual if possible. */
 public final class ThreadCostsProgram {
     /** The classes with such methods. Those that are not public need a particular thread, and are called by their class. */
-    public static final List<Class<?>> CASES = List.of(WaitCases.class, HandoffCases.class, LockCases.class);
+    public static final List<Class<?>> CASES = EpollCases.AVAILABLE
+            ? List.of(WaitCases.class, EpollCases.class, HandoffCases.class, LockCases.class)
+            : List.of(WaitCases.class, HandoffCases.class, LockCases.class);
 
     public static final int PASSES = 3;
 

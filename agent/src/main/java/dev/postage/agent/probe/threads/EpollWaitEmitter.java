@@ -7,6 +7,7 @@ import net.bytebuddy.jar.asm.Opcodes;
 /** Counts the waits of Netty's native epoll transport, around the calls of its native methods. */
 final class EpollWaitEmitter implements MetricEmitter {
     private static final String EPOLL_WAITS = "dev/postage/agent/boot/PostageEpollWaits";
+    private static final String KIND = "epoll_wait";
 
     /** The operands of {@code epollWait0} that hold the timeout. */
     private static final int SECONDS = 4;
@@ -30,12 +31,12 @@ final class EpollWaitEmitter implements MetricEmitter {
     public void afterCall(MetricCode code, Call call) {
         if (takesMillis(call)) {
             code.visitor().visitInsn(Opcodes.DUP); // events, events
-            NativeWaitEmitter.count(code, EPOLL_WAITS, "waitedMillis", "I");
+            NativeWaitEmitter.count(code, KIND, EPOLL_WAITS, "waitedMillis", "I");
         } else if (takesSecondsAndNanos(call) && call.descriptor().endsWith("J")) {
             code.visitor().visitInsn(Opcodes.DUP2); // result, result
-            NativeWaitEmitter.count(code, EPOLL_WAITS, "waited", "J");
+            NativeWaitEmitter.count(code, KIND, EPOLL_WAITS, "waited", "J");
         } else if (takesSecondsAndNanos(call)) {
-            NativeWaitEmitter.count(code, EPOLL_WAITS, "timerFired", "");
+            NativeWaitEmitter.count(code, KIND, EPOLL_WAITS, "timerFired", "");
         }
     }
 

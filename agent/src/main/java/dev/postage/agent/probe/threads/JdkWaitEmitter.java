@@ -78,7 +78,7 @@ final class JdkWaitEmitter extends NativeWaitEmitter {
     public void afterCall(MetricCode code, Call call) {
         super.afterCall(code, call);
         if (parksTimer(call)) {
-            count(code, TIMEOUTS, "nativeReturned", "");
+            count(code, "DelayScheduler", TIMEOUTS, "nativeReturned", "");
         } else if (convertsTimeout(code, call)) {
             code.visitor().visitInsn(Opcodes.DUP2); // nanos, nanos
             tell(code, "converted", "(J)V");
@@ -109,7 +109,7 @@ final class JdkWaitEmitter extends NativeWaitEmitter {
         } else if (method.get().outcome == Outcome.RESULT) {
             reportResult(code);
         }
-        count(code, TIMEOUTS, "leaves", "");
+        count(code, TimedMethod.kind(className, code.name()), TIMEOUTS, "leaves", "");
     }
 
     /** Stack: ..., result -> ..., result. */

@@ -115,7 +115,7 @@ public final class LockProbe implements Probe {
             code.push(1); // int, 1
             code.visitor().visitInsn(Opcodes.IAND); // bit
             code.visitor().visitInsn(Opcodes.I2L); // bit
-            code.add(BuiltInMetric.LOCKS);
+            Items.add(code, BuiltInMetric.LOCKS, kind);
         }
     }
 }

@@ -20,7 +20,7 @@ class NativeWaitEmitter implements MetricEmitter {
     @Override
     public void afterCall(MetricCode code, Call call) {
         if (mayWait(call)) {
-            count(code, TIMEOUTS, "nativeReturned", "");
+            count(code, call.name().equals("sleep") ? "Thread.sleep" : "Object.wait", TIMEOUTS, "nativeReturned", "");
         }
     }
 
@@ -37,11 +37,12 @@ class NativeWaitEmitter implements MetricEmitter {
     /**
      * Stack: ..., arguments -> ...; calls a boot method that adds to the microseconds and returns the number of waits.
      *
+     * @param kind the item under which both are listed
      * @param arguments the descriptors of its leading parameters
      */
-    static void count(MetricCode code, String owner, String method, String arguments) {
-        code.pushCounter(BuiltInMetric.WAIT_MICROS); // arguments, counters, slot
+    static void count(MetricCode code, String kind, String owner, String method, String arguments) {
+        code.pushCounter(BuiltInMetric.WAIT_MICROS, kind); // arguments, counters, slot
         code.visitor().visitMethodInsn(Opcodes.INVOKESTATIC, owner, method, "(" + arguments + "[JI)J", false); // waits
-        code.add(BuiltInMetric.WAITS);
+        Items.add(code, BuiltInMetric.WAITS, kind);
     }
 }

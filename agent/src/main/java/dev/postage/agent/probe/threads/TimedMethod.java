@@ -70,6 +70,20 @@ final class TimedMethod {
         return className.startsWith(CONCURRENT) ? ofLocks(name) : ofLanguage(name + descriptor);
     }
 
+    /** The name under which reports list the waits of such a method: one that users know, on any operating system. */
+    static String kind(String className, String name) {
+        if (className.startsWith(CHANNELS)) {
+            return name.equals("doSelect") ? "Selector.select" : "socket timeout";
+        }
+        String simpleName = className.substring(Math.max(className.lastIndexOf('/'), className.lastIndexOf('$')) + 1);
+        String type = switch (simpleName) {
+            case "ConditionObject" -> "Condition";
+            case "ProcessImpl" -> "Process";
+            default -> simpleName;
+        };
+        return type + "." + name;
+    }
+
     private static Optional<TimedMethod> ofChannels(String className, String name, String descriptor) {
         if (className.equals(SOCKET)) {
             boolean waits = name.equals("read")

@@ -18,6 +18,7 @@ public final class WaitProbe implements Probe {
         PostageTimeouts.initialize();
         var unused = new JdkWaitEmitter("java/lang/Thread");
         TimedMethod.initialize();
+        Items.initialize();
         EventLoops.initialize();
     }
 
