@@ -112,7 +112,7 @@ record EntryUpdate(Recorded earlier, Recorded now) {
 
     /** Rare items may come and go. */
     private boolean keepsMainItems(Map<String, Long> items, Map<String, Long> others, MetricId metric) {
-        double rare = RARE_ITEM * Noise.perMessage(metric) * now.figures().messages();
+        long rare = RARE_ITEM * Noise.over(now.figures().messages(), metric);
         return items.entrySet().stream().allMatch(item -> item.getValue() <= rare || others.containsKey(item.getKey()));
     }
 

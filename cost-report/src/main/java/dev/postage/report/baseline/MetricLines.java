@@ -69,7 +69,7 @@ record MetricLines(Counts steady, Counts lowest, Counts highest) {
         }
         SortedMap<String, Long> items = Items.of(entry.figures().steady(), metric.label());
         if (metric.type().isRetained()) {
-            double noise = Noise.perMessage(metric) * entry.figures().messages();
+            long noise = Noise.over(entry.figures().messages(), metric);
             items.values().removeIf(total -> Math.abs(total) <= noise);
         }
         return items;

@@ -4,6 +4,7 @@ import dev.postage.report.cost.Amount;
 import dev.postage.report.cost.Measure;
 import dev.postage.report.cost.MetricId;
 import dev.postage.report.cost.MetricType;
+import java.math.BigDecimal;
 import java.util.List;
 
 /** Knows how far the built-in metrics of unchanged code can move beyond the spread that a few JVMs on one machine show. */
@@ -11,13 +12,13 @@ final class Noise {
     /** How many times slower another machine may be. Its idle threads time out that much more often per message. */
     private static final int SLOWER_MACHINE = 3;
 
-    private static final double RELATIVE = 0.05;
+    private static final int PERCENT = 5;
 
     /** The share of a default limit's floor that counts as noise. */
-    private static final double SHARE_OF_FLOOR = 0.25;
+    private static final BigDecimal SHARE_OF_FLOOR = new BigDecimal("0.25");
 
     /** The noise per message of a metric without a default limit. */
-    private static final double WITHOUT_FLOOR = 0.1;
+    private static final BigDecimal WITHOUT_FLOOR = new BigDecimal("0.1");
 
     private Noise() {}
 
@@ -31,8 +32,7 @@ final class Noise {
             return true;
         }
         long expected = highestExpected(lower, measure).difference();
-        double noise = Math.max(
-                RELATIVE * expected, perMessage(metric) * lower.figures().messages());
+        long noise = Math.max(PERCENT * expected / 100, over(lower.figures().messages(), metric));
         return higher.lowest(measure).difference() - expected <= noise;
     }
 
@@ -49,11 +49,13 @@ final class Noise {
                 && !entry.spread().affectsExactness();
     }
 
-    /** The least change per message that is more than noise. */
-    static double perMessage(MetricId metric) {
+    /** The largest change over this many messages that is noise, however small the metric is. */
+    static long over(long messages, MetricId metric) {
         return DefaultLimit.current(List.of(metric)).stream()
-                .mapToDouble(limit -> SHARE_OF_FLOOR * limit.floor().doubleValue())
+                .map(limit -> limit.floor().multiply(SHARE_OF_FLOOR))
                 .findFirst()
-                .orElse(WITHOUT_FLOOR);
+                .orElse(WITHOUT_FLOOR)
+                .multiply(BigDecimal.valueOf(messages))
+                .longValue();
     }
 }

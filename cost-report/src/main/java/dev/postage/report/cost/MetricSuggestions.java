@@ -1,8 +1,8 @@
 package dev.postage.report.cost;
 
 import java.util.List;
-import java.util.Locale;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -14,7 +14,11 @@ final class MetricSuggestions {
 
     /** The end of an error message, such as {@code use socket.writes}. */
     static String forUnknown(String text) {
-        List<String> near = near(text.toLowerCase(Locale.ROOT).replaceAll("[_ -]", "."));
+        String lowerCase = text.codePoints()
+                .map(Character::toLowerCase)
+                .mapToObj(Character::toString)
+                .collect(Collectors.joining());
+        List<String> near = near(lowerCase.replaceAll("[_ -]", "."));
         List<String> names = near.isEmpty() ? overview() : near;
         return (names.size() == 1 ? "use " : "use one of ") + String.join(", ", names);
     }
