@@ -9,9 +9,8 @@ public final class JniLibraries {
     public static final List<String> PACKAGES_WITHOUT_NATIVES = List.of("kotlin/", "scala/", "org/codehaus/groovy/");
 
     /** Abstract types, each with its only implementation, which has native methods. */
-    public static final Map<String, String> IMPLEMENTATIONS = Map.of(
-            "org/xerial/snappy/SnappyApi", "org/xerial/snappy/SnappyNative",
-            "org/sqlite/core/DB", "org/sqlite/core/NativeDB");
+    public static final Map<String, String> IMPLEMENTATIONS =
+            Map.of("org/xerial/snappy/SnappyApi", "org/xerial/snappy/SnappyNative");
 
     private JniLibraries() {}
 }

@@ -15,7 +15,7 @@ import org.opentest4j.TestAbortedException;
  * @param feature its feature release, for instance 17
  * @param home its folder
  */
-record TestJdk(int feature, Path home) {
+public record TestJdk(int feature, Path home) {
     private static final Path INSTALLED = Path.of("/usr/lib/jvm");
     private static final String VERSION = "JAVA_VERSION=";
     private static final String BUILD = "JAVA_RUNTIME_VERSION=";
@@ -29,7 +29,7 @@ record TestJdk(int feature, Path home) {
      * The JDK of that release: the running one, else what a variable such as JAVA21_HOME names, else one installed beside it.
      * Where there is none the test is skipped with a printed sentence, or fails in continuous integration.
      */
-    static TestJdk of(int feature) {
+    public static TestJdk of(int feature) {
         return find(feature).orElseThrow(() -> missing("no JDK " + feature + " found: set JAVA" + feature + "_HOME"));
     }
 

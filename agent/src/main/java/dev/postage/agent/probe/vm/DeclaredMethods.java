@@ -13,6 +13,8 @@ final class DeclaredMethods {
     /** The access flags, name and descriptor that a field or method starts with, in bytes. */
     private static final int MEMBER_HEADER = 6;
 
+    private static final int HASH_FACTOR = 1_000_003;
+
     private final ClassReader reader;
 
     /** Where each method starts in the class file. */
@@ -51,7 +53,7 @@ final class DeclaredMethods {
         for (int offset : offsets) {
             int access = reader.readUnsignedShort(offset);
             if ((access & Opcodes.ACC_NATIVE) != 0) {
-                natives.add(new Method(access, name(offset), descriptor(offset)));
+                natives.add(new Method(access, name(offset), descriptor(offset), signature(offset)));
             }
         }
         return natives;
@@ -66,6 +68,40 @@ final class DeclaredMethods {
         return false;
     }
 
+    /** The {@linkplain Method#signature signatures} of the static methods. Much cheaper to get and keep than their names. */
+    int[] staticSignatures() {
+        int count = 0;
+        for (int offset : offsets) {
+            count += isStatic(offset) ? 1 : 0;
+        }
+        int[] signatures = new int[count];
+        for (int offset : offsets) {
+            if (isStatic(offset)) {
+                signatures[--count] = signature(offset);
+            }
+        }
+        return signatures;
+    }
+
+    private boolean isStatic(int offset) {
+        return (reader.readUnsignedShort(offset) & Opcodes.ACC_STATIC) != 0;
+    }
+
+    private int signature(int offset) {
+        return hash(hash(0, offset + 2), offset + 4);
+    }
+
+    /** Adds the bytes of the text constant whose index is at this offset to a hash. */
+    private int hash(int before, int offset) {
+        int text = reader.getItem(reader.readUnsignedShort(offset));
+        int end = text + 2 + reader.readUnsignedShort(text);
+        int hash = before;
+        for (int i = text + 2; i < end; i++) {
+            hash = hash * HASH_FACTOR + reader.readByte(i);
+        }
+        return hash;
+    }
+
     private String name(int offset) {
         return reader.readUTF8(offset + 2, buffer);
     }
@@ -74,7 +110,8 @@ final class DeclaredMethods {
         return reader.readUTF8(offset + 4, buffer);
     }
 
-    record Method(int access, String name, String descriptor) {
+    /** @param signature a hash of the name and the descriptor */
+    record Method(int access, String name, String descriptor, int signature) {
         boolean isStatic() {
             return (access & Opcodes.ACC_STATIC) != 0;
         }

@@ -107,7 +107,6 @@ final class JdkNatives {
                 "jdk/internal/misc/CDS",
                 "jdk/internal/misc/VM",
                 "jdk/internal/perf/Perf",
-                "jdk/internal/vm/Continuation",
                 "jdk/internal/vm/VMSupport",
                 "jdk/jfr/internal/JVM",
                 "sun/management/GarbageCollectorImpl",
@@ -155,7 +154,7 @@ final class JdkNatives {
         return ALIASES.getOrDefault(owner, owner);
     }
 
-    /** Whether the method is native in every release, and cannot be overridden. */
+    /** Whether the method is native in every release that has it, and cannot be overridden. */
     static boolean isAlwaysNative(String owner, String name, String descriptor) {
         return switch (owner) {
             case OBJECT -> isFinalInObject(name, descriptor) && !name.equals("wait");
@@ -167,6 +166,8 @@ final class JdkNatives {
             case THREAD -> name.equals("currentThread");
             case "java/lang/Float" -> name.equals("floatToRawIntBits") || name.equals("intBitsToFloat");
             case "java/lang/Double" -> name.equals("doubleToRawLongBits") || name.equals("longBitsToDouble");
+            // the JVM shows this class to no agent
+            case "jdk/internal/vm/Continuation" -> name.equals("pin") || name.equals("unpin");
             case UNSAFE -> isUnsafeAccess(name, descriptor);
             default -> false;
         };

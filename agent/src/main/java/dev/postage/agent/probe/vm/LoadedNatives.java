@@ -22,8 +22,11 @@ final class LoadedNatives {
     /** The static natives that each class declares or inherits, and passes on to its subclasses. */
     private final Map<String, List<Method>> inheritable = new HashMap<>();
 
-    /** The agent sees a class before its superclass, so natives may have to be passed on later. */
-    private final Map<String, List<String>> subclasses = new HashMap<>();
+    /**
+     * The direct subclasses of each class, with the signatures of their static methods. The agent sees a class before its
+     * superclass, so natives may have to be passed on later.
+     */
+    private final Map<String, Map<String, int[]>> subclasses = new HashMap<>();
 
     /** The alphabetically first method whose calls may be missed, so that every run names the same; or empty. */
     private String uncountable = "";
@@ -49,7 +52,7 @@ final class LoadedNatives {
         }
         String superName = reader.getSuperName();
         if (superName != null && !superName.equals(JdkNatives.OBJECT)) {
-            extended(className, superName, methods);
+            extended(className, superName, methods.staticSignatures());
         }
     }
 
@@ -73,45 +76,54 @@ final class LoadedNatives {
                 || JdkNatives.isSuspect(owner, method.name(), method.isStatic());
     }
 
-    private synchronized void extended(String className, String superName, DeclaredMethods methods) {
-        List<String> siblings = listIn(subclasses, superName);
-        // a class that is its own superclass is rejected by the JVM only later
-        if (!className.equals(superName)) {
-            siblings.add(className);
+    /** @param statics the signatures of the subclass's static methods, which hide inherited ones */
+    private synchronized void extended(String className, String superName, int[] statics) {
+        if (!subclasses.containsKey(superName)) {
+            subclasses.put(superName, new HashMap<>());
         }
+        subclasses.get(superName).put(className, statics);
         if (superName.equals(RANDOM_ACCESS_FILE)) {
             missed(item(className, "getFilePointer"));
         }
         List<Method> inherited = inheritable.get(superName);
         for (int i = 0; inherited != null && i < inherited.size(); i++) {
-            if (!methods.declares(inherited.get(i).name(), inherited.get(i).descriptor())) {
-                passOn(className, inherited.get(i));
+            inherit(className, statics, inherited.get(i));
+        }
+    }
+
+    private void inherit(String className, int[] statics, Method method) {
+        for (int signature : statics) {
+            if (signature == method.signature()) {
+                return;
             }
         }
+        passOn(className, method);
     }
 
     /** Registers a static native under the names of a class and its subclasses, any of which a call may use. */
     private void passOn(String className, Method method) {
-        List<Method> known = listIn(inheritable, className);
-        for (Method other : known) {
-            if (other.name().equals(method.name()) && other.descriptor().equals(method.descriptor())) {
-                return;
-            }
+        if (!addInheritable(className, method)) {
+            return;
         }
-        known.add(method);
         PostageNatives.register(key(className, method.name(), method.descriptor()));
-        for (String subclass : listIn(subclasses, className)) {
-            passOn(subclass, method);
+        if (subclasses.containsKey(className)) {
+            for (Map.Entry<String, int[]> subclass : subclasses.get(className).entrySet()) {
+                inherit(subclass.getKey(), subclass.getValue(), method);
+            }
         }
     }
 
-    private static <T> List<T> listIn(Map<String, List<T>> lists, String className) {
-        List<T> list = lists.get(className);
-        if (list == null) {
-            list = new ArrayList<>();
-            lists.put(className, list);
+    /** Returns false if the class has it already, because it was loaded twice or its class file has a cycle. */
+    private boolean addInheritable(String className, Method method) {
+        if (!inheritable.containsKey(className)) {
+            inheritable.put(className, new ArrayList<>());
         }
-        return list;
+        for (Method known : inheritable.get(className)) {
+            if (known.signature() == method.signature()) {
+                return false;
+            }
+        }
+        return inheritable.get(className).add(method);
     }
 
     private void missed(String method) {

@@ -16,7 +16,7 @@ public final class NativeCallProbe implements Probe {
 
     /** Initialises the classes that the probe needs. */
     public NativeCallProbe() {
-        var unusedMethod = new DeclaredMethods.Method(0, "", "");
+        var unusedMethod = new DeclaredMethods.Method(0, "", "", 0);
         var unusedOwner = JdkNatives.canonical("");
     }
 
