@@ -65,6 +65,8 @@ class SqlIT {
         Map<String, Long> expected = expectedItems();
         expected.keySet().removeAll(List.of("select ? as reflected", "select ? as elsewhere"));
         expected.put("select ? as internal", (long) UNITS);
+        // the proxies prepare the driver's statement through reflection
+        expected.put("(unknown statements)", expected.remove("select ? as unwrapped"));
         assertThat(totals.itemsInDeliveries(STATEMENTS)).isEqualTo(expected);
         assertThat(totals.total(COMMITS, EXIT)).isEqualTo(UNITS * 2);
     }
