@@ -5,6 +5,7 @@ import dev.postage.agent.counts.LiveMemory.Size;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 
 /** The live objects of one run by type, named as in source code and without the numbers of generated classes. */
 record LiveTypes(Map<String, Size> sizes) {
@@ -15,13 +16,16 @@ record LiveTypes(Map<String, Size> sizes) {
             "double");
 
     /** The agent has subtracted what it and the test harness hold, but not what they were working on at that moment. */
-    private static final List<String> HARNESS = List.of("java.lang.Postage", "dev.postage.junit.", "org.junit.");
+    private static final Pattern HARNESS =
+            Pattern.compile("java\\.lang\\.Postage|dev\\.postage\\.(agent\\.|junit\\.[A-Z])|org\\.junit\\.");
+
+    private static final List<String> JDK = List.of("java.", "jdk.", "sun.");
 
     static LiveTypes of(LiveMemory memory) {
         Map<String, Size> sizes = new HashMap<>();
         for (LiveMemory.Type type : memory.types()) {
             String name = GeneratedClassNames.normalised(sourceName(type.name()));
-            if (HARNESS.stream().noneMatch(name::startsWith)) {
+            if (!HARNESS.matcher(name).lookingAt()) {
                 sizes.merge(name, type.size(), LiveTypes::sum);
             }
         }
@@ -35,6 +39,11 @@ record LiveTypes(Map<String, Size> sizes) {
     /** Whether the instances of a type differ in size. */
     static boolean hasVariableSize(String type) {
         return type.endsWith("[]") || type.equals("java.lang.Class") || type.equals("jdk.internal.vm.StackChunk");
+    }
+
+    /** Whether a type is a primitive array or one of the JDK's, of which loading and linking leave some instances behind. */
+    static boolean isCommon(String type) {
+        return (type.indexOf('.') < 0 && type.endsWith("[]")) || JDK.stream().anyMatch(type::startsWith);
     }
 
     private static Size sum(Size one, Size other) {

@@ -70,8 +70,8 @@ public final class RetainedMemory {
     }
 
     private void add(String type) {
-        Growth growth = Growth.between(before.of(type), after.of(type), messages);
-        Size retained = growth.retained(LiveTypes.hasVariableSize(type), Math.abs(growth.objects()));
+        Growth growth = Growth.between(before.of(type), after.of(type), messages, LiveTypes.isCommon(type));
+        Size retained = growth.retained(LiveTypes.hasVariableSize(type));
         if (!retained.equals(LiveTypes.NONE)) {
             String item = levelsOff(type, growth) ? type + LEVELS_OFF : type;
             add(LiveMemory.OBJECTS, item, retained.objects());
@@ -85,10 +85,9 @@ public final class RetainedMemory {
     }
 
     private void addDirect(Size from, Size to) {
-        Growth growth = Growth.between(from, to, messages);
         values.put(
                 LiveMemory.DIRECT,
-                growth.retained(true, Math.abs(growth.objects())).bytes());
+                Growth.between(from, to, messages, false).retained(true).bytes());
     }
 
     /** Only judged by numbers of objects: an array that grows by doubling pauses without having a bound. */

@@ -47,7 +47,7 @@ record Console(Path project, Map<String, String> environment, String classPath) 
         this(project, environment, System.getProperty("java.class.path"));
     }
 
-    /** On a developer's machine, where a test without a baseline records one, which takes two measured JVMs. */
+    /** On a developer's machine, where a test without a baseline records one, which takes three measured JVMs. */
     static Console local(Path project) {
         return new Console(project, Map.of());
     }
