@@ -511,6 +511,11 @@
                       <version>4.2.0</version>
                     </artifactItem>
                     <artifactItem>
+                      <groupId>org.apache.kafka</groupId>
+                      <artifactId>kafka-clients</artifactId>
+                      <version>4.0.0</version>
+                    </artifactItem>
+                    <artifactItem>
                       <groupId>org.springframework.kafka</groupId>
                       <artifactId>spring-kafka</artifactId>
                       <version>3.3.10</version>

@@ -130,7 +130,8 @@ public final class PostageDate {
             return START + PostageClock.real();
         }
         if (!starts()) {
-            return base + PostageClock.look();
+            long own = PostageClock.look();
+            return base + (state.asksForDeadline ? PostageClock.real() : own);
         }
         if (PostageClock.real() - state.started >= LONGEST_START) {
             catchUp(state);
@@ -179,8 +180,18 @@ public final class PostageDate {
         PostageThreads.current().primary().asksPassing = true;
     }
 
-    /** The current thread has finished reading the date for a timer. */
+    /**
+     * The current thread is about to read the date for a deadline that another thread will wait for. It gets that thread's date:
+     * by its own lagging one, the deadline would have passed already.
+     */
+    public static void asksForDeadline() {
+        PostageThreads.current().primary().asksForDeadline = true;
+    }
+
+    /** The current thread has finished reading the date for a timer or a deadline. */
     public static void asked() {
-        PostageThreads.current().primary().asksPassing = false;
+        PostageThread state = PostageThreads.current().primary();
+        state.asksPassing = false;
+        state.asksForDeadline = false;
     }
 }

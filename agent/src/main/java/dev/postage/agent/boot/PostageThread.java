@@ -59,6 +59,9 @@ public final class PostageThread {
     /** Whether it is about to read the date for a timer, which needs time that really passes. */
     boolean asksPassing;
 
+    /** Whether it is about to read the date for a deadline that another thread will wait for. */
+    boolean asksForDeadline;
+
     /** The timeout of the current wait, and its start in virtual and in real time; all in nanoseconds. */
     long waitLimit;
 

@@ -1,5 +1,6 @@
 package dev.postage.agent.instrument;
 
+import dev.postage.agent.library.Libraries;
 import java.util.List;
 import net.bytebuddy.jar.asm.MethodVisitor;
 import net.bytebuddy.jar.asm.Opcodes;
@@ -192,11 +193,13 @@ abstract class ClockCalls {
         private void dated(
                 MethodVisitor mv, int opcode, String owner, String name, String descriptor, boolean ofInterface) {
             boolean passing = ClockUse.tellsDate(owner, name, descriptor) && use().passes();
-            if (passing) {
-                call(mv, DATE, "asksPassing", "()V");
+            // the descriptor comes first, because this runs for nearly every call
+            boolean deadline = descriptor.endsWith(")J") && Libraries.setsDeadline(className, owner, name);
+            if (passing || deadline) {
+                call(mv, DATE, passing ? "asksPassing" : "asksForDeadline", "()V");
             }
             mv.visitMethodInsn(opcode, owner, name, descriptor, ofInterface);
-            if (passing) {
+            if (passing || deadline) {
                 call(mv, DATE, "asked", "()V");
             }
         }

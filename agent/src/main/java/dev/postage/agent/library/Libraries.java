@@ -32,6 +32,7 @@ public final class Libraries {
             new Jqwik(),
             new JUnit(),
             new JUnitPioneer(),
+            new Kafka(),
             KOTEST,
             KOTLIN,
             new Lucene(),
@@ -48,6 +49,7 @@ public final class Libraries {
     private static final Set<String> LISTENER_ANNOTATIONS = new HashSet<>();
     private static final Set<String> TEST_ANNOTATIONS = new HashSet<>();
     private static final List<ClassPattern> TIMERS = new ArrayList<>();
+    private static final List<DeadlineClock> DEADLINE_CLOCKS = new ArrayList<>();
     private static final List<ClassPattern> REPORTERS = new ArrayList<>();
     private static final List<ClassPattern> JAR_LOADERS = new ArrayList<>();
     private static final List<ClassPattern> PROXIES = new ArrayList<>();
@@ -57,6 +59,7 @@ public final class Libraries {
             LISTENER_ANNOTATIONS.addAll(library.listenerAnnotations());
             TEST_ANNOTATIONS.addAll(library.testAnnotations());
             TIMERS.addAll(library.timerClasses());
+            DEADLINE_CLOCKS.addAll(library.deadlineClocks());
             REPORTERS.addAll(library.reporterClasses());
             JAR_LOADERS.addAll(library.jarLoaderClasses());
             PROXIES.addAll(library.proxyClasses());
@@ -99,6 +102,16 @@ public final class Libraries {
     /** Whether the class is part of a timer that serves all threads. */
     public static boolean isTimer(String className) {
         return matchesAny(TIMERS, className);
+    }
+
+    /** Whether a class calls this method to read the date for a deadline that another thread will wait for. */
+    public static boolean setsDeadline(String caller, String owner, String name) {
+        for (int i = 0; i < DEADLINE_CLOCKS.size(); i++) {
+            if (DEADLINE_CLOCKS.get(i).matches(caller, owner, name)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** Whether the class reads the date only to report on a test run. */

@@ -44,6 +44,11 @@ interface Library {
         return List.of();
     }
 
+    /** Where a thread reads the date to set a deadline for another thread, and so needs that thread's time. */
+    default List<DeadlineClock> deadlineClocks() {
+        return List.of();
+    }
+
     /** Classes that read the date only to report on a test run. They get the real date, and the program never sees it. */
     default List<ClassPattern> reporterClasses() {
         return List.of();

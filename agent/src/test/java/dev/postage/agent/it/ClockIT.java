@@ -76,6 +76,12 @@ class ClockIT {
         assertThat(Long.parseLong(words[1])).isBetween(2_150 * MILLISECOND, 5_000 * MILLISECOND);
     }
 
+    @Test
+    void aDeadlineForAnotherThreadDoesNotLag() throws IOException {
+        assertThat(printedBy("dev.postage.agent.traces.kafka.clients.producer.DeadlineProgram", List.of(), false))
+                .containsExactly("deadline behind: false", "own date behind: true");
+    }
+
     /**
      * @param seen by the delivery
      * @param elsewhere what another thread saw pass meanwhile
@@ -89,14 +95,17 @@ class ClockIT {
     }
 
     private List<String> printed(String... arguments) throws IOException {
+        return printedBy(PROGRAM, List.of(arguments), VERIFIED.contains(arguments[1]));
+    }
+
+    private List<String> printedBy(String program, List<String> arguments, boolean verified) throws IOException {
         ChildRun run = new ChildRun(
                 jdk,
                 Mode.FIRST_COMPILER.flags(jdk.feature()),
-                List.of("delivery=" + PROGRAM + "#deliver", "pin=on", "clock=work"),
-                PROGRAM,
-                List.of(arguments));
-        List<String> command = (VERIFIED.contains(arguments[1]) ? run.beforehand() : run.quick())
-                .command(folder.resolve("run.counts"));
+                List.of("delivery=" + program + "#deliver", "pin=on", "clock=work"),
+                program,
+                arguments);
+        List<String> command = (verified ? run.beforehand() : run.quick()).command(folder.resolve("run.counts"));
         ChildJvm.Ended ended = ChildJvm.run(jdk, command, folder);
         assertThat(ended.exitCode()).as(ended.err()).isZero();
         assertThat(ended.err()).isEmpty();

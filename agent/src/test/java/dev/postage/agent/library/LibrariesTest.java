@@ -99,6 +99,21 @@ class LibrariesTest {
     }
 
     @Test
+    void kafkasProducerStampsBatchesWithItsOwnClockInterface() {
+        String time = "org/apache/kafka/common/utils/Time";
+
+        assertThat(List.of("KafkaProducer", "internals/RecordAccumulator"))
+                .map(name -> "org/apache/kafka/clients/producer/" + name)
+                .allSatisfy(caller -> {
+                    assertThat(constants(caller)).contains(time, "milliseconds");
+                    assertThat(Libraries.setsDeadline(caller, time, "milliseconds"))
+                            .isTrue();
+                });
+        assertThat(Libraries.setsDeadline("org/apache/kafka/streams/KafkaStreams", time, "milliseconds"))
+                .isFalse();
+    }
+
+    @Test
     void aTestNgClassMakesTestsOfItsPublicMethodsExceptConfigurationMethods() {
         Set<String> onClass = Set.of("Lorg/testng/annotations/Test;");
         Set<String> before = Set.of("Lorg/testng/annotations/BeforeMethod;");
