@@ -68,6 +68,7 @@ final class BootClasses {
         "PostageCopies",
         "PostageJdkHooks",
         "PostageAttachedAgents",
+        "PostageMainLocals",
         "PostageLoaders"
     };
 

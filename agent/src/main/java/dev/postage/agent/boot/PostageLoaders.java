@@ -35,6 +35,7 @@ public final class PostageLoaders {
         PostageAdders.class,
         PostageIo.class,
         PostageSql.class,
+        PostageMainLocals.class,
         PostageLoaders.class
     };
 

@@ -1,5 +1,6 @@
 package dev.postage.agent.heap;
 
+import dev.postage.agent.boot.PostageMainLocals;
 import dev.postage.agent.counts.CountedMetric;
 import dev.postage.agent.counts.LiveMemory;
 import dev.postage.agent.library.TestHarness;
@@ -40,6 +41,9 @@ public final class LiveMemoryRecorder {
         this.lastDelivery = lastDelivery;
         this.bootClasses = List.copyOf(bootClasses);
         this.harness = System.getProperty("sun.java.command", "").startsWith(TestHarness.MAIN_CLASS);
+        if (on && lastDelivery == 0) {
+            PostageMainLocals.begin();
+        }
     }
 
     /** A delivery has ended, counted from 1, and the counters have been copied. */

@@ -233,11 +233,10 @@ public final class ClassInstrumenter {
             }
             Intrinsics.Body body = scan.context().body(name, facts);
             if (body == Intrinsics.Body.COUNTED) {
-                return new CountingMethodVisitor(
-                        written,
-                        new MethodPlan(scan.context(), facts, access, name, descriptor, false),
-                        metrics,
-                        fallback.probes(name, descriptor) ? scan.probes() : new MetricEmitter[0]);
+                MethodPlan plan = new MethodPlan(scan.context(), facts, access, name, descriptor, false);
+                MetricEmitter[] probes = fallback.probes(name, descriptor) ? scan.probes() : new MetricEmitter[0];
+                return MainLocalsVisitor.around(
+                        new CountingMethodVisitor(written, plan, metrics, probes), written, plan);
             }
             if (body == Intrinsics.Body.MUTED) {
                 return new MutingMethodVisitor(next, CounterCalls.COUNTERS);

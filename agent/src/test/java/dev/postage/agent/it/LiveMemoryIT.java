@@ -7,6 +7,7 @@ import dev.postage.agent.counts.CountsReader;
 import dev.postage.agent.counts.LiveMemory;
 import dev.postage.agent.counts.LiveMemory.Size;
 import dev.postage.agent.counts.RawCounts;
+import dev.postage.agent.memory.LeakingInMain;
 import dev.postage.agent.memory.Littering;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -17,6 +18,8 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The live memory in the counts file is the program's alone. */
 @Tag("ci")
@@ -49,6 +52,24 @@ class LiveMemoryIT {
         growth.entrySet().removeIf(type -> isOneOff(type.getKey(), type.getValue()));
         assertThat(growth).isEmpty();
         assertThat(missed.direct()).isPresent().isEqualTo(hit.direct());
+    }
+
+    /** An even number of messages makes the program return, and an odd one makes it exit. */
+    @ParameterizedTest
+    @ValueSource(ints = {10, 11})
+    void includesWhatOnlyMainRefersToIfThereIsNoDeliveryPoint(int messages) throws IOException {
+        TestJdk jdk = TestJdk.tested();
+        ChildRun run = new ChildRun(
+                jdk,
+                Mode.FIRST_COMPILER.flags(jdk.feature()),
+                List.of("retained=on"),
+                LeakingInMain.class.getName(),
+                List.of(String.valueOf(messages)));
+
+        assertThat(run.quick().counts(folder).live().orElseThrow().types())
+                .filteredOn(type -> type.name().equals(LeakingInMain.Link.class.getName()))
+                .map(type -> type.size().objects())
+                .containsExactly((long) messages);
     }
 
     @Test
