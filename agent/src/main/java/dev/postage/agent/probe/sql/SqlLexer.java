@@ -28,8 +28,13 @@ final class SqlLexer {
     /** The start of the first token whose end depends on whether backslashes escape; -1 if there is none so far. */
     int firstAmbiguous = -1;
 
+    /** The start of the first token in single or double quotes; -1 if there is none so far. */
+    int firstQuoted = -1;
+
     /** Whether the text has ended inside a string or a quoted name. */
     boolean unterminated;
+
+    private boolean stringRunsIntoWord;
 
     private final char[] sql;
     private final int length;
@@ -65,6 +70,11 @@ final class SqlLexer {
             return VALUE;
         }
         return isNamePart(first) ? word() : SYMBOL;
+    }
+
+    /** Whether a stray quote, as in {@code 'O'Brien'}, may have swapped strings and code. Valid after the last token. */
+    boolean hasStrayQuote() {
+        return stringRunsIntoWord || (unterminated && firstQuoted >= 0 && firstQuoted < start);
     }
 
     /** Whether the current token is this keyword, given in lower case. */
@@ -107,6 +117,9 @@ final class SqlLexer {
 
     /** @param escaped whether backslashes escape here in every dialect */
     private void skipQuoted(char quote, boolean escaped) {
+        if (firstQuoted < 0 && quote != '`') {
+            firstQuoted = start;
+        }
         while (end < length) {
             char next = sql[end++];
             if (next == '\\' && quote != '`' && (at(end) == quote || at(end) == '\\')) {
@@ -117,6 +130,7 @@ final class SqlLexer {
             } else if (next == quote && at(end) == quote) {
                 end++;
             } else if (next == quote) {
+                stringRunsIntoWord |= quote == '\'' && isNamePart(at(end));
                 return;
             }
         }

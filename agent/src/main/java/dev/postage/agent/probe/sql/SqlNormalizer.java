@@ -13,6 +13,9 @@ final class SqlNormalizer {
 
     private static final int TAIL_CHARS = 600;
 
+    private static final String CUT = " ...";
+
+    private final char[] sql;
     private final SqlLexer lexer;
     private final NormalizedSql out;
 
@@ -22,6 +25,7 @@ final class SqlNormalizer {
     private boolean afterOperator;
 
     private SqlNormalizer(char[] sql, int length, boolean backslashEscapes) {
+        this.sql = sql;
         this.lexer = new SqlLexer(sql, length, backslashEscapes);
         this.out = new NormalizedSql(length);
     }
@@ -41,7 +45,12 @@ final class SqlNormalizer {
         if (standard.unterminated != escaping.lexer.unterminated) {
             return standard.unterminated ? escapingText : standardText;
         }
-        return new SqlNormalizer(sql, standard.firstAmbiguous, false).run().concat(" ...");
+        return cutOff(sql, standard.firstAmbiguous);
+    }
+
+    private static String cutOff(char[] sql, int end) {
+        String text = new SqlNormalizer(sql, end, false).run();
+        return text.endsWith(CUT) ? text : text.concat(CUT);
     }
 
     /** The hash code keeps statements apart that differ only in the part that is left out. */
@@ -70,7 +79,7 @@ final class SqlNormalizer {
                 operand(kind);
             }
         }
-        return out.finish();
+        return lexer.hasStrayQuote() ? cutOff(sql, lexer.firstQuoted) : out.finish();
     }
 
     private void symbol(char c) {

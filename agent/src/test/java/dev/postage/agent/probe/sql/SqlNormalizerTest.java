@@ -106,6 +106,25 @@ class SqlNormalizerTest {
         assertThat(normalize("update t set a = 'it\\'s a secret\\'s tail'")).isEqualTo("update t set a = ...");
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "'O'Brien' and b = 'secret'",
+                "'O'Brien' and b = 'D'Arcy'",
+                "'James' secret'",
+                "'O'Brien' and b = 'it\\'s a secret\\'s tail'",
+                "\"5\" secret\""
+            })
+    void stopsAtTheFirstStringIfAQuoteIsNotEscaped(String rest) {
+        assertThat(normalize("select 1 from t where a = " + rest)).isEqualTo("select ? from t where a = ...");
+    }
+
+    @Test
+    void revealsNoValueAfterAQuoteInSyntaxThatItDoesNotKnow() {
+        assertThat(normalize("select [it's] from t where a = 'secret'")).isEqualTo("select [it ...");
+        assertThat(normalize("select a //don't\nfrom t where a = 'secret'")).isEqualTo("select a //don ...");
+    }
+
     @Test
     void shortensLongStatementsInTheMiddleAndKeepsThemApart() {
         String columns = "col,".repeat(MOST_CHARS);
