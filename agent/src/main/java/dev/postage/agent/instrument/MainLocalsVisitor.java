@@ -1,5 +1,8 @@
 package dev.postage.agent.instrument;
 
+import java.util.ArrayList;
+import java.util.List;
+import net.bytebuddy.jar.asm.Label;
 import net.bytebuddy.jar.asm.MethodVisitor;
 import net.bytebuddy.jar.asm.Opcodes;
 
@@ -43,16 +46,20 @@ final class MainLocalsVisitor extends MethodVisitor {
         while (slot < references.length) {
             references[slot++] = false;
         }
-        uninitialised = uninitialised(numLocal, local) + uninitialised(numStack, stack);
+        List<Label> creations = new ArrayList<>();
+        addCreations(numLocal, local, creations);
+        addCreations(numStack, stack, creations);
+        uninitialised = creations.size();
         super.visitFrame(type, numLocal, local, numStack, stack);
     }
 
-    private static int uninitialised(int length, Object[] types) {
-        int count = 0;
+    /** A frame lists an uninitialised object by its {@code new} instruction, once for each reference to it. */
+    private static void addCreations(int length, Object[] types, List<Label> creations) {
         for (int i = 0; i < length; i++) {
-            count += types[i] instanceof String || types[i] instanceof Integer ? 0 : 1;
+            if (types[i] instanceof Label creation && !creations.contains(creation)) {
+                creations.add(creation);
+            }
         }
-        return count;
     }
 
     @Override

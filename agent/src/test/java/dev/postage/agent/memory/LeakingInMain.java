@@ -10,9 +10,12 @@ public final class LeakingInMain {
     public static void main(String[] arguments) {
         long messages = Long.parseLong(arguments[arguments.length - 1]);
         Object chain = "first";
-        for (long i = 0; i < messages; i++) {
+        for (long i = 1; i < messages; i++) {
             chain = new Link(chain);
         }
+        // the branch puts the uninitialised object into a stack map frame
+        chain = new Link(messages > 1 ? chain : "only");
+        System.out.println(chain.getClass().getName());
         if (messages % 2 == 1) {
             System.exit(0);
         }
