@@ -85,6 +85,7 @@ final class Postage implements Runnable {
         for (DelegatedCommand command : DelegatedCommand.values()) {
             line.addSubcommand(command.word(), command.listed());
         }
+        MetricHelp.add(line);
         ExitCodeHelp.add(line);
         Converters.register(line);
         FailureHandler failures = new FailureHandler(console);

@@ -67,7 +67,7 @@ final class ReadCommand implements Callable<Integer> {
             completionCandidates = MetricIdConverter.class,
             description = {
                 "A limit on each run of the tests whose name (package.Class.method) matches the pattern; repeatable.",
-                "METRIC: one of ${COMPLETION-CANDIDATES}. It applies to later runs if there"
+                "METRIC: one of those listed below. It applies to later runs if there"
                         + " are any; put cold. in front for first runs."
                         + " VALUE: a number, or +P%% against the baseline, or +P%%+F with an absolute floor."
             })

@@ -30,7 +30,7 @@ final class ReportOptions {
             completionCandidates = MetricIdConverter.class,
             description = {
                 "A limit on scenarios whose name fits the pattern; may be given several times.",
-                "METRIC: one of ${COMPLETION-CANDIDATES}, per message. With cold. in front it is the total of the"
+                "METRIC: one of those listed below, per message. With cold. in front it is the total of the"
                         + " one-message run, with run. that of the largest run. VALUE: a number, +P%% over the baseline, or +P%%+F to"
                         + " allow at least F more."
             })

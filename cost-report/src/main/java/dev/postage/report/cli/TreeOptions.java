@@ -12,7 +12,7 @@ final class TreeOptions {
             paramLabel = "METRIC",
             converter = MetricIdConverter.class,
             completionCandidates = MetricIdConverter.Drawable.class,
-            description = "What the widths show: one of ${COMPLETION-CANDIDATES}. Default: instructions.")
+            description = "What the widths show: one of the metrics listed below. Default: instructions.")
     private MetricId metric = Metric.INSTRUCTIONS;
 
     @Option(

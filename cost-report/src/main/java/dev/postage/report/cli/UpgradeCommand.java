@@ -64,7 +64,7 @@ final class UpgradeCommand extends LaunchingCommand {
             converter = MetricIdConverter.class,
             completionCandidates = MetricIdConverter.class,
             description = "Find the release between two that changed this most: one of"
-                    + " ${COMPLETION-CANDIDATES}. Default: what has changed most.")
+                    + " the metrics listed below. Default: what has changed most.")
     private Optional<MetricId> bisected = Optional.empty();
 
     @Option(

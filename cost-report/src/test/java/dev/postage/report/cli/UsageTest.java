@@ -3,6 +3,7 @@ package dev.postage.report.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.postage.report.console.Console;
+import dev.postage.report.cost.MetricType;
 import dev.postage.report.launch.Cleanup;
 import dev.postage.report.sample.Golden;
 import dev.postage.report.verdict.ExitCode;
@@ -181,6 +182,17 @@ final class UsageTest {
             report.append("$ postage ").append(command).append('\n').append(console.out());
         }
         Golden.matches("cli/help.txt", report.toString());
+    }
+
+    @Test
+    void helpBreaksNoMetricAtItsDots() throws Exception {
+        for (String command : List.of("bench-code", "count", "read", "upgrade")) {
+            TestConsole console = console();
+            assertThat(console.execute(command, "--help")).isZero();
+            for (MetricType metric : MetricType.values()) {
+                assertThat(console.out()).as(command).contains(" " + metric.syntax());
+            }
+        }
     }
 
     /** As a full disk or a reader that has gone. */
