@@ -11,6 +11,7 @@ import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.Items;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * One named part of a metric: an SQL statement, a retained type, a kind of lock or a native method.
@@ -33,6 +34,9 @@ public record ItemCost(
     /** A mean just above 1 can come from a message at the edge of the measured window. */
     private static final Amount REPEATED = new Amount(105, 100);
 
+    /** The agent's names for sums of different statements, each of which may have run only once. */
+    private static final Set<String> CATCH_ALLS = Set.of("(other statements)", "(unknown statements)");
+
     /** The largest items of each metric, in descending order. */
     static List<ItemCost> largest(List<MetricId> metrics, Counts total, long messages) {
         return metrics.stream()
@@ -46,7 +50,9 @@ public record ItemCost(
 
     /** The item with this cost per message. */
     public static ItemCost of(MetricId metric, String item, Amount steady) {
-        boolean repeated = metric.type() == MetricType.SQL_STATEMENTS && steady.compareTo(REPEATED) >= 0;
+        boolean repeated = metric.type() == MetricType.SQL_STATEMENTS
+                && !CATCH_ALLS.contains(item)
+                && steady.compareTo(REPEATED) >= 0;
         return new ItemCost(metric, item, steady, repeated);
     }
 }
