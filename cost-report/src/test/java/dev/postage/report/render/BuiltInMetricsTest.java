@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import dev.postage.report.baseline.BaselineFile;
 import dev.postage.report.cost.Cost;
 import dev.postage.report.cost.Expectation;
 import dev.postage.report.cost.Owners;
@@ -148,6 +149,44 @@ final class BuiltInMetricsTest {
                 .doesNotContain("N+1");
         assertThat(TerminalReport.render(report, false, new Verbosity(true, false)))
                 .contains(query);
+    }
+
+    @Test
+    void aSumOfDifferentStatementsIsNoLikelyNPlusOne() throws Exception {
+        ReportDocument report = alone(consumer(1, 1, 16)
+                .metric("sql.statements", 7)
+                .item("(other statements)", 4)
+                .item("(unknown statements)", 3));
+
+        assertThat(TerminalReport.render(report, false))
+                .contains("4  (other statements)", "3  (unknown statements)")
+                .doesNotContain("N+1");
+    }
+
+    @Test
+    void waitsHaveOneTableAndAreShownInMilliseconds() throws Exception {
+        BaselineFile baseline = BaselineFile.of("main", List.of(cost("orders", sleeping(0))));
+        Judged judged = new Judge(Optional.of(baseline), List.of()).judge(cost("orders", sleeping(2)), List.of());
+        ReportDocument report = ReportDocument.of(new Report(List.of(judged), false));
+
+        assertThat(TerminalReport.render(report, false))
+                .contains("waits  ms of waiting  method", "Waits that grew most, ms per message:")
+                .containsOnlyOnce("Waits that grew most")
+                .containsPattern("ms of waiting +0 +5\\.0 +\\+5\\.0 +new")
+                .containsPattern("\\+2\\.0 +\\+5\\.0  com.acme.Orders.pause")
+                .doesNotContainIgnoringCase("microseconds");
+        assertThat(HtmlReport.render(report, List.of()))
+                .contains("Waits, per message", "Methods with most ms of waiting")
+                .doesNotContain("Microseconds");
+    }
+
+    private static SampleProgram sleeping(long times) {
+        return consumer(1, 1, 16)
+                .method("com.acme.Orders", "pause", "()V", Samples.counts(0, 0, 0), Samples.counts(4, 0, 0))
+                .metric("waits", times)
+                .item("Thread.sleep", times)
+                .metric("waits.micros", times * 2_500)
+                .item("Thread.sleep", times * 2_500);
     }
 
     private static ReportDocument alone(SampleProgram program) throws Exception {

@@ -83,7 +83,7 @@ final class BreakdownSection {
 
     private void addMethodsWithMost(MetricId metric) {
         add(
-                "Methods with most " + MetricWords.name(metric) + WITHOUT_CALLEES,
+                "Methods with most " + MetricWords.scaledName(metric) + WITHOUT_CALLEES,
                 "method",
                 metric.type().isBuiltIn() ? List.of(metric) : MetricFormatter.primary(measured.metrics()),
                 measured.causes().topMethods().stream()
@@ -120,18 +120,22 @@ final class BreakdownSection {
 
     private void add(String caption, String nameHeading, List<MetricId> metrics, Stream<Item> items) {
         Table table = Table.light();
-        table.header().text(nameHeading).numbers(metrics, MetricWords::name);
+        table.header().text(nameHeading).numbers(metrics, MetricWords::scaledName);
         items.limit(MAX_ROWS)
                 .forEach(item -> table.row().add(Cell.text(item.name())).each(metrics, metric -> cell(item, metric)));
         content.labelled(caption, table);
     }
 
     private Cell cell(Item item, MetricId metric) {
-        Amount now = new Amount(metric.of(item.now()), measured.messages());
+        Amount now = perMessage(metric, item.now());
         Text change = item.before()
                 .filter(before -> !MetricFormatter.lacksBaseline(measured, metric))
-                .map(before -> Cells.change(now, new Amount(metric.of(before), measured.messages())))
+                .map(before -> Cells.change(now, perMessage(metric, before)))
                 .orElse(Text.EMPTY);
         return Cell.number(now.difference() == 0 ? "0" : Numbers.cost(now)).withNote(change);
+    }
+
+    private Amount perMessage(MetricId metric, Counts counts) {
+        return MetricWords.scaled(metric, new Amount(metric.of(counts), measured.messages()));
     }
 }

@@ -38,6 +38,10 @@ final class Cells {
 
     /** A cost per message in the unit of {@link MetricWords#scaledName}. */
     static String cost(MetricId metric, Amount amount) {
+        if (amount.difference() == 0 && metric.type().isBuiltIn()) {
+            // these are zero so often that 0.000 would draw the eye from the values that are not
+            return "0";
+        }
         // retained memory is the one metric that a message can lower
         return metric.type().isRetained()
                 ? Numbers.perMessage(amount)

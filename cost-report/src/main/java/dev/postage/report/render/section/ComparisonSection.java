@@ -77,7 +77,11 @@ final class ComparisonSection {
                 .numbers(Cells.cost(metric, before), Cells.cost(metric, now))
                 .numbers(
                         same ? "none" : Numbers.signed(MetricWords.scaled(metric, more)),
-                        same ? "" : Numbers.growth(more, before));
+                        same ? "" : growth(metric, more, before));
+    }
+
+    private static String growth(MetricId metric, Amount more, Amount before) {
+        return before.difference() == 0 && metric.type().isBuiltIn() ? "new" : Numbers.growth(more, before);
     }
 
     private static String unchanged(List<Measured> scenarios, boolean all) {

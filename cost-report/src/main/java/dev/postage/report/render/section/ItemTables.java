@@ -14,6 +14,8 @@ import dev.postage.report.render.text.Numbers;
 import dev.postage.report.render.text.PlainText;
 import dev.postage.report.verdict.ItemGrowth;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
@@ -29,6 +31,13 @@ public record ItemTables(boolean complete) {
     private static final int MAX_ROWS = 5;
     private static final int MAX_STATEMENT_WIDTH = 160;
     private static final Pattern SELECTED_COLUMNS = Pattern.compile("(?is)^(select )\\S.*?( from )");
+
+    /** By metric, the one that counts the same items. One table stands for both. */
+    private static final Map<MetricType, Pair> PAIRS = Map.of(
+            MetricType.RETAINED_BYTES, new Pair(MetricType.RETAINED_OBJECTS, "objects", "bytes"),
+            MetricType.WAIT_MICROS, new Pair(MetricType.WAITS, "count", "ms"));
+
+    private record Pair(MetricType count, String countHeading, String unit) {}
 
     /** A table for each of these metrics that has items. */
     public Content costs(List<ItemCost> items, List<MetricId> metrics) {
@@ -53,29 +62,34 @@ public record ItemTables(boolean complete) {
             items.stream()
                     .filter(item -> item.metric().equals(metric))
                     .forEach(item -> addChange(table, item, messages));
-            String unit = metric.type() == MetricType.RETAINED_BYTES ? "bytes " : "";
+            String unit = pair(metric).map(pair -> pair.unit() + " ").orElse("");
             content.labelled(title(metric) + " that " + verb + " most, " + unit + "per message:", table);
         }
         return content;
     }
 
-    /** Retained objects and bytes have the same types, so the table of bytes stands for both. */
+    private static Optional<Pair> pair(MetricId metric) {
+        return Optional.ofNullable(PAIRS.get(metric.type()));
+    }
+
     private static List<MetricId> shown(List<MetricId> metrics, List<MetricId> withItems) {
         List<MetricId> shown = metrics.stream()
                 .filter(withItems::contains)
                 .sorted(MetricWords.ORDER)
                 .toList();
-        boolean hasBytes = shown.stream().anyMatch(metric -> metric.type() == MetricType.RETAINED_BYTES);
-        return shown.stream()
-                .filter(metric -> !hasBytes || metric.type() != MetricType.RETAINED_OBJECTS)
+        List<MetricType> covered = shown.stream()
+                .flatMap(metric -> pair(metric).stream())
+                .map(Pair::count)
                 .toList();
+        return shown.stream().filter(metric -> !covered.contains(metric.type())).toList();
     }
 
     private Content costs(MetricId metric, List<ItemCost> own, List<ItemCost> all) {
-        boolean bytes = metric.type() == MetricType.RETAINED_BYTES;
+        Optional<Pair> pair = pair(metric);
         Table table = Table.light();
         table.header()
-                .numbers(bytes ? new String[] {"objects", "bytes"} : new String[] {"count"})
+                .numbers(pair.map(both -> new String[] {both.countHeading(), both.unit()})
+                        .orElse(new String[] {"count"}))
                 .text(heading(metric));
         // a likely N+1 is a finding, so none is cut off
         List<ItemCost> rows = IntStream.range(0, own.size())
@@ -83,8 +97,9 @@ public record ItemTables(boolean complete) {
                 .mapToObj(own::get)
                 .toList();
         for (ItemCost item : rows) {
-            Table.Row row = bytes ? table.row().numbers(retainedObjects(item.item(), all)) : table.row();
-            row.numbers(brief(item.steady())).add(name(item));
+            Table.Row row = table.row();
+            pair.ifPresent(both -> row.numbers(valueOf(both.count(), item.item(), all)));
+            row.numbers(brief(metric, item.steady())).add(name(item));
         }
         Content content = new Content().add(table);
         return rows.size() == own.size()
@@ -92,19 +107,18 @@ public record ItemTables(boolean complete) {
                 : content.paragraph("and " + Numbers.whole(own.size() - rows.size()) + " more");
     }
 
-    private static String retainedObjects(String type, List<ItemCost> all) {
+    private static String valueOf(MetricType metric, String name, List<ItemCost> all) {
         return all.stream()
-                .filter(item -> item.metric().type() == MetricType.RETAINED_OBJECTS
-                        && item.item().equals(type))
+                .filter(item -> item.metric().type() == metric && item.item().equals(name))
                 .findFirst()
-                .map(item -> brief(item.steady()))
+                .map(item -> brief(item.metric(), item.steady()))
                 .orElse("-");
     }
 
     private void addChange(Table table, ItemGrowth item, long messages) {
         Amount now = new Amount(item.now(), messages);
         table.row()
-                .numbers(brief(new Amount(item.before(), messages)), brief(now))
+                .numbers(brief(item.metric(), new Amount(item.before(), messages)), brief(item.metric(), now))
                 .add(name(ItemCost.of(item.metric(), item.item(), now)));
     }
 
@@ -124,12 +138,16 @@ public record ItemTables(boolean complete) {
                 : PlainText.shortened(SELECTED_COLUMNS.matcher(statement).replaceFirst("$1...$2"), MAX_STATEMENT_WIDTH);
     }
 
-    private static String brief(Amount amount) {
-        return Numbers.brief(Numbers.value(amount));
+    private static String brief(MetricId metric, Amount amount) {
+        return Numbers.brief(Numbers.value(MetricWords.scaled(metric, amount)));
     }
 
     private static String title(MetricId metric) {
-        String name = heading(metric).equals("type") ? "retained types" : MetricWords.name(metric);
+        String name = switch (metric.type()) {
+            case RETAINED_OBJECTS, RETAINED_BYTES -> "retained types";
+            case WAIT_MICROS -> MetricType.WAITS.plural();
+            default -> MetricWords.name(metric);
+        };
         return Character.toUpperCase(name.charAt(0)) + name.substring(1);
     }
 

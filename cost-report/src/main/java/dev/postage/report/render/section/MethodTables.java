@@ -135,7 +135,7 @@ public record MethodTables(List<MetricId> metrics, long messages) {
 
     private static Table table(List<MetricId> columns, String nameHeading) {
         Table table = Table.light();
-        table.header().numbers(columns, MetricWords::name).text(nameHeading);
+        table.header().numbers(columns, MetricWords::scaledName).text(nameHeading);
         return table;
     }
 
@@ -145,7 +145,9 @@ public record MethodTables(List<MetricId> metrics, long messages) {
         table.row()
                 .numbers(
                         columns,
-                        metric -> metric.of(counts) == 0 ? "0" : format.apply(new Amount(metric.of(counts), messages)))
+                        metric -> metric.of(counts) == 0
+                                ? "0"
+                                : format.apply(MetricWords.scaled(metric, new Amount(metric.of(counts), messages))))
                 .add(Cell.text(name));
     }
 }
