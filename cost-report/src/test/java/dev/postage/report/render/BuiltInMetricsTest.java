@@ -177,7 +177,7 @@ final class BuiltInMetricsTest {
                 .doesNotContainIgnoringCase("microseconds");
         assertThat(HtmlReport.render(report, List.of()))
                 .contains("Waits, per message", "Methods with most ms of waiting")
-                .doesNotContain("Microseconds");
+                .doesNotContainIgnoringCase("microseconds");
     }
 
     private static SampleProgram sleeping(long times) {

@@ -32,7 +32,7 @@ final class OwnerSection {
         List<Block.Labelled> tabs = MetricFormatter.nonZero(report).stream()
                 .filter(metric -> !metric.type().isRetained())
                 .map(metric -> new Block.Labelled(
-                        MetricWords.name(metric), charts(report, metric).blocks()))
+                        MetricWords.scaledName(metric), charts(report, metric).blocks()))
                 .toList();
         Content content = report.measured().isEmpty() ? new Content() : new Content().add(new Block.Tabs(tabs));
         return content.toSection("Who pays", Tone.STRONG, Prominence.BREAKDOWN);
@@ -68,21 +68,20 @@ final class OwnerSection {
     private static Block.Bar steady(Measured measured, MetricId metric) {
         return new Block.Bar(
                 measured.name(),
-                Numbers.perMessage(measured.steady().of(metric)),
+                Numbers.perMessage(MetricWords.scaled(metric, measured.steady().of(metric))),
                 segments(
                         measured.costs().owners(),
-                        counts -> new Amount(metric.of(counts), measured.messages()),
+                        counts -> MetricWords.scaled(metric, new Amount(metric.of(counts), measured.messages())),
                         Numbers::perMessage));
     }
 
     private static Block.Bar cold(Measured measured, MetricId metric) {
+        Function<Counts, Amount> total = counts -> MetricWords.scaled(metric, new Amount(metric.of(counts), 1));
+        Function<Amount, String> format = amount -> Numbers.brief(Numbers.value(amount));
         return new Block.Bar(
                 measured.name(),
-                Numbers.whole(metric.of(measured.costs().cold())),
-                segments(
-                        measured.costs().coldOwners(),
-                        counts -> new Amount(metric.of(counts), 1),
-                        share -> Numbers.whole(share.difference())));
+                format.apply(total.apply(measured.costs().cold())),
+                segments(measured.costs().coldOwners(), total, format));
     }
 
     private static List<Block.Segment> segments(
