@@ -112,6 +112,7 @@ final class LayersTest {
                         "TestRequest",
                         "DelegatedCommand",
                         "ExitCodeHelp",
+                        "MetricHelp",
                         "FailureHandler");
     }
 
