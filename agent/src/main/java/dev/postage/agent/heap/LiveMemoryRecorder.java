@@ -3,6 +3,7 @@ package dev.postage.agent.heap;
 import dev.postage.agent.boot.PostageMainLocals;
 import dev.postage.agent.counts.CountedMetric;
 import dev.postage.agent.counts.LiveMemory;
+import dev.postage.agent.library.Literals;
 import dev.postage.agent.library.TestHarness;
 import java.io.IOException;
 import java.lang.instrument.Instrumentation;
@@ -40,7 +41,7 @@ public final class LiveMemoryRecorder {
         this.due = on;
         this.lastDelivery = lastDelivery;
         this.bootClasses = List.copyOf(bootClasses);
-        this.harness = System.getProperty("sun.java.command", "").startsWith(TestHarness.MAIN_CLASS);
+        this.harness = System.getProperty(Literals.copy("sun.java.command"), "").startsWith(TestHarness.MAIN_CLASS);
         if (on && lastDelivery == 0) {
             PostageMainLocals.begin();
         }

@@ -13,7 +13,14 @@ final class MetricMethod {
     private final SlotAllocator sites;
 
     MetricMethod(MethodVisitor mv, MethodPlan plan) {
-        this(mv, plan.access(), plan.name(), plan.descriptor(), plan.pageLocal(), plan.inserted(), plan.sites());
+        this(
+                new LiteralCopier(mv),
+                plan.access(),
+                plan.name(),
+                plan.descriptor(),
+                plan.pageLocal(),
+                plan.inserted(),
+                plan.sites());
     }
 
     /** @param inserted how many locals the agent has added, starting with {@code pageLocal} */

@@ -1,17 +1,14 @@
 package dev.postage.agent.library;
 
-import java.util.HashMap;
-import java.util.Map;
-
 /** The libraries that do I/O in native code of their own, past the JDK. Class names are internal names. Thread-safe. */
 public final class NativeIo {
     /** Netty finds its native library only if a relocated copy keeps this part of its names. */
     private static final String NETTY = "io/netty/";
 
     /** By a class that is only instantiated if the library is really used. */
-    private static final Map<String, String> SOCKETS = new HashMap<>();
+    private static final LiteralMap<String> SOCKETS = new LiteralMap<>();
 
-    private static final Map<String, String> FILES = new HashMap<>();
+    private static final LiteralMap<String> FILES = new LiteralMap<>();
 
     static {
         SOCKETS.put(NETTY + "channel/uring/AbstractIoUringChannel", "Netty's io_uring transport");

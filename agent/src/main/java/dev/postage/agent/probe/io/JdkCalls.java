@@ -8,8 +8,7 @@ import static dev.postage.agent.probe.io.Transfer.write;
 import dev.postage.agent.instrument.MetricCode;
 import dev.postage.agent.instrument.MetricEmitter.Call;
 import dev.postage.agent.instrument.ProbedClass;
-import java.util.HashMap;
-import java.util.Map;
+import dev.postage.agent.library.LiteralMap;
 import java.util.Optional;
 import net.bytebuddy.jar.asm.ClassReader;
 
@@ -21,10 +20,10 @@ final class JdkCalls {
     private static final int CONSTANT_CLASS = 7;
 
     /** Native methods that only their own class calls, by that class. */
-    private final Map<String, NativeTable> byCaller = new HashMap<>();
+    private final LiteralMap<NativeTable> byCaller = new LiteralMap<>();
 
     /** Methods that other classes call and that are native on JDK 17, by their class. Later JDKs count at the same places. */
-    private final Map<String, NativeTable> byCallee = new HashMap<>();
+    private final LiteralMap<NativeTable> byCallee = new LiteralMap<>();
 
     /** What {@code Files.copy} calls. */
     private final NativeTable copying = new NativeTable()

@@ -6,15 +6,14 @@ import static dev.postage.agent.probe.io.Endpoint.SOCKET;
 import static dev.postage.agent.probe.io.Transfer.read;
 import static dev.postage.agent.probe.io.Transfer.write;
 
+import dev.postage.agent.library.LiteralMap;
 import dev.postage.agent.library.NativeIo;
-import java.util.HashMap;
-import java.util.Map;
 import java.util.Optional;
 
 /** The native methods of the epoll and kqueue transports of Netty 4.1 and 4.2. Only their own classes call them. Immutable. */
 final class NettyCalls {
     /** By the class's name within Netty. */
-    private final Map<String, NativeTable> tables = new HashMap<>();
+    private final LiteralMap<NativeTable> tables = new LiteralMap<>();
 
     NettyCalls() {
         addCommon();

@@ -1,8 +1,9 @@
 package dev.postage.agent.probe.vm;
 
 import dev.postage.agent.library.JniLibraries;
+import dev.postage.agent.library.LiteralMap;
+import dev.postage.agent.library.Literals;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -26,8 +27,8 @@ final class JdkNatives {
     };
 
     private static final Set<String> ALL_METHODS = Set.of();
-    private static final Map<String, Set<String>> SUSPECTS = new HashMap<>();
-    private static final Map<String, String> ALIASES = new HashMap<>();
+    private static final LiteralMap<Set<String>> SUSPECTS = new LiteralMap<>();
+    private static final LiteralMap<String> ALIASES = new LiteralMap<>();
     private static final Set<String> UNSAFE_ACCESSORS = unsafeAccessors();
 
     static {
@@ -112,15 +113,15 @@ final class JdkNatives {
                 "sun/management/GarbageCollectorImpl",
                 "sun/management/VMManagementImpl");
         // native implementations that are called through an abstract type
-        ALIASES.put("java/io/FileSystem", "java/io/UnixFileSystem");
-        ALIASES.put("java/lang/management/GarbageCollectorMXBean", "sun/management/GarbageCollectorImpl");
-        ALIASES.put("com/sun/management/GarbageCollectorMXBean", "sun/management/GarbageCollectorImpl");
-        ALIASES.put("java/net/Inet4AddressImpl", "java/net/InetAddressImpl");
-        ALIASES.put("java/net/Inet6AddressImpl", "java/net/InetAddressImpl");
-        ALIASES.put("sun/management/VMManagement", "sun/management/VMManagementImpl");
+        alias("java/io/FileSystem", "java/io/UnixFileSystem");
+        alias("java/lang/management/GarbageCollectorMXBean", "sun/management/GarbageCollectorImpl");
+        alias("com/sun/management/GarbageCollectorMXBean", "sun/management/GarbageCollectorImpl");
+        alias("java/net/Inet4AddressImpl", "java/net/InetAddressImpl");
+        alias("java/net/Inet6AddressImpl", "java/net/InetAddressImpl");
+        alias("sun/management/VMManagement", "sun/management/VMManagementImpl");
         LISTED_PACKAGES.addAll(JniLibraries.PACKAGES_WITHOUT_NATIVES);
         for (Map.Entry<String, String> type : JniLibraries.IMPLEMENTATIONS.entrySet()) {
-            ALIASES.put(type.getKey(), type.getValue());
+            alias(type.getKey(), type.getValue());
             listWhole(type.getValue());
         }
     }
@@ -128,13 +129,22 @@ final class JdkNatives {
     private JdkNatives() {}
 
     private static void list(String owner, String... methods) {
-        SUSPECTS.put(owner, Set.of(methods));
+        String[] copies = new String[methods.length];
+        for (int i = 0; i < copies.length; i++) {
+            copies[i] = Literals.copy(methods[i]);
+        }
+        SUSPECTS.put(owner, Set.of(copies));
     }
 
     private static void listWhole(String... owners) {
         for (String owner : owners) {
             SUSPECTS.put(owner, ALL_METHODS);
         }
+    }
+
+    private static void alias(String type, String implementation) {
+        // the result of canonical is looked up in turn
+        ALIASES.put(type, Literals.copy(implementation));
     }
 
     private static Set<String> unsafeAccessors() {
