@@ -128,7 +128,11 @@ final class NativeCallEmitter implements MetricEmitter {
         return !reachesObject(call) && !call.owner().equals("java/lang/String");
     }
 
-    private static void beforeLinking(MetricCode code, Call call) {
+    private void beforeLinking(MetricCode code, Call call) {
+        if (className.equals("java/lang/invoke/VarHandleGuards")) {
+            // it links every access through a VarHandle, and always to a Java method; the check would be slow
+            return;
+        }
         if (call.name().equals("linkToStatic") || call.name().equals("linkToSpecial")) {
             code.visitor().visitInsn(Opcodes.DUP); // member, member
             count(code, INDIRECT, "linking", "(Ljava/lang/Object;[JI)V"); // member
