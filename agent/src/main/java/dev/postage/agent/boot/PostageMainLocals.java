@@ -24,7 +24,7 @@ public final class PostageMainLocals {
      *
      * @param value may be null
      */
-    public static void keep(Object value) {
+    public static void keepMainLocal(Object value) {
         if (kept instanceof Object[] values) {
             values[next++ & (MOST - 1)] = value;
         }

@@ -102,7 +102,8 @@ final class MainLocalsVisitor extends MethodVisitor {
         for (int variable = 0; variable < references.length; variable++) {
             if (references[variable]) {
                 uncounted.visitVarInsn(Opcodes.ALOAD, variable);
-                uncounted.visitMethodInsn(Opcodes.INVOKESTATIC, KEEPER, "keep", "(Ljava/lang/Object;)V", false);
+                uncounted.visitMethodInsn(
+                        Opcodes.INVOKESTATIC, KEEPER, "keepMainLocal", "(Ljava/lang/Object;)V", false);
             }
         }
     }
