@@ -20,6 +20,9 @@ public record LiveMemory(List<Type> types, Optional<Size> direct) {
     /** The label of the metric for native memory. */
     public static final String DIRECT = "retained.direct";
 
+    /** The name of an entry among the types that repeats the interned strings, including the bytes of their arrays. */
+    public static final String INTERNED = "(interned strings)";
+
     public LiveMemory {
         types = List.copyOf(types);
     }

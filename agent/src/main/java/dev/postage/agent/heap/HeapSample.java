@@ -15,6 +15,7 @@ import jdk.internal.misc.Unsafe;
 final class HeapSample {
     private static final String COLLECT = "GC.run";
     private static final String HISTOGRAM = "GC.class_histogram";
+    private static final String STRING_TABLE = "VM.stringtable";
 
     private final DiagnosticCommands commands;
     private final Fillers fillers = new Fillers();
@@ -25,7 +26,9 @@ final class HeapSample {
 
     private final Map<String, Size> own;
     private final ClassHistogram histogram;
+    private final StringTable strings;
     private final Optional<Size> direct;
+    private final boolean consistent;
 
     /**
      * Collects garbage, lets finalizers and cleaners run, and takes the histogram, which collects what they have released.
@@ -41,8 +44,11 @@ final class HeapSample {
         commands = new DiagnosticCommands(vm);
         held = List.of(MethodTypes.interned(), OwnConstants.interned(vm));
         collect();
+        CounterFootprint counters = new CounterFootprint();
         own = OwnObjects.reachableFrom(roots, held, vm);
         histogram = lastHistogram(collectedBefore);
+        strings = new StringTable(commands.run(STRING_TABLE));
+        consistent = !counters.isOutdated();
         direct = directMemory();
     }
 
@@ -99,6 +105,11 @@ final class HeapSample {
                 : Optional.empty();
     }
 
+    /** Whether the agent's objects stayed the same while they were added up. The collection itself can make threads end. */
+    boolean isConsistent() {
+        return consistent;
+    }
+
     /** The program's part of the memory; without any type if the histogram has an unknown format. */
     LiveMemory ofProgram() {
         Map<String, Size> sizes = histogram.sizes();
@@ -111,6 +122,10 @@ final class HeapSample {
             if (objects > 0 && bytes > 0 && !Fillers.isFiller(type.getKey())) {
                 types.add(new LiveMemory.Type(type.getKey(), new Size(objects, bytes)));
             }
+        }
+        Optional<Size> interned = strings.size();
+        if (interned.isPresent() && !types.isEmpty()) {
+            types.add(new LiveMemory.Type(LiveMemory.INTERNED, interned.get()));
         }
         return new LiveMemory(types, direct);
     }

@@ -17,6 +17,8 @@ import java.util.Optional;
  * references and so changes what the program does afterwards. Thread-safe; the caller must be muted.
  */
 public final class LiveMemoryRecorder {
+    private static final int ATTEMPTS = 6;
+
     private final Instrumentation vm;
     private final List<String> bootClasses;
     private final long lastDelivery;
@@ -67,7 +69,12 @@ public final class LiveMemoryRecorder {
         }
         due = false;
         try {
-            sample = Optional.of(new HeapSample(vm, roots(), sentinel.refersTo(null)));
+            for (int i = 0; i < ATTEMPTS && sample.isEmpty(); i++) {
+                sample = attempt();
+            }
+            if (sample.isEmpty()) {
+                problem = "Other threads kept starting or ending while the agent examined the heap.";
+            }
         } catch (UnsupportedOperationException e) {
             problem = "The JVM does not collect garbage. Choose another collector.";
         } catch (OutOfMemoryError e) {
@@ -75,6 +82,11 @@ public final class LiveMemoryRecorder {
         } catch (ReflectiveOperationException | IOException | RuntimeException | LinkageError | VirtualMachineError e) {
             problem = "The agent could not examine the heap: " + (e.getCause() == null ? e : e.getCause());
         }
+    }
+
+    private Optional<HeapSample> attempt() throws ReflectiveOperationException, IOException {
+        HeapSample taken = new HeapSample(vm, roots(), sentinel.refersTo(null));
+        return taken.isConsistent() ? Optional.of(taken) : Optional.empty();
     }
 
     private List<Class<?>> roots() throws ClassNotFoundException {

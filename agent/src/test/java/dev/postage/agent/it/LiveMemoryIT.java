@@ -7,6 +7,7 @@ import dev.postage.agent.counts.CountsReader;
 import dev.postage.agent.counts.LiveMemory;
 import dev.postage.agent.counts.LiveMemory.Size;
 import dev.postage.agent.counts.RawCounts;
+import dev.postage.agent.memory.EndingWhenCollected;
 import dev.postage.agent.memory.LeakingInMain;
 import dev.postage.agent.memory.Littering;
 import java.io.IOException;
@@ -70,6 +71,22 @@ class LiveMemoryIT {
                 .filteredOn(type -> type.name().equals(LeakingInMain.Link.class.getName()))
                 .map(type -> type.size().objects())
                 .containsExactly((long) messages);
+    }
+
+    /** The program has no such arrays, whereas the counters of each thread are one. */
+    @Test
+    void leavesOutTheCountersOfThreadsThatTheCollectionEnds() throws IOException {
+        ChildRun run =
+                ChildRun.ofProgram(TestJdk.tested(), Mode.FIRST_COMPILER, EndingWhenCollected.class.getName(), UNITS);
+
+        assertThat(run.quick()
+                        .with("retained=on")
+                        .counts(folder)
+                        .live()
+                        .orElseThrow()
+                        .types())
+                .filteredOn(type -> type.name().equals("[[J"))
+                .allSatisfy(type -> assertThat(type.size().objects()).isLessThan(5));
     }
 
     @Test

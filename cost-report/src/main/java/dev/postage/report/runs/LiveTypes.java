@@ -19,6 +19,12 @@ record LiveTypes(Map<String, Size> sizes) {
     private static final Pattern HARNESS =
             Pattern.compile("java\\.lang\\.Postage|dev\\.postage\\.(agent\\.|junit\\.[A-Z])|org\\.junit\\.");
 
+    private static final String STRING = "java.lang.String";
+    private static final String BYTES = "byte[]";
+
+    /** An empty string and its array. */
+    private static final long SMALLEST_STRING_BYTES = 40;
+
     private static final List<String> JDK = List.of("java.", "jdk.", "sun.");
 
     static LiveTypes of(LiveMemory memory) {
@@ -30,6 +36,25 @@ record LiveTypes(Map<String, Size> sizes) {
             }
         }
         return new LiveTypes(sizes);
+    }
+
+    /**
+     * These types without the strings that a smaller run had not interned yet. JDK 17 interns the literals of a method when it
+     * compiles it, so they keep appearing long after the start.
+     */
+    LiveTypes withoutStringsInternedSince(LiveTypes smaller) {
+        Map<String, Size> rest = new HashMap<>(sizes);
+        rest.remove(LiveMemory.INTERNED);
+        Size interned = minus(of(LiveMemory.INTERNED), smaller.of(LiveMemory.INTERNED));
+        // the table's count includes dead strings, but its size does not
+        long live = Math.min(interned.objects(), interned.bytes() / SMALLEST_STRING_BYTES);
+        long strings = Math.min(live, of(STRING).objects() - smaller.of(STRING).objects());
+        if (strings > 0 && smaller.sizes.containsKey(LiveMemory.INTERNED)) {
+            long ownBytes = strings * (of(STRING).bytes() / of(STRING).objects());
+            rest.put(STRING, minus(of(STRING), new Size(strings, ownBytes)));
+            rest.put(BYTES, minus(of(BYTES), new Size(strings, interned.bytes() * strings / live - ownBytes)));
+        }
+        return new LiveTypes(rest);
     }
 
     Size of(String type) {
@@ -48,6 +73,10 @@ record LiveTypes(Map<String, Size> sizes) {
 
     private static Size sum(Size one, Size other) {
         return new Size(one.objects() + other.objects(), one.bytes() + other.bytes());
+    }
+
+    private static Size minus(Size one, Size other) {
+        return new Size(one.objects() - other.objects(), one.bytes() - other.bytes());
     }
 
     private static String sourceName(String name) {

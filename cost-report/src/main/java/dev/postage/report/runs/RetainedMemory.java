@@ -27,8 +27,9 @@ public final class RetainedMemory {
     private RetainedMemory(Run smaller, Run larger, Optional<Run> further) {
         this.smaller = smaller;
         this.before = LiveTypes.of(smaller.live().orElseThrow());
-        this.after = LiveTypes.of(larger.live().orElseThrow());
-        this.beyond = further.flatMap(Run::live).map(LiveTypes::of);
+        this.after = LiveTypes.of(larger.live().orElseThrow()).withoutStringsInternedSince(before);
+        this.beyond =
+                further.flatMap(Run::live).map(LiveTypes::of).map(types -> types.withoutStringsInternedSince(before));
         this.messages = larger.n() - smaller.n();
         after.sizes().keySet().forEach(this::add);
         direct(smaller).ifPresent(from -> direct(larger).ifPresent(to -> addDirect(from, to)));

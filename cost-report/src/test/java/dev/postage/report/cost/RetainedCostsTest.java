@@ -54,6 +54,30 @@ final class RetainedCostsTest {
     }
 
     @Test
+    void leavesOutStringsThatTheCompilerInterned() throws RunException {
+        LiveMemory smaller = strings(9_000, 500_000, 3_000, 200_000);
+
+        assertThat(steady(smaller, strings(9_090, 504_500, 3_090, 206_660)).extra())
+                .isEmpty();
+        assertThat(Items.of(steady(smaller, strings(9_190, 507_700, 3_090, 206_660)), BYTES))
+                .containsExactly(entry("byte[]", 3_200L), entry("java.lang.String", 2_400L));
+    }
+
+    @Test
+    void deadEntriesOfTheStringTableHideNoLeak() throws RunException {
+        Counts steady = steady(strings(9_000, 500_000, 3_000, 200_000), strings(9_100, 503_200, 4_000, 200_000));
+
+        assertThat(steady.extra(BYTES)).isEqualTo(5_600);
+    }
+
+    private static LiveMemory strings(long strings, long arrayBytes, long interned, long internedBytes) {
+        return heap(
+                type("java.lang.String", strings, 24 * strings),
+                type("[B", strings, arrayBytes),
+                type(LiveMemory.INTERNED, interned, internedBytes));
+    }
+
+    @Test
     void dropsTheDriftOfATypeThatAlsoLeaks() throws RunException {
         Counts steady = steady(heap(type("shop.Node", 17, 408)), heap(type("shop.Node", 120, 2_880)));
 
