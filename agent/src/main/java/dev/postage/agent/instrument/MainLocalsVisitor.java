@@ -35,6 +35,14 @@ final class MainLocalsVisitor extends MethodVisitor {
     }
 
     @Override
+    public void visitCode() {
+        super.visitCode();
+        // linking the call takes memory, and the heap may be full by the end of main
+        uncounted.visitInsn(Opcodes.ACONST_NULL);
+        keep();
+    }
+
+    @Override
     public void visitFrame(int type, int numLocal, Object[] local, int numStack, Object[] stack) {
         int slot = 0;
         for (int i = 0; i < numLocal; i++) {
@@ -102,9 +110,13 @@ final class MainLocalsVisitor extends MethodVisitor {
         for (int variable = 0; variable < references.length; variable++) {
             if (references[variable]) {
                 uncounted.visitVarInsn(Opcodes.ALOAD, variable);
-                uncounted.visitMethodInsn(
-                        Opcodes.INVOKESTATIC, KEEPER, "keepMainLocal", "(Ljava/lang/Object;)V", false);
+                keep();
             }
         }
+    }
+
+    /** Stack: ..., value -> ... */
+    private void keep() {
+        uncounted.visitMethodInsn(Opcodes.INVOKESTATIC, KEEPER, "keepMainLocal", "(Ljava/lang/Object;)V", false);
     }
 }
