@@ -78,6 +78,11 @@ final class CacheOutput {
     /** Writes a class, and flushes if the buffer is full. */
     void instrumentedClass(InstrumentedClass instrumented) throws IOException {
         bytes(instrumented.classFile());
+        if (instrumented.numberOffset() >= 0) {
+            // the class number varies between JVMs, and an unchanged program should leave its cache file unchanged
+            int placeholder = filled - instrumented.classFile().length + instrumented.numberOffset();
+            Arrays.fill(buffer, placeholder, placeholder + Integer.BYTES, (byte) 0);
+        }
         number(instrumented.numberOffset());
         number(instrumented.extent().slots());
         number(instrumented.extent().methods());
