@@ -23,6 +23,9 @@ final class NormalizedSql {
         /** Whether an element that repeats the one before it is dropped. */
         boolean collapses;
 
+        /** Whether it holds a query whose {@code from} is still to come. */
+        boolean awaitsFrom;
+
         /** Where the current element and the one before it start; -1 if there is none. */
         int element = -1;
 
@@ -90,6 +93,18 @@ final class NormalizedSql {
         dropRepeatedElement();
         group.holdsValues = false;
         group.collapses = false;
+    }
+
+    /** A query begins. */
+    void beginQuery() {
+        group.awaitsFrom = true;
+    }
+
+    /** The word {@code from} follows. Returns whether it is the first one of a query. */
+    boolean beginFrom() {
+        boolean first = group.awaitsFrom;
+        group.awaitsFrom = false;
+        return first;
     }
 
     /** Whether the next token starts an element of a list or row of values. */

@@ -23,13 +23,30 @@ final class SqlKeywords {
     /** Comes before an expression, so that a minus after it is a sign. */
     static final int BEFORE_EXPRESSION = 64;
 
+    /** Comes before the name of a table, never before a string. */
+    static final int BEFORE_TABLE = 128;
+
+    /** Starts a statement in which {@code from} comes before a table. In {@code trim} or {@code extract} it comes before a value. */
+    static final int QUERY = 256;
+
+    /** The word {@code from}. */
+    static final int FROM = 512;
+
+    /** The word {@code as}. */
+    static final int BEFORE_ALIAS = 1024;
+
     private static final SqlKeywords[] ALL = {
         new SqlKeywords(CONSTANT, "true", "false", "null"),
         new SqlKeywords(PREDICATE, "is", "not"),
         new SqlKeywords(LIST, "in", "array"),
         new SqlKeywords(ROWS, "values"),
-        new SqlKeywords(CLAUSE, "returning", "as", "from", "union"),
-        new SqlKeywords(CLAUSE | BEFORE_EXPRESSION, "select", "on", "where"),
+        new SqlKeywords(CLAUSE, "returning", "union"),
+        new SqlKeywords(CLAUSE | BEFORE_ALIAS, "as"),
+        new SqlKeywords(CLAUSE | FROM, "from"),
+        new SqlKeywords(CLAUSE | BEFORE_EXPRESSION | QUERY, "select"),
+        new SqlKeywords(CLAUSE | BEFORE_EXPRESSION, "on", "where"),
+        new SqlKeywords(QUERY, "delete"),
+        new SqlKeywords(BEFORE_TABLE, "join", "into", "update", "table"),
         new SqlKeywords(BEFORE_VALUE | BEFORE_EXPRESSION, "like", "regexp", "between", "then", "else"),
         new SqlKeywords(BEFORE_EXPRESSION, "and", "or", "when", "limit", "offset", "interval")
     };
@@ -45,15 +62,38 @@ final class SqlKeywords {
         }
     }
 
+    /** A set of words without a role, given in lower case. */
+    static SqlKeywords of(String... words) {
+        return new SqlKeywords(0, words);
+    }
+
     /** The roles of the lexer's current word; 0 if it has none. */
     static int rolesOf(SqlLexer lexer) {
         for (SqlKeywords keywords : ALL) {
-            for (char[] word : keywords.words) {
-                if (lexer.is(word)) {
-                    return keywords.roles;
-                }
+            if (keywords.has(lexer)) {
+                return keywords.roles;
             }
         }
         return 0;
+    }
+
+    /** Whether the lexer's current word is one of these. */
+    boolean has(SqlLexer lexer) {
+        for (char[] word : words) {
+            if (lexer.is(word)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Whether the lexer's current word ends with one of these. */
+    boolean hasEndOf(SqlLexer lexer) {
+        for (char[] word : words) {
+            if (lexer.endsWith(word)) {
+                return true;
+            }
+        }
+        return false;
     }
 }

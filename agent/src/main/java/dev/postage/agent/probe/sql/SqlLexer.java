@@ -20,6 +20,9 @@ final class SqlLexer {
     /** Any other character. */
     static final int SYMBOL = 4;
 
+    /** How much of the array is read. */
+    final int length;
+
     /** The current token is {@code sql[start]} to {@code sql[end - 1]}. */
     int start;
 
@@ -37,7 +40,6 @@ final class SqlLexer {
     private boolean stringRunsIntoWord;
 
     private final char[] sql;
-    private final int length;
     private final boolean backslashEscapes;
 
     /** @param backslashEscapes whether a backslash escapes a quote in ordinary strings, as it does in MySQL */
@@ -45,6 +47,11 @@ final class SqlLexer {
         this.sql = sql;
         this.length = length;
         this.backslashEscapes = backslashEscapes;
+    }
+
+    /** A lexer at the start of the same text. */
+    SqlLexer restarted() {
+        return new SqlLexer(sql, length, backslashEscapes);
     }
 
     boolean hasNext() {
@@ -79,9 +86,14 @@ final class SqlLexer {
 
     /** Whether the current token is this keyword, given in lower case. */
     boolean is(char[] keyword) {
-        boolean matches = end - start == keyword.length;
-        for (int i = 0; matches && i < keyword.length; i++) {
-            matches = (sql[start + i] | ' ') == keyword[i];
+        return end - start == keyword.length && endsWith(keyword);
+    }
+
+    /** Whether the current token ends with these letters, given in lower case. */
+    boolean endsWith(char[] letters) {
+        boolean matches = end - start >= letters.length;
+        for (int i = 0; matches && i < letters.length; i++) {
+            matches = (sql[end - letters.length + i] | ' ') == letters[i];
         }
         return matches;
     }
@@ -130,7 +142,7 @@ final class SqlLexer {
             } else if (next == quote && at(end) == quote) {
                 end++;
             } else if (next == quote) {
-                stringRunsIntoWord |= quote == '\'' && isNamePart(at(end));
+                stringRunsIntoWord |= quote != '`' && isNamePart(at(end));
                 return;
             }
         }

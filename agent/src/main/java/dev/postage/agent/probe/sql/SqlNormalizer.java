@@ -24,10 +24,19 @@ final class SqlNormalizer {
 
     private boolean afterOperator;
 
+    private UnquotedValues unquoted = new UnquotedValues();
+
+    /** Whether double quotes have been seen where no string can be. MySQL, in which they enclose strings, would reject that. */
+    private boolean quotesNames;
+
     private SqlNormalizer(char[] sql, int length, boolean backslashEscapes) {
+        this(sql, new SqlLexer(sql, length, backslashEscapes));
+    }
+
+    private SqlNormalizer(char[] sql, SqlLexer lexer) {
         this.sql = sql;
-        this.lexer = new SqlLexer(sql, length, backslashEscapes);
-        this.out = new NormalizedSql(length);
+        this.lexer = lexer;
+        this.out = new NormalizedSql(lexer.length);
     }
 
     /** Accepts any text, also one that is not valid SQL. */
@@ -69,17 +78,49 @@ final class SqlNormalizer {
     }
 
     private String run() {
+        readTokens();
+        if (lexer.hasStrayQuote()) {
+            return cutOff(sql, lexer.firstQuoted);
+        }
+        if (!quotesNames) {
+            return out.finish();
+        }
+        // the names before the one that gave the dialect away were taken for strings
+        SqlNormalizer again = new SqlNormalizer(sql, lexer.restarted());
+        again.quotesNames = true;
+        again.readTokens();
+        return again.out.finish();
+    }
+
+    private void readTokens() {
         while (lexer.hasNext()) {
             int kind = lexer.next();
             if (kind == SqlLexer.SPACE) {
                 out.space();
-            } else if (kind == SqlLexer.SYMBOL) {
+                continue;
+            }
+            if (kind == SqlLexer.SYMBOL) {
                 symbol(lexer.at(lexer.start));
             } else {
                 operand(kind);
             }
+            if (unquoted.mayFollow(lexer, kind)) {
+                hideRestOfStatement();
+            }
         }
-        return lexer.hasStrayQuote() ? cutOff(sql, lexer.firstQuoted) : out.finish();
+    }
+
+    private void hideRestOfStatement() {
+        boolean hidden = false;
+        while (lexer.hasNext() && lexer.at(lexer.end) != ';') {
+            boolean space = lexer.next() == SqlLexer.SPACE;
+            if (!hidden && space) {
+                out.space();
+            } else if (!hidden) {
+                out.append('?');
+                hidden = true;
+            }
+        }
     }
 
     private void symbol(char c) {
@@ -92,6 +133,7 @@ final class SqlNormalizer {
         } else if (c == ';') {
             out.endList();
             out.append(c);
+            unquoted = new UnquotedValues();
         } else if (!isSign(c)) {
             out.append(c);
         }
@@ -112,6 +154,7 @@ final class SqlNormalizer {
         if ((roles & SqlKeywords.CLAUSE) != 0) {
             out.endList();
         }
+        quotesNames |= kind == SqlLexer.QUOTED && mustBeName();
         if (kind == SqlLexer.VALUE
                 || (roles == SqlKeywords.CONSTANT && !follows(SqlKeywords.PREDICATE))
                 || (kind == SqlLexer.QUOTED && mayBeString())) {
@@ -119,19 +162,35 @@ final class SqlNormalizer {
         } else {
             copyToken();
         }
-        if (roles == SqlKeywords.ROWS) {
-            out.beginRows();
-        }
         afterOperator = false;
         previousRoles = roles;
+        beginClause();
+    }
+
+    private void beginClause() {
+        if (follows(SqlKeywords.ROWS)) {
+            out.beginRows();
+        } else if (follows(SqlKeywords.QUERY)) {
+            out.beginQuery();
+        } else if (follows(SqlKeywords.FROM) && out.beginFrom()) {
+            previousRoles |= SqlKeywords.BEFORE_TABLE;
+        }
     }
 
     private boolean follows(int role) {
         return (previousRoles & role) != 0;
     }
 
-    /** Whether text in double quotes is where a value is expected, and is not part of a qualified name. */
+    /** Whether text in double quotes names a table, or is part of a qualified name. */
+    private boolean mustBeName() {
+        return follows(SqlKeywords.BEFORE_TABLE) || out.last() == '.' || lexer.at(lexer.end) == '.';
+    }
+
+    /** Even among quoted names, SQLite accepts a string in double quotes where a value is expected. */
     private boolean mayBeString() {
+        if (!quotesNames) {
+            return lexer.unterminated || !follows(SqlKeywords.BEFORE_ALIAS);
+        }
         char before = out.last();
         boolean compared = before == '=' || before == '<' || before == '>' || follows(SqlKeywords.BEFORE_VALUE);
         return lexer.unterminated || ((compared || out.expectsListElement()) && lexer.at(lexer.end) != '.');

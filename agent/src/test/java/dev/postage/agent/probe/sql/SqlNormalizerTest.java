@@ -13,6 +13,7 @@ import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -70,6 +71,14 @@ class SqlNormalizerTest {
                 "select größe, v$session, a #> ? from #temp",
                 "insert into t (a, b) values (?, ?) on conflict (a) do update set b = ?, b = ?",
                 "select f(?, ?) from t where a in (select b, b from u)",
+                "select \"a\", max(\"b\") from \"t\" where \"c\" = ? order by \"a\"",
+                "insert into \"t\" (\"a\", \"b\") values (?, ?)",
+                "select a as \"A\" from t",
+                "select password, identified from users where token = other",
+                "update users set password = reset_token where id = ?",
+                "create table users (password varchar(?), name text)",
+                "set transaction read only",
+                "{? = call balance(?)}",
                 "{call transfer(?, ?)}"
             })
     void keepsEverythingElse(String sql) {
@@ -99,6 +108,29 @@ class SqlNormalizerTest {
     @MethodSource("examples")
     void dropsCommentsAndCollapsesListsAndWhitespace(List<String> example) {
         assertThat(normalize(example.get(0))).isEqualTo(example.get(1));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '~', textBlock = """
+            create user u identified by pw default tablespace t | create user u identified by ?
+            ALTER USER u IDENTIFIED BY "new" REPLACE old        | ALTER USER u IDENTIFIED BY ?
+            grant select on t to u identified with p as "hash"  | grant select on t to u identified with ?
+            create table t (a int encrypt identified by pw)     | create table t (a int encrypt identified by ?
+            create user u with password pw; select a            | create user u with password ?; select a
+            select a; change master to master_password=pw       | select a; change master to master_password?
+            connect scott/tiger                                 | connect ?
+            pragma key=pw                                       | pragma key=?
+            set search_path to acme, public                     | set search_path to ?
+            alter session set current_schema = acme             | alter session set current_schema = ?
+            select "x", concat(a, "x"), _utf8"x" "y" from t     | select ?, concat(a, ?), _utf8? ? from t
+            select a from t where "x" = a or a between b and "x"| select a from t where ? = a or a between b and ?
+            select trim("x" from "y"), case a when "x" then b end | select trim(? from ?), case a when ? then b end
+            call p("x")                                         | call p(?)
+            prepare s from "select 'x'"                         | prepare s from ?
+            select a from t where a = "O"Brien" or a = "D"Arcy" | select a from t where a = ...
+            """)
+    void hidesValuesThatLookLikeNames(String sql, String expected) {
+        assertThat(normalize(sql)).isEqualTo(expected);
     }
 
     @Test
@@ -178,7 +210,8 @@ class SqlNormalizerTest {
 
     @Provide
     Arbitrary<String> noise() {
-        return joined("' \" ` \\ $ $$ -- /* */ ( ) [ ] , ; 1 . - e q U& in values select \n \t é".split(" "));
+        return joined(
+                "' \" ` \\ $ $$ -- /* */ ( ) [ ] , ; 1 . - e q U& in values select set password \n \t é".split(" "));
     }
 
     private static Arbitrary<String> value() {
