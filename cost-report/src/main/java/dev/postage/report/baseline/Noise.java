@@ -14,6 +14,9 @@ final class Noise {
 
     private static final int PERCENT = 5;
 
+    /** A change is clear of a spread that is this many times smaller, and large if the metric is less than this many times larger. */
+    private static final int MARGIN = 10;
+
     /** The share of a default limit's floor that counts as noise. */
     private static final BigDecimal SHARE_OF_FLOOR = new BigDecimal("0.25");
 
@@ -33,7 +36,24 @@ final class Noise {
         }
         long expected = highestExpected(lower, measure).difference();
         long noise = Math.max(PERCENT * expected / 100, over(lower.figures().messages(), metric));
-        return higher.lowest(measure).difference() - expected <= noise;
+        return higher.lowest(measure).difference() - expected <= noise && !isCertain(lower, higher, measure);
+    }
+
+    /**
+     * Whether the change dwarfs both spreads, and is nothing that a rare event such as a heartbeat could add to every JVM alike:
+     * either it is a whole number per message, or a large share of a metric that is well above zero.
+     */
+    private static boolean isCertain(Recorded lower, Recorded higher, Measure measure) {
+        MetricId metric = measure.id();
+        long messages = lower.figures().messages();
+        long base = lower.highest(measure).difference();
+        long gap = higher.lowest(measure).difference() - base;
+        long widths = lower.spread().width(metric) + higher.spread().width(metric);
+        if (metric.type().isRetained() || metric.type().isWaiting() || gap <= MARGIN * widths) {
+            return false;
+        }
+        boolean whole = MARGIN * widths < messages && (gap + widths) % messages <= widths;
+        return whole || (base > over(messages, metric) && MARGIN * gap > base);
     }
 
     static Amount highestExpected(Recorded entry, Measure measure) {
@@ -49,7 +69,7 @@ final class Noise {
                 && !entry.spread().affectsExactness();
     }
 
-    /** The largest change over this many messages that is noise, however small the metric is. */
+    /** The largest change over this many messages that can be noise, however small the metric is. */
     static long over(long messages, MetricId metric) {
         return DefaultLimit.current(List.of(metric)).stream()
                 .map(limit -> limit.floor().multiply(SHARE_OF_FLOOR))

@@ -5,9 +5,13 @@ import static dev.postage.report.verdict.Judging.judge;
 import static dev.postage.report.verdict.Judging.limits;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.postage.report.baseline.Recorded;
 import dev.postage.report.cost.Cost;
+import dev.postage.report.cost.Measure;
 import dev.postage.report.cost.Metric;
 import dev.postage.report.cost.MetricId;
+import dev.postage.report.cost.Spread;
+import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.Fingerprint;
 import dev.postage.report.sample.BuiltIns;
 import dev.postage.report.sample.SampleProgram;
@@ -23,6 +27,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** The default limits on built-in metrics catch real regressions, and never fail by chance. */
 final class BuiltInVerdictTest {
     private static final String WRITES = "file.writes";
+    private static final String SENT = "socket.bytes.written";
     private static final String SQL = "sql.statements";
 
     @ParameterizedTest
@@ -133,6 +138,24 @@ final class BuiltInVerdictTest {
                 .isEqualTo(new Verdict.Pass());
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "98, 83, 0, true",
+        "98.3, 83.7, 0.2, true",
+        "998, 997, 0.01, true",
+        "98, 83, 4, false",
+        "98.4, 95, 0, false",
+        "2.6, 0, 0, false"
+    })
+    void aScenarioThatVariesShowsASmallChangeOnlyIfItIsCertain(double before, double now, double width, boolean moved)
+            throws Exception {
+        Recorded earlier = varying(new BuiltIns().and(SENT, before, before + width));
+        Recorded later = varying(new BuiltIns().and(SENT, now, now + width));
+
+        assertThat(earlier.movedTo(later, Measure.steady(id(SENT)))).isEqualTo(moved ? -1 : 0);
+        assertThat(later.movedTo(earlier, Measure.steady(id(SENT)))).isEqualTo(moved ? 1 : 0);
+    }
+
     @Test
     void fixingALeakIsAnImprovementThatNamesTheType() throws Exception {
         Judged judged = judged(BuiltIns.of("retained.bytes", 56).and("retained.bytes[a.Meter]", 56), new BuiltIns());
@@ -213,6 +236,14 @@ final class BuiltInVerdictTest {
         assertThat(SuggestedLimits.of(cost))
                 .filteredOn(limit -> limit.metric().type().isBuiltIn())
                 .containsExactly(new SuggestedLimits.Start(id(SQL), new BigDecimal("3.2"), false));
+    }
+
+    private static Recorded varying(BuiltIns metrics) throws Exception {
+        Recorded exact = Recorded.of(metrics.cost());
+        Spread spread =
+                new Spread(exact.spread().lowest(), exact.spread().highest().plus(new Counts(900, 0, 0)), 3);
+        return new Recorded(
+                exact.figures(), exact.coverage(), exact.fingerprint(), exact.methods(), exact.types(), spread);
     }
 
     private static SampleProgram own(long instructions) {
