@@ -19,8 +19,11 @@ import dev.postage.report.verdict.Limit;
 import dev.postage.report.verdict.LimitCheck;
 import dev.postage.report.verdict.LimitCheck.Outcome;
 import dev.postage.report.verdict.Origin;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** The limits of each scenario, with the old and the new value and where each limit was set. */
 final class LimitSections {
@@ -64,11 +67,25 @@ final class LimitSections {
         return content.add(MethodTables.explainBreach(measured));
     }
 
+    /** Limits on the same measure follow each other, and only the first shows the measure and its values. */
     private static Table table(List<LimitCheck> checks) {
         Table table = Table.light();
         addHeadings(table.header());
-        checks.forEach(check -> addCheck(table.row(), check));
+        Map<Measure, List<LimitCheck>> byMeasure = checks.stream()
+                .collect(Collectors.groupingBy(
+                        check -> check.limit().measure(), LinkedHashMap::new, Collectors.toList()));
+        for (List<LimitCheck> same : byMeasure.values()) {
+            addCheck(table.row(), same.get(0));
+            same.stream().skip(1).forEach(check -> addLimitOnly(table.row(), check));
+        }
         return table;
+    }
+
+    private static void addLimitOnly(Table.Row row, LimitCheck check) {
+        row.text("")
+                .numbers("", "", "", FormattedLimitCheck.of(check).allowed())
+                .add(Cell.code(LimitFormatter.limit(check.limit())))
+                .text(LimitFormatter.origin(check.limit().origin()));
     }
 
     private static Table ofAllScenarios(ReportDocument report, Outcome outcome) {
