@@ -57,7 +57,7 @@ class LayersTest {
             entry(".determinism", List.of(JDK, UNSAFE, ASM, ".library")),
             entry(".flags", List.of(JDK, ".library")),
             entry(".heap", List.of(JDK, UNSAFE, ASM, ".boot", ".counts", ".library")),
-            entry(".instrument", List.of(JDK, ASM, ".contact", ".library", ".sites")),
+            entry(".instrument", List.of(JDK, ASM, ".contact", ".counts", ".library", ".sites")),
             entry(".library", List.of(JDK, ASM)),
             entry(".metrics", List.of(JDK, UNSAFE, ASM, ".boot", ".counts", ".instrument", ".library", ".sites")),
             entry(".probe", List.of(JDK, ".instrument", ".probe..", ".sites")),

@@ -108,6 +108,7 @@ final class CacheOutput {
             text(methods.get(i).name());
             text(methods.get(i).descriptor());
             number(methods.get(i).slot());
+            key(methods.get(i).mix());
         }
         List<AllocationSite> allocations = sites.allocations();
         number(allocations.size());

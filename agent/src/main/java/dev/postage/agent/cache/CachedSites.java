@@ -41,7 +41,7 @@ final class CachedSites implements SiteSource {
     private List<MethodSite> methodSites(CacheInput in) throws IOException {
         List<MethodSite> sites = new ArrayList<>();
         for (int i = 0; i < methods; i++) {
-            sites.add(new MethodSite(in.text(), in.text(), in.number()));
+            sites.add(new MethodSite(in.text(), in.text(), in.number(), in.key()));
         }
         return sites;
     }

@@ -171,7 +171,8 @@ public final class ExitWriter implements Runnable {
                 deliverers(copies.get(copies.size() - 1)),
                 points.counts(),
                 metrics(uncounted),
-                live);
+                live,
+                resolver.mixes);
     }
 
     /** Evaluated after the coverage, because checking a metric may load classes. */

@@ -1,11 +1,13 @@
 package dev.postage.agent.collect;
 
 import dev.postage.agent.boot.PostageTreeNode;
+import dev.postage.agent.counts.InstructionMix;
 import dev.postage.agent.counts.MethodName;
 import dev.postage.agent.counts.MetricCount;
 import dev.postage.agent.counts.Snapshot;
 import dev.postage.agent.counts.ThreadCounts;
 import dev.postage.agent.sites.AllocationSite;
+import dev.postage.agent.sites.BuiltInMetric;
 import dev.postage.agent.sites.MethodSite;
 import dev.postage.agent.sites.MetricSite;
 import dev.postage.agent.sites.SiteRegistry;
@@ -29,6 +31,7 @@ final class NameResolver {
     private final Map<String, Integer> methodIndex = new HashMap<>();
     private final Map<String, Integer> typeIndex = new HashMap<>();
     final List<MethodName> methods = new ArrayList<>();
+    final List<InstructionMix> mixes = new ArrayList<>();
     final List<String> types = new ArrayList<>();
 
     NameResolver(SiteRegistry registry, TypeSizes sizes) {
@@ -93,8 +96,10 @@ final class NameResolver {
     }
 
     private void addMetrics(ThreadCountsBuilder sums, ResolvedClass named, long[] page) {
-        for (MetricSite site : named.metrics) {
+        for (int i = 0; i < named.metrics.length; i++) {
+            MetricSite site = named.metrics[i];
             if (page[site.slot()] != 0) {
+                addWork(sums, named, i, page[site.slot()]);
                 if (site.method() != MetricSite.ANY_METHOD) {
                     sums.counted(method(named, site.method()), site.metric(), page[site.slot()]);
                 }
@@ -102,6 +107,16 @@ final class NameResolver {
                     sums.itemized(site.metric(), site.item(), page[site.slot()]);
                 }
             }
+        }
+    }
+
+    private void addWork(ThreadCountsBuilder sums, ResolvedClass named, int site, long value) {
+        int work = named.work(site);
+        if (work != ResolvedClass.NO_WORK) {
+            sums.counted(method(named, named.metrics[site].method()), work, value);
+        }
+        if (work == BuiltInMetric.WORK_UNPRICED.number()) {
+            sums.itemized(work, named.metrics[site].item(), value);
         }
     }
 
@@ -117,9 +132,12 @@ final class NameResolver {
             return List.of();
         }
         long[] values = new long[metrics];
-        for (MetricSite site : named.metrics) {
-            if (named.slots[site.method()] == path.method) {
-                values[site.metric()] += counts[first + site.slot() - path.method];
+        for (int i = 0; i < named.metrics.length; i++) {
+            MetricSite site = named.metrics[i];
+            long value = named.slots[site.method()] == path.method ? counts[first + site.slot() - path.method] : 0;
+            values[site.metric()] += value;
+            if (value != 0 && named.work(i) != ResolvedClass.NO_WORK) {
+                values[named.work(i)] += value;
             }
         }
         return MetricCount.nonZero(values, 0);
@@ -188,6 +206,7 @@ final class NameResolver {
                 known = methods.size();
                 methodIndex.put(name.className(), known);
                 methods.add(name);
+                mixes.add(new InstructionMix(0));
             }
             named.allocated[site] = known;
         }
@@ -219,6 +238,7 @@ final class NameResolver {
                 index = methods.size();
                 methodIndex.put(key, index);
                 methods.add(new MethodName(className, method.name(), method.descriptor()));
+                mixes.add(new InstructionMix(method.mix()));
             }
             named.methods[number] = index;
         }

@@ -1,17 +1,22 @@
 package dev.postage.agent.collect;
 
 import dev.postage.agent.sites.AllocationSite;
+import dev.postage.agent.sites.BuiltInMetric;
 import dev.postage.agent.sites.ClassSites;
 import dev.postage.agent.sites.MethodSite;
 import dev.postage.agent.sites.MetricSite;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The slots of one class, with caches of their indexes in the counts file. It uses arrays because it is read very often
  * and the JDK's lists are instrumented.
  */
 final class ResolvedClass {
+    /** What {@link #work} returns for a site that stands for none. */
+    static final int NO_WORK = -1;
+
     final ClassSites sites;
     final int[] slots;
     final AllocationSite[] allocations;
@@ -32,6 +37,9 @@ final class ResolvedClass {
     /** For each allocation site, whether its type is known only at run time and is counted in that type's own page. */
     final boolean[] apart;
 
+    /** For each metric site, what {@link #work} returns; 0 until needed, which is not the number of any work. */
+    private final int[] work;
+
     ResolvedClass(ClassSites sites) {
         this.sites = sites;
         List<MethodSite> found = sites.methods();
@@ -43,6 +51,7 @@ final class ResolvedClass {
         }
         allocations = sites.allocations().toArray(new AllocationSite[0]);
         metrics = sites.metrics().toArray(new MetricSite[0]);
+        work = new int[metrics.length];
         blockBytes = new long[allocations.length];
         Arrays.fill(blockBytes, -1);
         allocated = new int[allocations.length];
@@ -53,6 +62,21 @@ final class ResolvedClass {
         for (int i = 0; i < apart.length; i++) {
             apart[i] = allocations[i].type().equals(AllocationSite.COUNTED_APART);
         }
+    }
+
+    /** The number of the metric for the {@link NativeWork} that a metric site stands for, or {@link #NO_WORK}. */
+    int work(int site) {
+        if (work[site] == 0) {
+            int method = metrics[site].method();
+            Optional<BuiltInMetric> found = method == MetricSite.ANY_METHOD
+                    ? Optional.empty()
+                    : NativeWork.at(
+                            metrics[site],
+                            sites.className(),
+                            sites.methods().get(method).name());
+            work[site] = found.isPresent() ? found.get().number() : NO_WORK;
+        }
+        return work[site];
     }
 
     /** The method whose counters begin at a slot. */

@@ -39,6 +39,7 @@ package dev.postage.agent.counts;
  *                      block 12, and is left out if no thread has any
  *   15    live memory  count, then count x (type name text, objects, bytes); then 0, or 1 and the blocks and bytes of direct memory;
  *                      left out if it was not measured
+ *   16    mixes        one number for each method of block 4, which comes before it: the bits of its {@link InstructionMix}
  *
  *   thread             name text, instructions, blocks, bytes, VM bytes,
  *                      count, then count x (method step, instructions, blocks, bytes),
@@ -84,6 +85,7 @@ final class CountsFormat {
     static final int EXTRA_COUNTS = 13;
     static final int ITEMS = 14;
     static final int LIVE_MEMORY = 15;
+    static final int MIXES = 16;
 
     static final int MAGIC_LENGTH = 8;
     static final int VERSION_LENGTH = 2;

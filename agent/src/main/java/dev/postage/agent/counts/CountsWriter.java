@@ -56,6 +56,7 @@ public final class CountsWriter {
         block(CountsFormat.DELIVERIES);
         coverage(counts.coverage());
         methods(counts.methods());
+        mixes(counts.mixes());
         types(counts.types());
         metrics(counts.metrics());
         int metrics = counts.metrics().size();
@@ -126,6 +127,16 @@ public final class CountsWriter {
             before = method.className();
         }
         block(CountsFormat.METHODS);
+    }
+
+    private void mixes(List<InstructionMix> mixes) throws IOException {
+        if (mixes.isEmpty()) {
+            return;
+        }
+        for (InstructionMix mix : mixes.toArray(new InstructionMix[0])) {
+            payload.number(mix.bits());
+        }
+        block(CountsFormat.MIXES);
     }
 
     private void types(List<String> types) throws IOException {

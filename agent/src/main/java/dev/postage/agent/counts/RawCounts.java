@@ -19,6 +19,7 @@ import java.util.TreeMap;
  * @param points the cost of each test and delivery point; empty with {@code apart=off} and in files of older agents
  * @param metrics the extra metrics that were requested, in that order; {@link MetricCount#metric()} is an index into this list
  * @param live what the program kept alive; empty unless the agent measured it ({@code retained=on})
+ * @param mixes the instruction mix of each of the {@code methods}; empty in files of older agents
  */
 public record RawCounts(
         SortedMap<String, String> fingerprint,
@@ -31,7 +32,8 @@ public record RawCounts(
         List<String> deliverers,
         List<PointCounts> points,
         List<CountedMetric> metrics,
-        Optional<LiveMemory> live) {
+        Optional<LiveMemory> live,
+        List<InstructionMix> mixes) {
 
     public RawCounts {
         fingerprint = java.util.Collections.unmodifiableSortedMap(new TreeMap<>(fingerprint));
@@ -42,9 +44,10 @@ public record RawCounts(
         deliverers = List.copyOf(deliverers);
         points = List.copyOf(points);
         metrics = List.copyOf(metrics);
+        mixes = List.copyOf(mixes);
     }
 
-    /** Counts without live memory. */
+    /** Counts without live memory and instruction mixes. */
     public RawCounts(
             SortedMap<String, String> fingerprint,
             long deliveries,
@@ -67,7 +70,8 @@ public record RawCounts(
                 deliverers,
                 points,
                 metrics,
-                Optional.empty());
+                Optional.empty(),
+                List.of());
     }
 
     /** Counts without extra metrics. */

@@ -19,6 +19,7 @@ final class RawCountsBuilder {
     private Optional<List<PointCounts>> points = Optional.empty();
     private Optional<List<CountedMetric>> metrics = Optional.empty();
     private Optional<LiveMemory> live = Optional.empty();
+    private Optional<List<InstructionMix>> mixes = Optional.empty();
 
     /** The type of the block to which extra counts would belong; {@code END} if there is none or it has them already. */
     private int extendable = CountsFormat.END;
@@ -45,6 +46,7 @@ final class RawCountsBuilder {
             case CountsFormat.EXTRA_COUNTS -> extraCounts(payload, start);
             case CountsFormat.ITEMS -> items(payload, start);
             case CountsFormat.LIVE_MEMORY -> live = once(live, LiveMemory.read(payload), start);
+            case CountsFormat.MIXES -> mixes = once(mixes, mixes(payload, start), start);
             default -> payload.slice(payload.remaining());
         }
         if (type == CountsFormat.SNAPSHOT || type == CountsFormat.PATHS || type == CountsFormat.POINTS) {
@@ -69,13 +71,22 @@ final class RawCountsBuilder {
                 deliverers.orElse(List.of()),
                 points.orElse(List.of()),
                 metrics.orElse(List.of()),
-                live);
+                live,
+                mixes.orElse(List.of()));
     }
 
     private Snapshot snapshot(BlockInput payload, int start) throws CountsFormatException {
         int methodCount = present(methods, "methods", start).size();
         int typeCount = present(types, "types", start).size();
         return new SnapshotReader(payload, methodCount, typeCount).snapshot();
+    }
+
+    private List<InstructionMix> mixes(BlockInput payload, int start) throws CountsFormatException {
+        List<InstructionMix> all = new ArrayList<>();
+        for (int left = present(methods, "methods", start).size(); left > 0; left--) {
+            all.add(InstructionMix.read(payload));
+        }
+        return all;
     }
 
     private Snapshot removeLastSnapshot(int start) throws CountsFormatException {

@@ -5,12 +5,14 @@ import java.util.List;
 import net.bytebuddy.jar.asm.AnnotationVisitor;
 import net.bytebuddy.jar.asm.ClassReader;
 import net.bytebuddy.jar.asm.ClassVisitor;
+import net.bytebuddy.jar.asm.FieldVisitor;
 import net.bytebuddy.jar.asm.MethodVisitor;
 import net.bytebuddy.jar.asm.Opcodes;
 
 /** The first pass over a class, which collects the {@link MethodFacts} that the second pass needs. */
 final class ClassScanner extends ClassVisitor {
     private final List<MethodFacts> facts = new ArrayList<>();
+    private final List<String> volatileFields = new ArrayList<>();
     private final DeliveryPoints deliveries;
     private final CountingUnit unit;
     private final boolean byPath;
@@ -67,6 +69,14 @@ final class ClassScanner extends ClassVisitor {
     }
 
     @Override
+    public FieldVisitor visitField(int access, String name, String descriptor, String signature, Object value) {
+        if ((access & Opcodes.ACC_VOLATILE) != 0) {
+            volatileFields.add(name);
+        }
+        return null;
+    }
+
+    @Override
     public MethodVisitor visitMethod(
             int access, String name, String descriptor, String signature, String[] exceptions) {
         if (!hasCode(access)) {
@@ -75,7 +85,12 @@ final class ClassScanner extends ClassVisitor {
         MethodFacts found = new MethodFacts();
         facts.add(found);
         boolean isStatic = (access & Opcodes.ACC_STATIC) != 0;
-        MethodScanner scan = new MethodScanner(found, isStatic, context.constructorScan(name));
+        MethodVisitor scan = new MixScanner(
+                new MethodScanner(found, isStatic, context.constructorScan(name)),
+                found,
+                context.className(),
+                name,
+                volatileFields);
         return byPath
                 ? new ProbeSlotScan(new CallPathEmitter.Scan(found, scan), found, probes, access, name, descriptor)
                 : scan;

@@ -69,6 +69,11 @@ final class Intrinsics {
         return facts.annotations.contains(CANDIDATE);
     }
 
+    /** Whether the optimising compiler replaces the method with code of its own. */
+    static boolean isReplaced(String className, String name, MethodFacts facts) {
+        return candidate(facts) && !NEVER_REPLACED.contains(className + "#" + name);
+    }
+
     /** @param classHasCandidates whether any method of the class is one that a compiler may replace */
     static Body body(String className, String name, MethodFacts facts, boolean classHasCandidates) {
         String method = className + "#" + name;

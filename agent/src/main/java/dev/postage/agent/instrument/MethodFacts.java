@@ -49,10 +49,17 @@ final class MethodFacts {
     /** Whether it has stack map frames; only checked for version 50, where they are optional. */
     boolean framed;
 
+    /** Whether the JDK makes the compilers inline it. */
+    boolean forcedInline;
+
+    /** The bits of its instruction mix. */
+    long mix;
+
     /** Descriptors of the annotations of the method. */
     Set<String> annotations = Set.of();
 
     void annotated(String annotation) {
+        forcedInline |= annotation.equals("Ljdk/internal/vm/annotation/ForceInline;");
         Set<String> more = new HashSet<>(annotations);
         more.add(annotation);
         annotations = more;

@@ -47,7 +47,7 @@ final class MethodPlan {
                     "the constructor " + name + descriptor
                             + " has unusual bytecode in which the agent cannot detect its end; name a method that calls it instead");
         }
-        this.slot = context.sites().method(name, descriptor);
+        this.slot = context.sites().method(name, descriptor, facts.mix);
     }
 
     /** Returns the types of the locals on entry, in the form that stack map frames use. */

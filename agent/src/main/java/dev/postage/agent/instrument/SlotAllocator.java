@@ -23,8 +23,8 @@ final class SlotAllocator {
     }
 
     /** Assigns a method its slot. Sites that are added next belong to that method. */
-    int method(String name, String descriptor) {
-        methods.add(new MethodSite(name, descriptor, slots));
+    int method(String name, String descriptor, long mix) {
+        methods.add(new MethodSite(name, descriptor, slots, mix));
         methodStart = slots++;
         firstMetricOfMethod = metrics.size();
         return emitted(methodStart);

@@ -33,6 +33,11 @@ public final class NativeIo {
         return start < 0 ? "" : className.substring(start + NETTY.length());
     }
 
+    /** Whether a class belongs to a native transport, whose natives each make one system call. */
+    public static boolean isTransport(String className) {
+        return withinNetty(className).startsWith("channel/");
+    }
+
     /** What uses sockets that the agent cannot see once this class is instantiated, in words for the user; otherwise empty. */
     public static String hidesSockets(String className) {
         return SOCKETS.getOrDefault(className.substring(Math.max(0, className.lastIndexOf(NETTY))), "");

@@ -9,6 +9,7 @@ import dev.postage.agent.probe.threads.WaitProbe;
 import dev.postage.agent.probe.vm.CopyProbe;
 import dev.postage.agent.probe.vm.DirectMemoryProbe;
 import dev.postage.agent.probe.vm.ExceptionProbe;
+import dev.postage.agent.probe.vm.NativeAmountProbe;
 import dev.postage.agent.probe.vm.NativeCallProbe;
 import dev.postage.agent.sites.BuiltInMetric;
 import dev.postage.agent.sites.RequestedMetric;
@@ -29,6 +30,7 @@ public final class Probes {
                 new LockProbe(),
                 new NativeCallProbe(),
                 new CopyProbe(),
+                new NativeAmountProbe(),
                 new DirectMemoryProbe(),
                 new ExceptionProbe());
     }

@@ -24,7 +24,28 @@ public enum BuiltInMetric {
     EXCEPTIONS("exceptions"),
     EXCEPTION_FRAMES("exceptions.frames"),
     NATIVE_CALLS("native.calls"),
-    BYTES_COPIED("bytes.copied");
+    BYTES_COPIED("bytes.copied"),
+
+    // Inputs to the estimate of time, which users do not see as metrics.
+    WORK_MONITOR("work.monitor"),
+    WORK_ATOMIC("work.atomic"),
+    WORK_INTRINSIC_CALL("work.intrinsic-call"),
+    WORK_STUB_CALL("work.stub-call"),
+    WORK_CLOCK("work.clock"),
+    WORK_MATH("work.math"),
+    WORK_VM_CALL("work.vm-call"),
+    WORK_SYSTEM_CALL("work.system-call"),
+    WORK_PARK("work.park"),
+    WORK_UNPRICED("work.unpriced"),
+    WORK_FILL("work.filled-byte"),
+    WORK_CRC32("work.crc32-byte"),
+    WORK_CRC32C("work.crc32c-byte"),
+    WORK_ADLER32("work.adler32-byte"),
+    WORK_DEFLATE_RESET("work.deflater-reset"),
+    WORK_DEFLATE_STORED("work.stored-byte"),
+    WORK_DEFLATE_FAST("work.fast-deflated-byte"),
+    WORK_DEFLATE("work.deflated-byte"),
+    WORK_INFLATE("work.inflated-byte");
 
     /** How many there are, which is also the number of the first requested metric. */
     public static final int COUNT = values().length;

@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
@@ -102,17 +103,22 @@ final class BuiltInCosts {
                         .toList());
     }
 
-    /** The range of the varying metrics around a steady cost; all others have none. */
-    Spread spread(Counts steady) {
+    /**
+     * The range of the varying metrics around a steady cost; all others have none.
+     *
+     * @param pricing adds the estimate of time to each value
+     */
+    Spread spread(Counts steady, UnaryOperator<Counts> pricing) {
         List<Counts> values = new ArrayList<>(List.of(steady));
         if (!varying.isEmpty()) {
             measurements.stream()
                     .flatMap(BuiltInCosts::samples)
                     .forEach(sample -> values.add(plausible(replaceVarying(steady, sample))));
         }
+        values.replaceAll(pricing);
         Spread range = Spread.of(values);
         return range.lowest().equals(range.highest())
-                ? Spread.none(steady)
+                ? Spread.none(values.get(0))
                 : new Spread(range.lowest(), range.highest(), jvms().size());
     }
 

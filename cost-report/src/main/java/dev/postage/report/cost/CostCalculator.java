@@ -1,14 +1,17 @@
 package dev.postage.report.cost;
 
 import dev.postage.report.runs.Counts;
+import dev.postage.report.runs.MethodKey;
 import dev.postage.report.runs.Run;
 import dev.postage.report.runs.RunSet;
 import dev.postage.report.runs.Tally;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.SortedMap;
 import java.util.stream.IntStream;
 
 /** Computes the {@link Cost} of a scenario from its measurements. */
@@ -18,6 +21,7 @@ final class CostCalculator {
     private final List<Tally> steady;
     private final Owners owners;
     private final BuiltInCosts builtIn;
+    private final TimeCosts time;
 
     CostCalculator(List<RunSet> measurements, Owners owners) {
         requireAlike(measurements);
@@ -25,6 +29,7 @@ final class CostCalculator {
         this.steady = measurements.stream().map(RunSet::steady).toList();
         this.owners = owners;
         this.builtIn = new BuiltInCosts(this.measurements);
+        this.time = new TimeCosts(this.measurements);
     }
 
     Cost cost(Scenario scenario) {
@@ -58,7 +63,8 @@ final class CostCalculator {
         int middle = middle(tallies);
         Tally tally = tallies.get(middle);
         RunSet runs = measurements.get(middle % measurements.size());
-        Figures figures = builtIn.figures(Figures.of(runs), tally.total());
+        Figures figures = time.priced(builtIn.figures(Figures.of(runs), tally.total()));
+        SortedMap<MethodKey, Counts> methods = time.priced(tally.methods(), runs);
         Exactness.Comparison comparison = each.middle()
                 ? Exactness.Comparison.ofMiddle(measurements.size(), tallies.size(), runs.messages())
                 : new Exactness.Comparison(tallies.size(), 2 * tallies.size(), OptionalLong.empty());
@@ -73,35 +79,48 @@ final class CostCalculator {
         return new Cost(
                 scenario,
                 figures,
-                tally.methods(),
+                methods,
                 tally.types(),
-                owners.split(tally.methods()),
-                owners.split(runs.cold().whole().methods()),
+                owners.split(methods),
+                coldOwners(runs),
                 exactness,
                 Optional.empty(),
                 runs,
                 measurements.size() == 1
                         ? List.of(figures)
-                        : measurements.stream().map(builtIn::figures).toList(),
-                Spread.of(values));
+                        : measurements.stream()
+                                .map(builtIn::figures)
+                                .map(time::priced)
+                                .toList(),
+                spread(values));
     }
 
     private Cost told(Scenario scenario, Exactness exactness) {
         int middle = middle(steady);
         Tally tally = builtIn.steady(measurements.get(middle), steady.get(middle));
-        List<Figures> repeats = measurements.stream().map(builtIn::figures).toList();
+        SortedMap<MethodKey, Counts> methods = time.priced(tally.methods(), measurements.get(middle));
+        List<Figures> unpriced = measurements.stream().map(builtIn::figures).toList();
+        List<Figures> repeats = unpriced.stream().map(time::priced).toList();
         return new Cost(
                 scenario,
                 repeats.get(middle),
-                tally.methods(),
+                methods,
                 tally.types(),
-                owners.split(tally.methods()),
-                owners.split(measurements.get(middle).cold().whole().methods()),
+                owners.split(methods),
+                coldOwners(measurements.get(middle)),
                 exactness,
                 Linearity.of(measurements, !(exactness instanceof Exactness.Differing)),
                 withAllDisturbed(middle),
                 repeats,
-                builtIn.spread(repeats.get(middle).steady()));
+                builtIn.spread(unpriced.get(middle).steady(), time::priced));
+    }
+
+    private Spread spread(List<Counts> values) {
+        return Spread.of(values.stream().map(time::priced).toList());
+    }
+
+    private Map<String, Counts> coldOwners(RunSet runs) {
+        return owners.split(TimeCosts.withoutWork(runs.cold().whole().methods()));
     }
 
     /** The runs of one measurement, and whatever was left out of any. */

@@ -13,6 +13,8 @@ public enum MetricType {
     OBJECTS("blocks", "objects", Argument.NONE, "+0%"),
     /** The size of the allocated objects. */
     BYTES("bytes", "bytes", Argument.NONE, "+10%+256"),
+    /** The estimated processor time on the reference machine, in nanoseconds. It has a steady value only. */
+    TIME("time", "ns of estimated time", Argument.NONE, ""),
     /** Objects that are still reachable after the message, by type. */
     RETAINED_OBJECTS("retained.objects", "objects retained", Argument.NONE, "+10%+0.5"),
     /** The size of those objects, by type. */

@@ -8,6 +8,8 @@ import dev.postage.report.runs.CallPaths;
 import dev.postage.report.runs.CallTree;
 import dev.postage.report.runs.Observations;
 import dev.postage.report.runs.Run;
+import dev.postage.report.runs.TimeEstimate;
+import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -27,7 +29,7 @@ record TreeMeasurement(NotifyingRunner runs, TreeShape shape) {
         if (shape.wholeRun()) {
             Run run = runs.run(messages, Start.FRESH);
             runs.listener().note("The start of the JVM is included.");
-            return recorded(messages, run, run.paths().whole(shape.byThread()));
+            return recorded(messages, run, run.paths().whole(shape.byThread()), false);
         }
         CallTree smaller = runs.run(messages, Start.FRESH).paths().measured(shape.byThread());
         return difference(messages, smaller, runs.run(2 * messages, Start.FRESH));
@@ -67,11 +69,21 @@ record TreeMeasurement(NotifyingRunner runs, TreeShape shape) {
 
     private RecordedTree difference(long messages, CallTree smaller, Run larger) {
         return recorded(
-                messages, larger, larger.paths().measured(shape.byThread()).minus(smaller));
+                messages,
+                larger,
+                larger.paths().measured(shape.byThread()).minus(smaller),
+                larger.work().isKnown());
     }
 
-    private RecordedTree recorded(long messages, Run run, CallTree tree) {
-        CallTree shown = shape.foldRecursion() ? tree.withoutRecursion() : tree;
+    /** @param timed whether the paths get an estimate of time, which only holds for a steady cost */
+    private RecordedTree recorded(long messages, Run run, CallTree tree, boolean timed) {
+        CallTree folded = shape.foldRecursion() ? tree.withoutRecursion() : tree;
+        CallTree shown =
+                timed ? run.work().priced(folded) : folded.map((method, counts) -> TimeEstimate.withoutWork(counts));
+        List<String> metrics = new ArrayList<>(run.extraMetrics());
+        if (timed) {
+            metrics.add(TimeEstimate.LABEL);
+        }
         if (shown.calls().stream().anyMatch(call -> call.method().equals(CallPaths.LIMIT_REACHED))) {
             runs.listener()
                     .note(
@@ -85,7 +97,7 @@ record TreeMeasurement(NotifyingRunner runs, TreeShape shape) {
                 run.fingerprint().unit().label(),
                 "JDK " + run.fingerprint().javaVersion(),
                 shown,
-                MetricId.standardAnd(run.extraMetrics()));
+                MetricId.standardAnd(metrics));
     }
 
     private void noteWhatTheTreeCannotShow(Run run) {

@@ -16,8 +16,11 @@ public final class CallPaths {
     private final boolean window;
     private final CountsDecoder decoder;
 
-    /** @param window whether deliveries were seen, so that their paths can be separated from start-up and shutdown */
-    CallPaths(RawCounts counts, ThreadFilter filter, boolean window) {
+    /**
+     * @param window whether deliveries were seen, so that their paths can be separated from start-up and shutdown
+     * @param withWork whether the paths hold the work that {@link MethodWork#priced(CallTree)} needs
+     */
+    CallPaths(RawCounts counts, ThreadFilter filter, boolean window, boolean withWork) {
         this.methods = counts.paths().isEmpty()
                 ? List.of()
                 : counts.methods().stream().map(CountsDecoder::key).toList();
@@ -25,7 +28,7 @@ public final class CallPaths {
                 .filter(paths -> filter.includes(paths.thread()))
                 .toList();
         this.window = window;
-        this.decoder = new CountsDecoder(counts);
+        this.decoder = new CountsDecoder(counts, withWork);
     }
 
     /** Whether there are any: they are kept only when asked for. */

@@ -6,6 +6,7 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.Deque;
 import java.util.List;
+import java.util.function.BiFunction;
 import java.util.function.BinaryOperator;
 import java.util.function.UnaryOperator;
 
@@ -103,6 +104,13 @@ public record CallTree(List<Call> calls) {
             }
         }
         return new CallTree(left);
+    }
+
+    /** The same paths, each with the counts that a function makes of its last method and its own counts. */
+    public CallTree map(BiFunction<MethodKey, Counts, Counts> function) {
+        return new CallTree(calls.stream()
+                .map(call -> new Call(call.caller(), call.method(), function.apply(call.method(), call.self())))
+                .toList());
     }
 
     /** This tree with each recursive call folded into the first call of that method on its path. */

@@ -8,31 +8,69 @@ import dev.postage.agent.counts.MetricCount;
 import dev.postage.agent.counts.PointCounts;
 import dev.postage.agent.counts.RawCounts;
 import dev.postage.agent.counts.ThreadCounts;
+import dev.postage.report.time.InstructionWork;
+import dev.postage.report.time.Work;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Converts the records of one counts file, which refer to extra metrics by index, into {@link Counts}. Immutable. */
 public final class CountsDecoder {
+    private static final String WORK = "work.";
+
     private final List<CountedMetric> metrics;
     private final List<String> labels;
 
     /** By index, whether a metric's counts are used: not if it has a problem, or repeats another in a second spelling. */
     private final boolean[] used;
 
-    /** A decoder for the records of this file. */
+    /** By index, the key under which a metric is kept in {@link Counts#extra()}. */
+    private final List<String> keys;
+
+    /** A decoder for the records of this file, which leaves out the inputs to the estimate of time. */
     public CountsDecoder(RawCounts file) {
+        this(file, false);
+    }
+
+    /** @param withWork whether the counts include the work that {@link TimeEstimate} prices */
+    CountsDecoder(RawCounts file, boolean withWork) {
         this.metrics = file.metrics();
         this.labels = metrics.stream()
                 .map(metric -> MetricLabels.canonical(metric.label()))
                 .toList();
+        this.keys = labels.stream()
+                .map(label -> isWork(label) ? Items.key(TimeEstimate.WORK, label.substring(WORK.length())) : label)
+                .toList();
         this.used = new boolean[labels.size()];
         for (int i = 0; i < used.length; i++) {
-            used[i] = labels.indexOf(labels.get(i)) == i && !isUncountedBuiltIn(metrics.get(i));
+            used[i] = labels.indexOf(labels.get(i)) == i
+                    && !isUncountedBuiltIn(metrics.get(i))
+                    && (withWork || !isWork(labels.get(i)));
         }
+    }
+
+    /** Whether a label in a counts file is that of an input to the estimate of time, rather than of a metric. */
+    public static boolean isWork(String label) {
+        return label.startsWith(WORK);
+    }
+
+    /** Why the counts are too incomplete for an estimate of time; empty if they are not. */
+    Optional<String> obstacleToTime() {
+        return metrics.stream()
+                .filter(CountsDecoder::isUncountedBuiltIn)
+                .filter(metric -> isWork(metric.label()) || isPriced(metric.label()))
+                .map(CountedMetric::problem)
+                .findFirst();
+    }
+
+    private static boolean isPriced(String label) {
+        return label.equals("native.calls")
+                || Stream.of(Work.values()).anyMatch(work -> work.metrics().contains(label));
     }
 
     /** What one method cost by itself. */
@@ -52,7 +90,8 @@ public final class CountsDecoder {
                 : thread.methods().stream()
                         .flatMap(method -> method.extra().stream())
                         .toList();
-        return new Counts(thread.instructions(), thread.blocks(), thread.bytes(), labelled(extra));
+        return TimeEstimate.withoutWork(
+                new Counts(thread.instructions(), thread.blocks(), thread.bytes(), labelled(extra)));
     }
 
     /** The {@link Items} of one thread; zero in every metric itself. */
@@ -60,7 +99,11 @@ public final class CountsDecoder {
         SortedMap<String, Long> items = new TreeMap<>();
         for (ItemCount count : thread.items()) {
             if (used[count.metric()]) {
-                items.merge(Items.key(labels.get(count.metric()), count.item()), count.value(), Math::addExact);
+                String label = labels.get(count.metric());
+                String key = isWork(label)
+                        ? Items.key(TimeEstimate.WORK, TimeEstimate.UNPRICED + count.item())
+                        : Items.key(label, count.item());
+                items.merge(key, scaled(count.metric(), count.value()), Math::addExact);
             }
         }
         return new Counts(0, 0, 0, items);
@@ -92,7 +135,7 @@ public final class CountsDecoder {
             throw new RunException(RunException.Reason.UNCOUNTED_METRIC, cannotCount(problems));
         }
         return IntStream.range(0, used.length)
-                .filter(i -> used[i])
+                .filter(i -> used[i] && !isWork(labels.get(i)))
                 .mapToObj(labels::get)
                 .toList();
     }
@@ -101,7 +144,7 @@ public final class CountsDecoder {
     public SortedMap<String, String> uncountedMetrics() {
         SortedMap<String, String> reasons = new TreeMap<>();
         metrics.stream()
-                .filter(CountsDecoder::isUncountedBuiltIn)
+                .filter(metric -> isUncountedBuiltIn(metric) && !isWork(metric.label()))
                 .forEach(metric -> reasons.put(metric.label(), metric.problem()));
         return reasons;
     }
@@ -128,9 +171,13 @@ public final class CountsDecoder {
         TreeMap<String, Long> labelled = new TreeMap<>();
         for (MetricCount count : extra) {
             if (used[count.metric()]) {
-                labelled.merge(labels.get(count.metric()), count.value(), Math::addExact);
+                labelled.merge(keys.get(count.metric()), scaled(count.metric(), count.value()), Math::addExact);
             }
         }
         return labelled;
+    }
+
+    private long scaled(int metric, long value) {
+        return isWork(labels.get(metric)) ? Math.multiplyExact(value, InstructionWork.WHOLE) : value;
     }
 }

@@ -63,6 +63,9 @@ public record Fingerprint(SortedMap<String, String> entries) {
     /** Name of the entry for the {@link Unit} of instruction counts. */
     public static final String UNIT = "unit";
 
+    /** Which instructions the agent was told to count, in its own words. */
+    public static final String COUNTED = "unit.counted";
+
     /** Name of the entry for the patterns of the threads that are counted; empty for all threads of the program. */
     public static final String THREADS = "counted.threads";
 

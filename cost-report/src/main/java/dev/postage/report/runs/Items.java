@@ -6,7 +6,8 @@ import java.util.TreeMap;
 /**
  * The named parts of a metric: SQL statements by text, native calls by method, retained objects by type. The total of a
  * {@link Tally} holds them among its extra metrics, under keys like {@code native.calls[java.lang.System.nanoTime]}, so that they
- * are subtracted and compared along with everything else. The counts of methods and call paths have none.
+ * are subtracted and compared along with everything else. The counts of methods and call paths have none, except
+ * for the work that {@link TimeEstimate} has yet to price.
  */
 public final class Items {
     private Items() {}

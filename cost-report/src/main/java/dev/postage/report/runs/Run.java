@@ -32,6 +32,7 @@ import java.util.TreeMap;
  * @param extraMetrics the labels of the metrics that were counted besides the standard ones
  * @param uncountedMetrics why built-in metrics could not be counted, by label
  * @param live what the program kept alive after its last delivery; empty if that was not measured
+ * @param work what its methods' instructions are to the estimate of time
  */
 public record Run(
         long n,
@@ -48,7 +49,8 @@ public record Run(
         SortedMap<Long, Handovers> handovers,
         List<String> extraMetrics,
         SortedMap<String, String> uncountedMetrics,
-        Optional<LiveMemory> live) {
+        Optional<LiveMemory> live,
+        MethodWork work) {
 
     public Run {
         beginnings = Collections.unmodifiableSortedMap(new TreeMap<>(beginnings));
@@ -86,7 +88,8 @@ public record Run(
                 new TreeMap<>(),
                 List.of(),
                 new TreeMap<>(),
-                Optional.empty());
+                Optional.empty(),
+                MethodWork.UNKNOWN);
     }
 
     /** A run whose middle is not known. */
@@ -159,7 +162,8 @@ public record Run(
                 handovers,
                 extraMetrics,
                 uncountedMetrics,
-                live);
+                live,
+                work);
     }
 
     /** This run with the live memory of another JVM that handled as many deliveries, or with the reasons why that has none. */
@@ -181,7 +185,8 @@ public record Run(
                 handovers,
                 extraMetrics,
                 uncounted,
-                other.live);
+                other.live,
+                work);
     }
 
     /**
@@ -206,7 +211,8 @@ public record Run(
                         handovers,
                         extraMetrics,
                         uncountedMetrics,
-                        Optional.empty()));
+                        Optional.empty(),
+                        work));
     }
 
     /** Whether it handed work to other threads that is missing from its counts. */

@@ -15,6 +15,8 @@ final class RunReader {
     private final long n;
     private final RawCounts counts;
     private final ThreadFilter filter;
+    private final CountsDecoder decoder;
+    private final MethodWork work;
     private final SnapshotSums snapshots;
 
     RunReader(long n, RawCounts counts, ThreadFilter filter) {
@@ -24,7 +26,23 @@ final class RunReader {
         this.n = n;
         this.counts = counts;
         this.filter = filter.knowing(counts.deliverers());
-        this.snapshots = new SnapshotSums(counts, this.filter);
+        this.decoder = new CountsDecoder(counts);
+        this.work = supportsTime() && decoder.obstacleToTime().isEmpty() ? new MethodWork(counts) : MethodWork.UNKNOWN;
+        this.snapshots = new SnapshotSums(counts, this.filter, work);
+    }
+
+    /** An estimate that left out the work of intrinsics would be far too low for some programs. */
+    private boolean supportsTime() {
+        return !counts.mixes().isEmpty()
+                && Unit.INSTRUCTIONS.label().equals(counts.fingerprint().get(Fingerprint.COUNTED));
+    }
+
+    private SortedMap<String, String> uncountedMetrics() {
+        SortedMap<String, String> reasons = decoder.uncountedMetrics();
+        if (supportsTime()) {
+            decoder.obstacleToTime().ifPresent(reason -> reasons.put(TimeEstimate.LABEL, reason));
+        }
+        return reasons;
     }
 
     Run withDeliveryPoint() throws RunException {
@@ -82,7 +100,6 @@ final class RunReader {
             throws RunException {
         Tally whole = snapshots.tally(exit);
         requireWork(whole, exit, "in the whole run");
-        CountsDecoder decoder = new CountsDecoder(counts);
         return new Run(
                 n,
                 n,
@@ -97,8 +114,9 @@ final class RunReader {
                 new Fingerprint(counts.fingerprint()),
                 handovers(exit, window.isPresent()),
                 decoder.labels(),
-                decoder.uncountedMetrics(),
-                counts.live());
+                uncountedMetrics(),
+                counts.live(),
+                work);
     }
 
     private SortedMap<Long, Handovers> handovers(Snapshot exit, boolean marked) {
@@ -120,7 +138,7 @@ final class RunReader {
 
     /** The agent adds call paths up to the other counts: where they differ, one of them is wrong. */
     private CallPaths paths(Tally whole, Optional<Tally> window) throws RunException {
-        CallPaths paths = new CallPaths(counts, filter, window.isPresent());
+        CallPaths paths = new CallPaths(counts, filter, window.isPresent(), work.isKnown());
         if (paths.isEmpty()) {
             return paths;
         }
@@ -133,7 +151,7 @@ final class RunReader {
     }
 
     private static void requireEqual(Counts byPath, Counts byMethod) throws RunException {
-        if (!byPath.equals(Items.removedFrom(byMethod))) {
+        if (!Items.removedFrom(byPath).equals(Items.removedFrom(byMethod))) {
             throw SnapshotSums.inconsistent(
                     "call paths add up to " + byPath + ", expected what methods add up to, " + byMethod);
         }

@@ -24,6 +24,7 @@ final class SnapshotSums {
     private final List<Snapshot> snapshots;
     private final ThreadFilter filter;
     private final CountsDecoder decoder;
+    private final MethodWork work;
 
     /** Each is asked for several times; comparing two snapshots would take as long as adding one up. */
     private final IdentityHashMap<Snapshot, Sums> added = new IdentityHashMap<>();
@@ -31,7 +32,7 @@ final class SnapshotSums {
     /** The selected threads of a snapshot, by the indexes of methods and types. */
     private record Sums(Counts total, List<Counts> methods, List<Allocation> types) {}
 
-    SnapshotSums(RawCounts counts, ThreadFilter filter) {
+    SnapshotSums(RawCounts counts, ThreadFilter filter, MethodWork work) {
         this.methods = new IndexedNames<>(
                 counts.methods().size(), i -> CountsDecoder.key(counts.methods().get(i)), Counts.ZERO, Counts::plus);
         this.types = new IndexedNames<>(
@@ -41,7 +42,8 @@ final class SnapshotSums {
                 Allocation::plus);
         this.snapshots = counts.snapshots();
         this.filter = filter;
-        this.decoder = new CountsDecoder(counts);
+        this.decoder = new CountsDecoder(counts, work.isKnown());
+        this.work = work;
     }
 
     /** The snapshot that was taken at this mark, if there is one. */
@@ -92,7 +94,7 @@ final class SnapshotSums {
                 ofTypes = inRange(ofTypes.plus(addTypes(thread, perType)));
             }
         }
-        return new Sums(total, perMethod, perType);
+        return new Sums(total.plus(work.ofInstructions(perMethod)), perMethod, perType);
     }
 
     /** Every thread by name, threads of one name added up. */
@@ -142,7 +144,7 @@ final class SnapshotSums {
             perMethod.set(
                     method.method(), at(perMethod, method.method(), "method").plus(counts));
         }
-        if (!sum.equals(counts(thread))) {
+        if (!TimeEstimate.withoutWork(sum).equals(counts(thread))) {
             throw inconsistent("totals of thread '" + thread.name() + "' are not the sum over its methods");
         }
         return sum;

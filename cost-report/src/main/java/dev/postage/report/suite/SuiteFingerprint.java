@@ -13,8 +13,6 @@ import java.util.stream.Collectors;
 /** Selects the conditions that must match before the counts of two JVMs that users started can be added or compared. */
 final class SuiteFingerprint {
     /** The agent's entry for the unit of instruction counts. */
-    private static final String COUNTED = "unit.counted";
-
     private static final List<String> RELEVANT = List.of(
             "array.header",
             Fingerprint.JAVA_VERSION,
@@ -37,7 +35,8 @@ final class SuiteFingerprint {
         Map<String, String> entries = counts.fingerprint();
         TreeMap<String, String> relevant = new TreeMap<>(entries);
         relevant.keySet().retainAll(RELEVANT);
-        Unit unit = "instructions".equals(entries.get(COUNTED)) ? Unit.INSTRUCTIONS : Unit.OUTSIDE_INTRINSICS;
+        Unit unit =
+                "instructions".equals(entries.get(Fingerprint.COUNTED)) ? Unit.INSTRUCTIONS : Unit.OUTSIDE_INTRINSICS;
         relevant.put(Fingerprint.UNIT, unit.label());
         String agents = entries.getOrDefault(Fingerprint.OTHER_AGENTS, "");
         relevant.put(

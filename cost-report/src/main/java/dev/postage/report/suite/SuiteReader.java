@@ -207,6 +207,7 @@ public final class SuiteReader {
     private static SortedSet<String> labels(RawCounts counts) {
         return counts.metrics().stream()
                 .map(CountedMetric::label)
+                .filter(label -> !CountsDecoder.isWork(label))
                 .map(MetricLabels::canonical)
                 .collect(Collectors.toCollection(TreeSet::new));
     }

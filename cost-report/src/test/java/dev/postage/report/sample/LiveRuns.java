@@ -36,7 +36,8 @@ public final class LiveRuns {
                 counts.deliverers(),
                 counts.points(),
                 counts.metrics(),
-                live);
+                live,
+                List.of());
         return Run.withDeliveryPoint(counts.deliveries(), all, ThreadFilter.standard());
     }
 }

@@ -17,7 +17,6 @@ final class ExecutionMode {
     private static final String VERSION = "java.runtime.version";
     private static final String COMPILER = "jvm.compiler";
     private static final String OFF = "jvm.intrinsics.off";
-    private static final String COUNTED = "unit.counted";
     private static final String ALL_BODIES = "instructions";
 
     /** The name of any execution mode other than those of {@link Mode}. */
@@ -40,8 +39,8 @@ final class ExecutionMode {
         SortedMap<String, String> entries = new TreeMap<>();
         entries.put(OFF, known.isEmpty() ? "not known of Java " + feature : knownOff.size() + " of " + known.size());
         entries.put(Fingerprint.MODE, mode.map(Mode::word).orElse(OTHER));
-        boolean all =
-                mode.isPresent() && agent.getOrDefault(COUNTED, ALL_BODIES).equals(ALL_BODIES);
+        boolean all = mode.isPresent()
+                && agent.getOrDefault(Fingerprint.COUNTED, ALL_BODIES).equals(ALL_BODIES);
         entries.put(Fingerprint.UNIT, (all ? Unit.INSTRUCTIONS : Unit.OUTSIDE_INTRINSICS).label());
         return entries;
     }
@@ -50,7 +49,7 @@ final class ExecutionMode {
      * Whether the agent counted method bodies that intrinsics may have replaced, which makes the counts meaningless.
      */
     static boolean unitBroken(Map<String, String> agent, List<String> known) {
-        return ALL_BODIES.equals(agent.get(COUNTED))
+        return ALL_BODIES.equals(agent.get(Fingerprint.COUNTED))
                 && !entries(agent, known).get(Fingerprint.UNIT).equals(Unit.INSTRUCTIONS.label());
     }
 
