@@ -84,6 +84,38 @@ class NativeWorkIT {
     }
 
     @Test
+    void countsTheAmountsThatTheEstimateOfTimeNeeds() {
+        Map<String, Long> expected = Map.of(
+                "work.stored-byte", 100L,
+                "work.fast-deflated-byte", 220L,
+                "work.deflated-byte", 500L + 330,
+                "work.deflater-reset", 6L,
+                "work.inflated-byte", 500L,
+                "work.crc32-byte", 100L,
+                "work.adler32-byte", 70L,
+                "work.crc32c-byte", 90L,
+                "work.filled-byte", 333L);
+
+        expected.forEach((label, amount) ->
+                assertThat(compiled.inDeliveries(label)).as(label).isEqualTo(UNITS * amount));
+        assertThat(perUnit(compiled, "work.math")).containsEntry("KnownAmounts#functions", 2L);
+    }
+
+    @Test
+    void sortsNativeCallsIntoKindsOfWork() {
+        assertThat(perUnit(compiled, "work.stub-call")).containsEntry("KnownWork#copyEachType", 9L);
+        assertThat(perUnit(compiled, "work.clock")).containsEntry("NativeWorkProgram#system", 2L);
+        assertThat(perUnit(compiled, "work.monitor")).containsEntry("NativeWorkProgram#system", 1L);
+        assertThat(perUnit(compiled, "work.intrinsic-call")).containsEntry("Unsafe#putIntRelease", 1L);
+        assertThat(perUnit(compiled, "work.atomic"))
+                .containsEntry("AtomicInteger#compareAndSet", 1L)
+                .doesNotContainKey("Unsafe#putIntRelease");
+        assertThat(compiled.itemsInDeliveries("work.unpriced"))
+                .containsEntry(LIBRARY + "#twice", UNITS * 3L)
+                .doesNotContainKeys("java.lang.System#nanoTime", "java.io.RandomAccessFile#open0");
+    }
+
+    @Test
     void countsTheCallThatLoadsALibrarysClass() {
         assertThat(compiled.byMethod(CALLS, Mark.Kind.FIRST_BEGIN)).containsEntry("NativeWorkProgram#run", 1L);
     }

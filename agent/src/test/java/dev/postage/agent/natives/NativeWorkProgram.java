@@ -74,6 +74,7 @@ public final class NativeWorkProgram {
     private static void work() throws Throwable {
         SUM.addAndGet(KnownWork.all() + KnownWork.failures() + jni() + indirect() + exceptions());
         SUM.addAndGet(strings() + collections() + buffers() + compression() + reflection() + system() + files());
+        SUM.addAndGet(KnownAmounts.all());
     }
 
     private static int jni() {
