@@ -37,7 +37,7 @@ public final class LiveRuns {
                 counts.points(),
                 counts.metrics(),
                 live,
-                List.of());
+                counts.mixes());
         return Run.withDeliveryPoint(counts.deliveries(), all, ThreadFilter.standard());
     }
 }

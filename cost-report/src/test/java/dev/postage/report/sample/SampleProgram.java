@@ -2,6 +2,7 @@ package dev.postage.report.sample;
 
 import dev.postage.agent.counts.CountedMetric;
 import dev.postage.agent.counts.Coverage;
+import dev.postage.agent.counts.InstructionMix;
 import dev.postage.agent.counts.ItemCount;
 import dev.postage.agent.counts.Mark;
 import dev.postage.agent.counts.MethodCounts;
@@ -13,6 +14,7 @@ import dev.postage.agent.counts.ThreadCounts;
 import dev.postage.agent.counts.TypeCounts;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -37,6 +39,7 @@ public final class SampleProgram {
     private String helper = "";
     private long helperInstructions;
     private boolean helperCountsMetrics;
+    private final List<InstructionMix> mixes = new ArrayList<>();
     private long tail;
     private long later;
 
@@ -52,6 +55,13 @@ public final class SampleProgram {
         names.add(new MethodName(className, name, descriptor));
         starts.add(start);
         deliveries.add(perDelivery);
+        return this;
+    }
+
+    /** Gives the method that was added last an instruction mix. If all methods have one, the runs get an estimate of time. */
+    public SampleProgram mix(InstructionMix mix) {
+        mixes.add(mix);
+        fingerprint.putIfAbsent("unit.counted", "instructions");
         return this;
     }
 
@@ -181,7 +191,9 @@ public final class SampleProgram {
                 List.of(),
                 deliverers,
                 List.of(),
-                metrics);
+                metrics,
+                Optional.empty(),
+                mixes);
     }
 
     private List<MetricCount> extra(int method, long handled) {
