@@ -6,8 +6,8 @@ import dev.postage.report.config.ConfigurationException;
 import dev.postage.report.console.Console;
 import dev.postage.report.launch.Cleanup;
 import dev.postage.report.launch.LaunchException;
+import dev.postage.report.output.WrittenReport;
 import dev.postage.report.session.ScenarioSelection;
-import dev.postage.report.verdict.Report;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -66,6 +66,7 @@ final class BenchCodeCommand extends LaunchingCommand {
     @Override
     public Integer call() throws ConfigurationException, LaunchException, IOException, InterruptedException {
         return written("postage count -- -cp app.jar com.example.Main {n}")
+                .report()
                 .exitCode()
                 .code();
     }
@@ -75,7 +76,8 @@ final class BenchCodeCommand extends LaunchingCommand {
      *
      * @param example what may be typed where there is no configuration
      */
-    Report written(String example) throws ConfigurationException, LaunchException, IOException, InterruptedException {
+    WrittenReport written(String example)
+            throws ConfigurationException, LaunchException, IOException, InterruptedException {
         Configuration configuration = source.configuration(console, example);
         ScenarioSelection selection = ScenarioSelection.all(configuration).matching(scenarios);
         Baselines baselines = Baselines.nextTo(configuration.file());

@@ -7,7 +7,7 @@ import dev.postage.report.cost.Expectation;
 import dev.postage.report.launch.Cleanup;
 import dev.postage.report.launch.LaunchException;
 import dev.postage.report.launch.ScenarioPlan;
-import dev.postage.report.verdict.Report;
+import dev.postage.report.output.WrittenReport;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -62,11 +62,11 @@ final class CountCommand extends LaunchingCommand {
 
     @Override
     public Integer call() throws LaunchException, IOException, InterruptedException {
-        return written().exitCode().code();
+        return written().report().exitCode().code();
     }
 
     /** Measures, and writes the result wherever it was asked for. */
-    Report written() throws LaunchException, IOException, InterruptedException {
+    WrittenReport written() throws LaunchException, IOException, InterruptedException {
         ScenarioPlan plan = program.plan(words, console);
         if (varies && (exact || reporting.prove())) {
             throw new UsageException((exact ? "--exact" : "--prove")

@@ -101,12 +101,12 @@ final class ReportCommand implements Callable<Integer> {
         List<String> words = new ArrayList<>(typed.names());
         if (typed.program().isEmpty()) {
             BenchCodeCommand scenarios = parsed("bench-code", words).getCommand();
-            return ReportDocument.of(scenarios.written(EXAMPLE));
+            return scenarios.written(EXAMPLE).document();
         }
         words.add("--");
         words.addAll(typed.program().get());
         CountCommand program = parsed("count", words).getCommand();
-        return ReportDocument.of(program.written());
+        return program.written().document();
     }
 
     private CommandLine parsed(String command, List<String> words) {

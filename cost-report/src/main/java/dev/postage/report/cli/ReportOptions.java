@@ -100,6 +100,9 @@ final class ReportOptions {
                     + " 3N messages too, to see that the last N cost what N cost before.")
     private boolean prove;
 
+    @Mixin
+    private TimedOption timed = new TimedOption();
+
     /**
      * Validates the options and reads the baseline.
      *
@@ -122,7 +125,16 @@ final class ReportOptions {
                 baselines,
                 saved,
                 renewedBaseline.isPresent());
-        return new Gate(session, compared, parsed, MetricId.requested(metrics), measurements(), prove, ratchet, writer);
+        return new Gate(
+                session,
+                compared,
+                parsed,
+                MetricId.requested(metrics),
+                measurements(),
+                prove,
+                ratchet,
+                timed.isSet(),
+                writer);
     }
 
     private int measurements() {

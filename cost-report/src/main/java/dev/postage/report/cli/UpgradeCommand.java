@@ -111,6 +111,9 @@ final class UpgradeCommand extends LaunchingCommand {
     private VerboseOption verbose = new VerboseOption();
 
     @Mixin
+    private TimedOption timed = new TimedOption();
+
+    @Mixin
     private LibraryOptions library = new LibraryOptions();
 
     @Mixin
@@ -135,6 +138,7 @@ final class UpgradeCommand extends LaunchingCommand {
                 jvmOptions.session(console, cleanup),
                 new UpgradeWriter(console, json, markdown, page, chart, verbose.isSet()),
                 program.at(),
+                timed.isSet(),
                 typed);
         if (base.isPresent()) {
             return compareWithCommit(run, base.get());
@@ -148,7 +152,7 @@ final class UpgradeCommand extends LaunchingCommand {
         List<String> given = spec.commandLine().getParseResult().matchedOptions().stream()
                 .map(OptionSpec::longestName)
                 .toList();
-        refuse(given, "--history", List.of("--base", "--bisect", "--flame", "--limit", "--verbose"));
+        refuse(given, "--history", List.of("--base", "--bisect", "--flame", "--limit", "--timed", "--verbose"));
         refuse(given, "--base", List.of("--bisect", "--flame", "--with", "--sources", "--prepare"));
         if (given.contains("--chart") && !history) {
             throw new UsageException("--chart needs --history: it draws several releases side by side");

@@ -46,7 +46,14 @@ final class DocumentMerger {
                 .flatMap(report -> report.upgrade().stream())
                 .reduce(Upgrade::with);
         int schema = suites.isEmpty() ? ReportDocument.SCHEMA : ReportDocument.SCHEMA_WITH_SUITES;
-        return new ReportDocument(schema, exitCode().code(), common, entries, overheads, upgrade, suites);
+        return new ReportDocument(schema, exitCode().code(), common, entries, overheads, upgrade, suites, timings());
+    }
+
+    private List<Timing> timings() {
+        List<Timing> all = new ArrayList<>();
+        reports.forEach((label, report) ->
+                report.timings().forEach(timing -> all.add(timing.called(unique(label, timing.scenario())))));
+        return all;
     }
 
     /** Appends the report's label to a name that several reports use. */

@@ -27,6 +27,7 @@ import java.util.stream.Stream;
  * @param surcharges the overhead of each layer, such as a framework over its client library
  * @param upgrade the libraries that differ from the baseline's, if the report compares two sets of libraries
  * @param suites the tests and listeners that were counted in JVMs that the user started
+ * @param timings what scenarios took in uncounted JVMs, if the user asked for that
  */
 public record ReportDocument(
         int schema,
@@ -37,7 +38,10 @@ public record ReportDocument(
         @JsonInclude(Include.NON_ABSENT) Optional<Upgrade> upgrade,
 
         @JsonProperty("testSuites") @JsonInclude(Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
-        List<TestSuite> suites) {
+        List<TestSuite> suites,
+
+        @JsonInclude(Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
+        List<Timing> timings) {
     /** The usual schema version. A document gets a later one only if a reader of this one would misread it. */
     public static final int SCHEMA = 1;
 
@@ -48,6 +52,18 @@ public record ReportDocument(
 
     public ReportDocument {
         exitCode = Math.min(exitCode, HIGHEST_EXIT_CODE);
+    }
+
+    /** A report without timings. */
+    public ReportDocument(
+            int schema,
+            int exitCode,
+            Map<String, String> fingerprint,
+            List<Entry> scenarios,
+            List<Surplus> surcharges,
+            Optional<Upgrade> upgrade,
+            List<TestSuite> suites) {
+        this(schema, exitCode, fingerprint, scenarios, surcharges, upgrade, suites, List.of());
     }
 
     /** A report on scenarios alone. */
@@ -141,12 +157,20 @@ public record ReportDocument(
                         .toList(),
                 surcharges,
                 upgrade,
-                suites);
+                suites,
+                timings);
     }
 
     /** A copy that describes this upgrade. */
     public ReportDocument of(Upgrade other) {
-        return new ReportDocument(schema, exitCode, fingerprint, scenarios, surcharges, Optional.of(other), suites);
+        return new ReportDocument(
+                schema, exitCode, fingerprint, scenarios, surcharges, Optional.of(other), suites, timings);
+    }
+
+    /** A copy with these timings. */
+    public ReportDocument withTimings(List<Timing> others) {
+        return new ReportDocument(
+                schema, exitCode, fingerprint, scenarios, surcharges, upgrade, suites, List.copyOf(others));
     }
 
     /**

@@ -2,6 +2,7 @@ package dev.postage.report.launch;
 
 import dev.postage.report.process.ProcessResult;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 
 /**
@@ -25,6 +26,13 @@ public final class PlainRunner {
     /** The Java installation that runs the programs. */
     public JavaHome java() {
         return jvm.java();
+    }
+
+    /** A runner with the same folder and broker whose runs may take at most this long. */
+    public PlainRunner within(Duration limit) {
+        return limit.compareTo(launcher.limit()) < 0
+                ? new PlainRunner(jvm, new ScenarioLauncher(launcher.messaging(), limit, launcher.cleanup()))
+                : this;
     }
 
     /**

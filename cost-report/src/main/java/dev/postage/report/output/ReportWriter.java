@@ -6,6 +6,7 @@ import dev.postage.report.console.Console;
 import dev.postage.report.console.UsageException;
 import dev.postage.report.cost.Cost;
 import dev.postage.report.document.ReportDocument;
+import dev.postage.report.document.Timing;
 import dev.postage.report.render.terminal.TerminalReport;
 import dev.postage.report.verdict.BaselineUpdate;
 import dev.postage.report.verdict.Judged;
@@ -49,8 +50,17 @@ public record ReportWriter(DocumentWriter writer, Baselines baselines, Optional<
      *
      * @throws IOException if a file cannot be written; its old content is then unchanged
      */
-    public void write(Report report) throws IOException {
-        ReportDocument document = ReportDocument.of(report);
+    public WrittenReport write(Report report) throws IOException {
+        return write(report, List.of());
+    }
+
+    /**
+     * The same with timings, which the baseline does not get.
+     *
+     * @throws IOException if a file cannot be written; its old content is then unchanged
+     */
+    public WrittenReport write(Report report, List<Timing> timings) throws IOException {
+        ReportDocument document = ReportDocument.of(report).withTimings(timings);
 
         writer.print(document, false);
         PrintStream table = writer.terminal();
@@ -67,6 +77,7 @@ public record ReportWriter(DocumentWriter writer, Baselines baselines, Optional<
         if (baseline.isPresent()) {
             save(report, baseline.get());
         }
+        return new WrittenReport(report, document);
     }
 
     private void save(Report report, String name) throws IOException {

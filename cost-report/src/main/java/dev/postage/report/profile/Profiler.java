@@ -59,7 +59,24 @@ public final class Profiler {
      */
     public SampledProfile of(long messages) throws LaunchException, IOException, InterruptedException {
         long first = Math.min(FIRST * GROWTH, messages / 2);
-        return sampled(new WarmUp(first, run(first)), messages - first, messages - first, Duration.ZERO);
+        return after(first, messages - first);
+    }
+
+    /**
+     * Samples one JVM after a given warm-up.
+     *
+     * @param warmUp how many messages are not sampled, at least 1
+     * @param messages how many follow them, at least 1
+     * @throws LaunchException if a run fails
+     * @throws IOException if a recording cannot be read or kept
+     */
+    public SampledProfile after(long warmUp, long messages) throws LaunchException, IOException, InterruptedException {
+        return sampled(new WarmUp(warmUp, run(warmUp)), messages, messages, Duration.ZERO);
+    }
+
+    /** The largest number of messages for one uncounted run of a scenario. */
+    public static long mostMessages(ScenarioPlan plan) {
+        return plan.needsQueue() ? MAX_IN_QUEUE : MOST;
     }
 
     /**
@@ -70,7 +87,7 @@ public final class Profiler {
      * @throws IOException if a recording cannot be read or kept
      */
     public SampledProfile lasting(Duration time) throws LaunchException, IOException, InterruptedException {
-        long most = plan.needsQueue() ? MAX_IN_QUEUE : MOST;
+        long most = mostMessages(plan);
         long messages = FIRST;
         AllocationTimeline shorter = run(messages);
         while (true) {

@@ -35,6 +35,7 @@ public final class ConsoleProgress implements Listener, AutoCloseable {
     @Override
     public void begins(int runs) {
         this.runs = runs;
+        begun.set(0);
         if (drawsBar && console.showsProgress()) {
             close();
             bar = Optional.of(console.progressBar(runs));
@@ -59,8 +60,9 @@ public final class ConsoleProgress implements Listener, AutoCloseable {
     public void runBegins(String scenario, long deliveries) {
         bar.ifPresent(drawn -> drawn.setExtraMessage(" " + scenario + ", " + deliveries));
         if (!drawsBar && console.showsProgress()) {
+            int number = begun.incrementAndGet();
             console.err()
-                    .println("run " + begun.incrementAndGet() + " of " + runs + ": " + scenario + " with n = "
+                    .println("run " + number + " of " + Math.max(number, runs) + ": " + scenario + " with n = "
                             + deliveries);
         }
     }

@@ -5,6 +5,8 @@ import dev.postage.report.config.Configuration;
 import dev.postage.report.cost.Expectation;
 import dev.postage.report.cost.Owners;
 import dev.postage.report.cost.Scenario;
+import dev.postage.report.document.ReportDocument;
+import dev.postage.report.document.Timing;
 import dev.postage.report.launch.Clock;
 import dev.postage.report.launch.LaunchException;
 import dev.postage.report.launch.ScenarioPlan;
@@ -15,7 +17,9 @@ import dev.postage.report.measure.Request;
 import dev.postage.report.measure.RunSeries;
 import dev.postage.report.measure.StoppedException;
 import dev.postage.report.output.ReportWriter;
+import dev.postage.report.output.WrittenReport;
 import dev.postage.report.runs.Fingerprint;
+import dev.postage.report.timing.SecondOpinion;
 import dev.postage.report.verdict.Judge;
 import dev.postage.report.verdict.Report;
 import dev.postage.report.verdict.ScopedLimit;
@@ -34,6 +38,7 @@ import java.util.Optional;
  * @param measurements how often all runs are made
  * @param prove whether to prove that the numbers are exact and linear
  * @param ratchet whether an improvement has its own exit code
+ * @param timed whether the scenarios are also timed, uncounted
  */
 public record Gate(
         Session session,
@@ -43,6 +48,7 @@ public record Gate(
         int measurements,
         boolean prove,
         boolean ratchet,
+        boolean timed,
         ReportWriter writer) {
 
     /**
@@ -52,7 +58,7 @@ public record Gate(
      * @throws LaunchException if the JVM cannot be measured
      * @throws IOException if a file cannot be written
      */
-    public Report measure(ScenarioPlan plan, Expectation expectation, List<Long> deliveries)
+    public WrittenReport measure(ScenarioPlan plan, Expectation expectation, List<Long> deliveries)
             throws LaunchException, IOException, InterruptedException {
         PlannedScenario scenario = new PlannedScenario(Scenario.of(plan.name(), expectation), plan, List.of());
         Request request = new Request(
@@ -74,7 +80,7 @@ public record Gate(
      * @throws LaunchException if the JVM cannot be measured or the broker does not start
      * @throws IOException if a file cannot be written
      */
-    public Report measure(
+    public WrittenReport measure(
             ScenarioSelection selection, Optional<Long> messages, Optional<Integer> jobs, Optional<String> broker)
             throws LaunchException, IOException, InterruptedException {
         Configuration configuration = selection.configuration();
@@ -84,7 +90,7 @@ public record Gate(
         return measure(request, configuration.timeLimit(), selection.brokerIfNeeded(broker));
     }
 
-    private Report measure(Request request, Duration timeLimit, Optional<Broker> broker)
+    private WrittenReport measure(Request request, Duration timeLimit, Optional<Broker> broker)
             throws LaunchException, IOException, InterruptedException {
         writer.requireWritable();
         Engine engine = session.engine(timeLimit, broker, request.judge().condition(Fingerprint.MODE));
@@ -93,10 +99,20 @@ public record Gate(
             report = session.report(engine, request);
         } catch (StoppedException e) {
             // the scenarios that are done are written like a complete report, and the signal decides the exit code
-            report = e.report();
+            return writer.write(e.report());
         }
-        writer.write(report);
-        return report;
+        return writer.write(report, timed ? timings(engine, request, report) : List.of());
+    }
+
+    private List<Timing> timings(Engine engine, Request request, Report report) {
+        List<ScenarioPlan> plans =
+                request.scenarios().stream().map(PlannedScenario::plan).toList();
+        try (ConsoleProgress progress = session.progress()) {
+            return new SecondOpinion(engine, progress).of(ReportDocument.of(report), plans);
+        } catch (InterruptedException e) {
+            // the counts are complete, so they are written like those of a stopped measurement
+            return List.of();
+        }
     }
 
     /** @param configuredClock the scenario's own, which only the command line overrides */

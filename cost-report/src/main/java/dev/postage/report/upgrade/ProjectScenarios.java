@@ -6,9 +6,12 @@ import dev.postage.report.config.ConfigurationException;
 import dev.postage.report.config.ConfiguredScenario;
 import dev.postage.report.cost.Cost;
 import dev.postage.report.document.ReportDocument;
+import dev.postage.report.document.Timing;
 import dev.postage.report.launch.LaunchException;
 import dev.postage.report.launch.ScenarioPlan;
 import dev.postage.report.releases.BuiltModule;
+import dev.postage.report.timing.TimedProgram;
+import dev.postage.report.timing.Timings;
 import dev.postage.report.verdict.Failed;
 import dev.postage.report.verdict.Judge;
 import dev.postage.report.verdict.Judged;
@@ -28,10 +31,14 @@ import java.util.stream.Collectors;
 
 /** Compares the scenarios of a project's {@code postage.yaml} files with their cost at an earlier commit. Not thread-safe. */
 final class ProjectScenarios {
+    private static final String NOT_IN_TURNS = "The commits were timed one after the other, so a change in the"
+            + " machine's load would shift the ratios of time.";
+
     private final String before;
     private final ScenarioMeter meter;
     private final List<ScopedLimit> limits;
     private final Map<String, BaselineFile> baselines = new LinkedHashMap<>();
+    private final Map<String, Map<String, TimedProgram>> timedBefore = new LinkedHashMap<>();
     private final List<String> notes = new ArrayList<>();
 
     /**
@@ -60,7 +67,10 @@ final class ProjectScenarios {
 
     private List<Cost> costs(BuiltModule module) throws LaunchException, ConfigurationException, InterruptedException {
         List<Cost> costs = new ArrayList<>();
-        for (ScenarioResult result : report(configuration(module)).results()) {
+        Configuration configuration = configuration(module);
+        Report report = report(configuration);
+        timedBefore.put(module.name(), meter.time(configuration, counted(configuration, report)));
+        for (ScenarioResult result : report.results()) {
             if (result instanceof Judged judged) {
                 costs.add(judged.cost());
             } else {
@@ -82,7 +92,10 @@ final class ProjectScenarios {
                     results.add(
                             result instanceof Judged judged ? judged(judged.cost(), module, configuration) : result);
                 }
-                all.put(module.label("scenarios"), ReportDocument.of(new Report(results, false)));
+                Report report = new Report(results, false);
+                all.put(
+                        module.label("scenarios"),
+                        ReportDocument.of(report).withTimings(timings(module, configuration, report)));
             }
         }
         requireMatchingLimits(all.values().stream()
@@ -90,6 +103,26 @@ final class ProjectScenarios {
                 .map(ReportDocument.Entry::name)
                 .toList());
         return all;
+    }
+
+    private List<Timing> timings(BuiltModule module, Configuration configuration, Report report)
+            throws LaunchException, InterruptedException {
+        List<ConfiguredScenario> scenarios = counted(configuration, report);
+        Map<String, TimedProgram> now = meter.time(configuration, scenarios);
+        Map<String, TimedProgram> old = timedBefore.getOrDefault(module.name(), Map.of());
+        return scenarios.stream()
+                .filter(scenario -> now.containsKey(scenario.name()))
+                .map(scenario -> Timings.of(
+                        scenario.plan(), now.get(scenario.name()), Optional.ofNullable(old.get(scenario.name()))))
+                .map(timing -> timing.comparison().isEmpty() ? timing : timing.withNote(NOT_IN_TURNS))
+                .toList();
+    }
+
+    private static List<ConfiguredScenario> counted(Configuration configuration, Report report) {
+        List<String> names = report.judged().stream().map(Judged::scenario).toList();
+        return configuration.scenarios().stream()
+                .filter(scenario -> names.contains(scenario.name()))
+                .toList();
     }
 
     private void requireMatchingLimits(List<String> names) throws LaunchException {

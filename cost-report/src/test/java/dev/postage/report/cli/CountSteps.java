@@ -24,7 +24,7 @@ public final class CountSteps {
             CommandLine line = new CommandLine(count).setExpandAtFiles(false);
             Converters.register(line);
             line.parseArgs(arguments);
-            Report report = count.written();
+            Report report = count.written().report();
             console.summary().print(report.exitCode().code());
             return report;
         }

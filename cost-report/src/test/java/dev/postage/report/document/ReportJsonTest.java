@@ -22,6 +22,7 @@ import dev.postage.report.runs.ThreadFilter;
 import dev.postage.report.sample.Golden;
 import dev.postage.report.sample.SampleProgram;
 import dev.postage.report.sample.SampleReports;
+import dev.postage.report.sample.SampleTimings;
 import dev.postage.report.verdict.Judge;
 import dev.postage.report.verdict.Report;
 import java.io.InputStream;
@@ -48,6 +49,14 @@ final class ReportJsonTest {
                 new Report(List.of(), false))) {
             assertThat(violations(MAPPER.readTree(ReportDocument.of(report).json())))
                     .isEmpty();
+        }
+    }
+
+    @Test
+    void timingsFollowTheSchemaAndAreReadBack() throws Exception {
+        for (ReportDocument report : SampleTimings.all()) {
+            assertThat(violations(MAPPER.readTree(report.json()))).isEmpty();
+            assertThat(ReportDocument.read(report.json()).timings()).isEqualTo(report.timings());
         }
     }
 

@@ -48,6 +48,7 @@ public final class ReportSections {
         sections.addAll(UnjudgedSections.of(report));
         sections.addAll(List.of(
                 UpgradeSections.shrunk(report),
+                TimingSection.of(report),
                 UpgradeSections.warnings(report),
                 OwnerSection.of(report),
                 BreakdownSection.of(report, flameLinks),

@@ -40,7 +40,7 @@ public record LibrarySetup(String name, List<String> others, List<String> source
         return new ReleaseMeasurements(
                 new ClientProgram(library, session.timed(plan), sources, preparation),
                 new Repositories(library, dependencies, maven, TempFolder.make(cleanup), cleanup),
-                new UpgradeMeter(session, series),
+                new UpgradeMeter(session, series, false),
                 TempFolder.make(cleanup),
                 cleanup);
     }

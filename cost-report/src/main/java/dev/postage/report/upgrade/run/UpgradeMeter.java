@@ -9,9 +9,13 @@ import dev.postage.report.measure.PlannedScenario;
 import dev.postage.report.measure.Request;
 import dev.postage.report.measure.RunSeries;
 import dev.postage.report.render.text.IncomparabilityFormatter;
+import dev.postage.report.session.ConsoleProgress;
 import dev.postage.report.session.Requests;
 import dev.postage.report.session.ScenarioSelection;
 import dev.postage.report.session.Session;
+import dev.postage.report.timing.SecondOpinion;
+import dev.postage.report.timing.Subject;
+import dev.postage.report.timing.TimedProgram;
 import dev.postage.report.upgrade.ProgramMeter;
 import dev.postage.report.upgrade.ScenarioMeter;
 import dev.postage.report.verdict.Judge;
@@ -21,15 +25,18 @@ import dev.postage.report.verdict.ScenarioResult;
 import dev.postage.report.verdict.Verdict;
 import java.io.PrintStream;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
  * Measures either side of an upgrade with the user's settings. Each measurement gets its own engine.
  *
  * @param series the runs of a program from the command line
+ * @param timed whether the scenarios of a project are also timed
  */
-record UpgradeMeter(Session session, RunSeries series) implements ProgramMeter, ScenarioMeter {
+record UpgradeMeter(Session session, RunSeries series, boolean timed) implements ProgramMeter, ScenarioMeter {
 
     @Override
     public ScenarioResult measure(ScenarioPlan plan, PrintStream printed) throws LaunchException, InterruptedException {
@@ -47,10 +54,31 @@ record UpgradeMeter(Session session, RunSeries series) implements ProgramMeter, 
         RunSeries configured = new RunSeries(Requests.deliveries(configuration.messages()), false, 1);
         Request request =
                 selection.request(this::withoutLimits, configured, Optional.empty(), Judge.withoutBaseline(), false);
-        try (Engine engine = session.engine(
-                configuration.timeLimit(), selection.brokerIfNeeded(Optional.empty()), Optional.empty())) {
+        try (Engine engine = engine(selection)) {
             return session.report(engine, request);
         }
+    }
+
+    @Override
+    public Map<String, TimedProgram> time(Configuration configuration, List<ConfiguredScenario> scenarios)
+            throws LaunchException, InterruptedException {
+        Map<String, TimedProgram> programs = new HashMap<>();
+        if (!timed || scenarios.isEmpty()) {
+            return programs;
+        }
+        try (Engine engine = engine(new ScenarioSelection(configuration, scenarios));
+                ConsoleProgress progress = session.progress()) {
+            SecondOpinion opinion = new SecondOpinion(engine, progress);
+            for (ConfiguredScenario scenario : scenarios) {
+                programs.put(scenario.name(), opinion.time(new Subject(scenario.plan(), 1)));
+            }
+        }
+        return programs;
+    }
+
+    private Engine engine(ScenarioSelection selection) throws LaunchException {
+        return session.engine(
+                selection.configuration().timeLimit(), selection.brokerIfNeeded(Optional.empty()), Optional.empty());
     }
 
     private PlannedScenario withoutLimits(ConfiguredScenario configured) {

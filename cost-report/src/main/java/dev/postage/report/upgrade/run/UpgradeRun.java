@@ -6,6 +6,7 @@ import dev.postage.report.console.Invocation;
 import dev.postage.report.cost.Metric;
 import dev.postage.report.cost.MetricId;
 import dev.postage.report.document.ReportDocument;
+import dev.postage.report.document.Timing;
 import dev.postage.report.launch.Cleanup;
 import dev.postage.report.launch.LaunchException;
 import dev.postage.report.launch.ScenarioPlan;
@@ -17,6 +18,8 @@ import dev.postage.report.output.FlameOutput;
 import dev.postage.report.releases.WorkingCopy;
 import dev.postage.report.session.ConsoleProgress;
 import dev.postage.report.session.Session;
+import dev.postage.report.timing.SecondOpinion;
+import dev.postage.report.timing.Subject;
 import dev.postage.report.upgrade.Bisection;
 import dev.postage.report.upgrade.ClientProgram;
 import dev.postage.report.upgrade.CommitComparison;
@@ -35,9 +38,10 @@ import java.util.Optional;
  * The three kinds of upgrade reports. Each method measures, writes the result, and returns the exit code.
  *
  * @param at the sizes of a program's runs
+ * @param timed whether both sides of a comparison are also timed, uncounted
  * @param typed the user's command, from which follow-up commands are derived
  */
-public record UpgradeRun(Session session, UpgradeWriter writer, List<Long> at, Invocation typed) {
+public record UpgradeRun(Session session, UpgradeWriter writer, List<Long> at, boolean timed, Invocation typed) {
     /** How many minor releases a history shows by default. */
     private static final int MINORS = 10;
 
@@ -85,7 +89,21 @@ public record UpgradeRun(Session session, UpgradeWriter writer, List<Long> at, I
                     flame.get());
         }
         return writer.writeComparison(
-                comparison.document(), flame.isEmpty() ? Optional.of(withFlame(command)) : Optional.empty());
+                comparison.document().withTimings(timed ? List.of(timing(releases, comparison)) : List.of()),
+                flame.isEmpty() ? Optional.of(withFlame(command)) : Optional.empty());
+    }
+
+    private Timing timing(ReleaseMeasurements releases, ReleaseComparison comparison)
+            throws LaunchException, InterruptedException {
+        try (Engine engine = session.engine();
+                ConsoleProgress progress = session.progress()) {
+            return new SecondOpinion(engine, progress)
+                    .compare(subject(releases, comparison.before()), subject(releases, comparison.after()));
+        }
+    }
+
+    private Subject subject(ReleaseMeasurements releases, MeasuredRelease release) {
+        return new Subject(release.plan(), at.get(0), () -> releases.prepare(release.version()));
     }
 
     /**
@@ -119,7 +137,7 @@ public record UpgradeRun(Session session, UpgradeWriter writer, List<Long> at, I
                         new WorkingCopy(session.console().directory(), folder, cleanup), folder, cleanup)
                 .since(
                         commit,
-                        new UpgradeMeter(session, new RunSeries(at, false, 1)),
+                        new UpgradeMeter(session, new RunSeries(at, false, 1), timed),
                         limits,
                         typed.running("init", "--help").toString());
         return writer.writeComparison(document, Optional.empty());
