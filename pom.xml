@@ -560,6 +560,13 @@
       </build>
     </profile>
     <profile>
+      <!-- Fits the prices of the time estimate. It needs some sixty libraries and is never released; calibration/fit runs it. -->
+      <id>calibration</id>
+      <modules>
+        <module>calibration</module>
+      </modules>
+    </profile>
+    <profile>
       <!-- what only a release needs; docs/releasing.md tells how it is made -->
       <id>release</id>
       <properties>

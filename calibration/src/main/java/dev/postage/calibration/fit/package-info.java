@@ -1,0 +1,2 @@
+/** Fits prices to observations. Uses Hipparchus and {@code data}. */
+package dev.postage.calibration.fit;

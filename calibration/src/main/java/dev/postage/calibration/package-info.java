@@ -1,0 +1,2 @@
+/** The command line of the calibration. It connects the other packages. */
+package dev.postage.calibration;
