@@ -86,7 +86,8 @@ public final class TimedProgram {
                         caveats.add("The runs may be too short for the JIT to finish, because " + limit + "."));
         if (chosen.limit().isEmpty()
                 && 2 * windows.stream().filter(Usage::stillCompiling).count() > windows.size()) {
-            caveats.add("The JIT was still compiling after the warm-up, so later messages may cost less.");
+            caveats.add(
+                    "The JIT was still compiling, so this is not the steady state: later messages may cost far less.");
         }
         if (hasShortLivedThreads()) {
             caveats.add("The program keeps starting threads, so the processor time is that of the whole process,"

@@ -17,6 +17,7 @@ import dev.postage.report.render.layout.Tone;
 import dev.postage.report.render.text.JitFindings;
 import dev.postage.report.render.text.Numbers;
 import dev.postage.report.render.text.RangeFormatter;
+import dev.postage.report.runs.TimeEstimate;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.ArrayList;
@@ -89,7 +90,7 @@ final class TimingSection {
             table.header().numbers("now");
         }
         counted("instructions, counted", Metric.INSTRUCTIONS, "");
-        MetricId.parse("time").ifPresent(time -> counted("time, estimated", time, " ns"));
+        MetricId.parse(TimeEstimate.LABEL).ifPresent(time -> counted("time, estimated", time, " ns"));
         timed("processor time, measured", side -> RangeFormatter.time(side.processorNs()), Comparison::processorRatio);
         if (elapsedDiffers(now)
                 || comparison.filter(both -> elapsedDiffers(both.before())).isPresent()) {

@@ -166,6 +166,7 @@ public record UpgradeRun(Session session, UpgradeWriter writer, List<Long> at, b
         long smaller = Math.max(2, at.get(at.size() - 2));
         boolean doubles = at.get(at.size() - 1) == 2 * at.get(at.size() - 2);
         return (doubles ? command : command.with("--at", "1," + smaller + "," + 2 * smaller))
+                .replacing("--timed")
                 .with("--flame", "upgrade-flame.html");
     }
 
