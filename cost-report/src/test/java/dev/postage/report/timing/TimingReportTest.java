@@ -51,6 +51,7 @@ final class TimingReportTest {
                 .containsPattern("processor time, measured +1,230 ns \\(1,190 to 1,280\\) .* 1.03 \\(0.98 to 1.08\\)")
                 .contains("elapsed time, measured")
                 .contains("disappears: 32 more bytes were counted, and the real change is 0 (-1 to 1).");
+        assertThat(text(upgrade(range(8, 1)))).contains("most of the growth that broke the limit disappears");
         assertThat(text(upgrade(range(32, 1)))).contains("The growth remains with the JIT");
         assertThat(text(upgrade(range(0, 40)))).doesNotContain("disappears", "remains");
     }

@@ -20,7 +20,6 @@ import java.util.Optional;
 public final class JitFindings {
     private static final BigDecimal SMALLEST_OBJECT = BigDecimal.valueOf(8);
     private static final BigDecimal TENTH = new BigDecimal("0.1");
-    private static final BigDecimal QUARTER = new BigDecimal("0.25");
     private static final BigDecimal HALF = new BigDecimal("0.5");
     private static final String STILL_BROKEN = " The limit applies to the counts, so it is still broken.";
 
@@ -75,12 +74,13 @@ public final class JitFindings {
         }
         String figures = Numbers.brief(growth()) + " more bytes were counted, and the real change is "
                 + RangeFormatter.bytes(more) + ".";
-        if (more.high().compareTo(growth().multiply(QUARTER)) <= 0 && allocatesFewer()) {
-            return Optional.of("With the JIT, the growth that broke the limit disappears: " + figures + STILL_BROKEN);
+        BigDecimal half = growth().multiply(HALF);
+        if (more.high().compareTo(half) < 0) {
+            String part = more.low().compareTo(BigDecimal.ONE) < 0 ? "" : "most of ";
+            return Optional.of(
+                    "With the JIT, " + part + "the growth that broke the limit disappears: " + figures + STILL_BROKEN);
         }
-        return more.low().compareTo(growth().multiply(HALF)) >= 0
-                ? Optional.of("The growth remains with the JIT: " + figures)
-                : Optional.empty();
+        return Optional.of((more.low().compareTo(half) >= 0 ? "The growth remains with the JIT: " : "") + figures);
     }
 
     private List<String> byType() {
