@@ -15,6 +15,8 @@ import java.util.zip.ZipEntry;
  * Loads the agent's classes separately from the program's. The application class loader keeps every name it was asked
  * for in a hash table, so the cost of loading a class depends on the names before it. If the agent used that loader,
  * the program's counts would depend on which classes the agent had needed, and when.
+ *
+ * <p>This class itself comes from the application class loader, so every JDK class that it uses changes those counts.
  */
 final class AgentLoader extends ClassLoader {
     private static final String START = "dev.postage.agent.AgentStart";
@@ -25,6 +27,12 @@ final class AgentLoader extends ClassLoader {
 
     private final JarFile jar;
     private final ProtectionDomain domain;
+
+    /**
+     * The class files loaded so far, as a chain of pairs: a file and the rest. {@code heap.OwnConstants} takes it and leaves null,
+     * after which nothing is kept. Guarded by this loader.
+     */
+    private Object[] classFiles = {};
 
     private AgentLoader(JarFile jar, ProtectionDomain domain) {
         super("postage", null);
@@ -67,9 +75,16 @@ final class AgentLoader extends ClassLoader {
                 throw new ClassNotFoundException(name);
             }
             byte[] classFile = in.readAllBytes();
+            keep(classFile);
             return defineClass(name, classFile, 0, classFile.length, domain);
         } catch (IOException e) {
             throw new ClassNotFoundException(name, e);
+        }
+    }
+
+    private synchronized void keep(byte[] classFile) {
+        if (classFiles != null) {
+            classFiles = new Object[] {classFile, classFiles};
         }
     }
 

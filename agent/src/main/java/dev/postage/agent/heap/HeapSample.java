@@ -3,7 +3,6 @@ package dev.postage.agent.heap;
 import dev.postage.agent.boot.PostageDirectMemory;
 import dev.postage.agent.counts.LiveMemory;
 import dev.postage.agent.counts.LiveMemory.Size;
-import java.io.IOException;
 import java.lang.instrument.Instrumentation;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,15 +33,15 @@ final class HeapSample {
      * Collects garbage, lets finalizers and cleaners run, and takes the histogram, which collects what they have released.
      *
      * @param roots the classes whose static fields hold Postage's own objects
+     * @param literals the agent's {@linkplain OwnConstants string literals}
      * @param collectedBefore whether the program has caused a collection, so that the old generation may hold garbage
      * @throws UnsupportedOperationException if the JVM does not collect garbage
      * @throws ReflectiveOperationException if the JDK's internals are not the expected ones
-     * @throws IOException if the agent's jar cannot be read
      */
-    HeapSample(Instrumentation vm, List<Class<?>> roots, boolean collectedBefore)
-            throws ReflectiveOperationException, IOException {
+    HeapSample(Instrumentation vm, List<Class<?>> roots, List<String> literals, boolean collectedBefore)
+            throws ReflectiveOperationException {
         commands = new DiagnosticCommands(vm);
-        held = List.of(MethodTypes.interned(), OwnConstants.interned(vm));
+        held = List.of(MethodTypes.interned(), literals);
         collect();
         CounterFootprint counters = new CounterFootprint();
         own = OwnObjects.reachableFrom(roots, held, vm);

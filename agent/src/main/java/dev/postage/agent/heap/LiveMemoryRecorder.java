@@ -5,7 +5,6 @@ import dev.postage.agent.counts.CountedMetric;
 import dev.postage.agent.counts.LiveMemory;
 import dev.postage.agent.library.Literals;
 import dev.postage.agent.library.TestHarness;
-import java.io.IOException;
 import java.lang.instrument.Instrumentation;
 import java.lang.ref.WeakReference;
 import java.util.ArrayList;
@@ -44,7 +43,9 @@ public final class LiveMemoryRecorder {
         this.lastDelivery = lastDelivery;
         this.bootClasses = List.copyOf(bootClasses);
         this.harness = System.getProperty(Literals.copy("sun.java.command"), "").startsWith(TestHarness.MAIN_CLASS);
-        if (on && lastDelivery == 0) {
+        if (!on) {
+            OwnConstants.discard();
+        } else if (lastDelivery == 0) {
             PostageMainLocals.begin();
         }
     }
@@ -69,8 +70,9 @@ public final class LiveMemoryRecorder {
         }
         due = false;
         try {
+            List<String> literals = OwnConstants.interned();
             for (int i = 0; i < ATTEMPTS && sample.isEmpty(); i++) {
-                sample = attempt();
+                sample = attempt(literals);
             }
             if (sample.isEmpty()) {
                 problem = "Other threads kept starting or ending while the agent examined the heap.";
@@ -79,13 +81,13 @@ public final class LiveMemoryRecorder {
             problem = "The JVM does not collect garbage. Choose another collector.";
         } catch (OutOfMemoryError e) {
             problem = "The heap was too full to examine. Give the JVM a larger one with -Xmx.";
-        } catch (ReflectiveOperationException | IOException | RuntimeException | LinkageError | VirtualMachineError e) {
+        } catch (ReflectiveOperationException | RuntimeException | LinkageError | VirtualMachineError e) {
             problem = "The agent could not examine the heap: " + (e.getCause() == null ? e : e.getCause());
         }
     }
 
-    private Optional<HeapSample> attempt() throws ReflectiveOperationException, IOException {
-        HeapSample taken = new HeapSample(vm, roots(), sentinel.refersTo(null));
+    private Optional<HeapSample> attempt(List<String> literals) throws ReflectiveOperationException {
+        HeapSample taken = new HeapSample(vm, roots(), literals, sentinel.refersTo(null));
         return taken.isConsistent() ? Optional.of(taken) : Optional.empty();
     }
 

@@ -1,10 +1,8 @@
 package dev.postage.agent.heap;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.lang.instrument.Instrumentation;
 import java.util.ArrayList;
 import java.util.List;
+import jdk.internal.misc.Unsafe;
 import net.bytebuddy.jar.asm.ClassReader;
 
 /**
@@ -12,29 +10,35 @@ import net.bytebuddy.jar.asm.ClassReader;
  * a run that misses the class cache uses many more of them.
  */
 final class OwnConstants {
+    private static final Unsafe UNSAFE = Unsafe.getUnsafe();
     private static final int STRING_TAG = 8;
 
     private OwnConstants() {}
 
     /**
-     * The interned literals of all loaded classes of the agent, whether they have been used or not.
-     *
-     * @throws IOException if the agent's jar cannot be read
+     * The interned literals of all loaded classes of the agent, whether they have been used or not. Call it at most once, and not
+     * after {@link #discard}.
      */
-    static List<String> interned(Instrumentation vm) throws IOException {
-        ClassLoader loader = OwnConstants.class.getClassLoader();
+    static List<String> interned() {
         List<String> literals = new ArrayList<>();
-        for (Class<?> type : vm.getInitiatedClasses(loader)) {
-            if (type.getClassLoader() == loader && !type.isArray()) {
-                try (InputStream in = loader.getResourceAsStream(
-                        type.getName().replace('.', '/').concat(".class"))) {
-                    if (in != null) {
-                        addLiterals(new ClassReader(in.readAllBytes()), literals);
-                    }
-                }
-            }
+        for (Object[] pair = takeClassFiles(); pair.length > 0; pair = (Object[]) pair[1]) {
+            addLiterals(new ClassReader((byte[]) pair[0]), literals);
         }
         return literals;
+    }
+
+    /** Frees the class files that the agent's loader keeps for {@link #interned}. */
+    static void discard() {
+        var unused = takeClassFiles();
+    }
+
+    /** Reading the jar again would be slow, because the code that does so is instrumented by now. */
+    private static Object[] takeClassFiles() {
+        ClassLoader loader = OwnConstants.class.getClassLoader();
+        long field = UNSAFE.objectFieldOffset(loader.getClass(), "classFiles");
+        synchronized (loader) {
+            return (Object[]) UNSAFE.getAndSetReference(loader, field, null);
+        }
     }
 
     private static void addLiterals(ClassReader classFile, List<String> literals) {
