@@ -36,6 +36,7 @@ public final class JvmCommands {
         List<String> options = new ArrayList<>();
         MeasuredJvmFlags.of(jvm.mode().flags(jvm.java()), ownOptions).forEach(flag -> options.add(flag.word()));
         options.addAll(jvm.pages().words());
+        options.addAll(CompileThresholds.words(jvm.mode()));
         if (plan.clock() == Clock.WORK) {
             StartFlags.all().forEach(flag -> options.add(flag.word()));
         }
@@ -52,9 +53,9 @@ public final class JvmCommands {
         return jvm.mode().intrinsics(jvm.java());
     }
 
-    /** Removes the flag for huge pages, on which no count depends, from flags that are separated by spaces. */
-    public static String withoutHugePages(String flags) {
-        return flags.replace(HugePages.FLAG + " ", "");
+    /** Removes the flags that only affect speed from a list that is separated by spaces. */
+    public static String withoutTuning(String flags) {
+        return flags.replace(HugePages.FLAG + " ", "").replace(String.join(" ", CompileThresholds.FLAGS) + " ", "");
     }
 
     /**

@@ -35,6 +35,6 @@ final class HugePagesTest {
     @Test
     void leaveNoTraceInTheFlagsOfAFingerprint() {
         String flags = String.join(" ", List.of("-Xint", HugePages.FLAG, "--patch-module=java.base=pinned"));
-        assertThat(JvmCommands.withoutHugePages(flags)).isEqualTo("-Xint --patch-module=java.base=pinned");
+        assertThat(JvmCommands.withoutTuning(flags)).isEqualTo("-Xint --patch-module=java.base=pinned");
     }
 }

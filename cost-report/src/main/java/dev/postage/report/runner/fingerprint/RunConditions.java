@@ -78,7 +78,7 @@ public final class RunConditions {
         entries.putAll(inherited.entries(run.fingerprint()));
         String flags = run.fingerprint().entries().get(FLAGS);
         if (flags != null) {
-            String same = JvmCommands.withoutHugePages(inherited.removedFromFlags(flags))
+            String same = JvmCommands.withoutTuning(inherited.removedFromFlags(flags))
                     .replace(base.folder().toString(), "pinned");
             entries.put(FLAGS, shortened(unfilled(same, plan.program().words(), filled.words())));
         }

@@ -1,0 +1,20 @@
+package dev.postage.report.launch;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+
+final class CompileThresholdsTest {
+    @Test
+    void areNotSetForTheInterpreter() {
+        assertThat(CompileThresholds.words(Mode.XINT)).isEmpty();
+    }
+
+    @Test
+    void areLeftOutOfTheFingerprintUnlessTheProgramSetsThem() {
+        String ours = String.join(" ", CompileThresholds.words(Mode.FAST));
+        assertThat(JvmCommands.withoutTuning("-da " + ours + " -Xss1m")).isEqualTo("-da -Xss1m");
+        assertThat(JvmCommands.withoutTuning("-da " + ours + " -XX:Tier3InvocationThreshold=1000 -Xss1m"))
+                .isEqualTo("-da -XX:Tier3InvocationThreshold=1000 -Xss1m");
+    }
+}
