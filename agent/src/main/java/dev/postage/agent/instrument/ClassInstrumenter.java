@@ -11,6 +11,8 @@ import net.bytebuddy.jar.asm.ClassWriter;
 import net.bytebuddy.jar.asm.MethodTooLargeException;
 import net.bytebuddy.jar.asm.MethodVisitor;
 import net.bytebuddy.jar.asm.Opcodes;
+import net.bytebuddy.jar.asm.TypePath;
+import net.bytebuddy.jar.asm.TypeReference;
 
 /** Adds counting code to a class file. Immutable. */
 public final class ClassInstrumenter {
@@ -52,6 +54,8 @@ public final class ClassInstrumenter {
         Class.forName(StartupRaceCalls.class.getName());
         Class.forName(InstrumentedClass.Gap.class.getName());
         Class.forName(ClassWriter.class.getPackageName().concat(".RecordComponentWriter"));
+        Class.forName(TypePath.class.getName());
+        Class.forName(TypeReference.class.getName());
     }
 
     /**
