@@ -244,6 +244,10 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
           <forkCount>1</forkCount>
+          <systemPropertyVariables>
+            <!-- Logback would print ArchUnit's debug output. -->
+            <slf4j.provider>org.slf4j.helpers.NOP_FallbackServiceProvider</slf4j.provider>
+          </systemPropertyVariables>
         </configuration>
       </plugin>
       <plugin>

@@ -16,7 +16,7 @@ final class Concurrency {
         Cell[] cells = cells();
         return index -> {
             for (Cell cell : cells) {
-                cell.published = index;
+                cell.publish(index);
             }
             return cells[index].published;
         };
@@ -65,7 +65,7 @@ final class Concurrency {
     static Workload threadStart() {
         Cell cell = new Cell();
         return index -> {
-            Thread thread = new Thread(() -> cell.published = index, "started");
+            Thread thread = new Thread(() -> cell.publish(index), "started");
             thread.start();
             thread.join();
             return cell.published;
@@ -86,6 +86,10 @@ final class Concurrency {
     private static final class Cell {
         private volatile int published;
         private int guarded;
+
+        void publish(int value) {
+            published = value;
+        }
 
         synchronized int setGuarded(int value) {
             guarded = value;

@@ -46,6 +46,7 @@ public final class MechanismWorkloads {
             mechanism("file-status", FileCalls::status),
             mechanism("file-small-reads", () -> FileCalls.read(64)),
             mechanism("file-large-reads", () -> FileCalls.read(65_536)),
+            mechanism("file-small-writes", () -> FileCalls.write(64, false)),
             mechanism("file-large-writes", () -> FileCalls.write(65_536, false)),
             mechanism("file-sync", () -> FileCalls.write(256, true)),
             mechanism("socket-small-writes", () -> SocketCalls.write(100)),
