@@ -30,6 +30,8 @@ final class BootClasses {
         "PostageThreads",
         "PostageInside",
         "PostageVirtualThreads",
+        "PostageOwnExecutor",
+        "PostageOwnExecutors",
         "PostageHandoffs",
         "PostageTimeout",
         "PostageTimeouts",

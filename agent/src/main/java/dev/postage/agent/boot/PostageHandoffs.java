@@ -3,30 +3,29 @@ package dev.postage.agent.boot;
 /**
  * Decides whether the task that a thread is submitting leaves that thread. The methods that accept tasks nest, because executors wrap
  * each other. The outermost one counts the handoff when it returns, unless the task has run in the meantime, or the innermost
- * executor has kept it for the current thread.
+ * executor has kept it for the current thread. Known pools and event loops report that themselves; any other executor keeps the task
+ * if it is among the thread's {@linkplain PostageOwnExecutors own}.
  */
 public final class PostageHandoffs {
     /** {@code java.util.concurrent.Executor}, which this package may not name. */
     private static Class<?> executorType;
 
-    /** How many methods that accept tasks are on the stack. */
+    /** How many methods that accept tasks or run a queue of them are on the stack. */
     private int depth;
 
     /** The depth at which the current submission began; 0 if there is none. */
     private int submissionDepth;
 
-    /** The executor and the task of that outermost call. The task is null if the executor never runs it directly. */
-    private Object executor;
-
+    /** The task of that outermost call; null if the executor never runs it directly. */
     private Object task;
+
+    /** The last executor that the submission has reached. */
+    private Object innermost;
 
     /** Whether the submission has turned out not to reach another thread. */
     private boolean stays;
 
-    /** The outermost executor that is running a task inside the method that accepted it, or null, and that method's depth. */
-    private Object directExecutor;
-
-    private int directDepth;
+    private final PostageOwnExecutors own = new PostageOwnExecutors();
 
     /** The {@code ThreadPoolExecutor} whose worker the thread is, or null. */
     private Object ownPool;
@@ -36,6 +35,8 @@ public final class PostageHandoffs {
     /** To be called before the program starts, with the interface {@code Executor}. */
     public static void initialize(Class<?> executor) {
         executorType = executor;
+        var unusedList = new PostageOwnExecutors();
+        var unusedEntry = new PostageOwnExecutor();
     }
 
     /** A method named {@code execute} begins. It only accepts a task if its receiver is an {@code Executor}. */
@@ -60,22 +61,45 @@ public final class PostageHandoffs {
         }
         if (state.submissionDepth == 0) {
             state.submissionDepth = state.depth;
-            state.executor = executor;
             state.task = task;
         }
-        // a trampoline queues the tasks that it is given while it runs one
-        state.stays = executor == state.directExecutor;
+        state.stays = state.own.contains(executor, state.submissionDepth);
+        state.innermost = executor;
+        state.own.enter(executor, state.depth);
     }
 
     /** That method returns. The result is 1 if that completes a handoff, otherwise 0. */
     public static long returns() {
         PostageHandoffs state = ofThread();
+        Object executor = state.own.leave(state.depth);
+        if (state.stays && state.task != null && executor != null && executor != state.innermost) {
+            // a serial executor passes only its first task on, and the later ones follow that one to this thread
+            state.own.beginWait(executor, state.task);
+        }
         return state.leave() && !state.stays ? 1 : 0;
     }
 
-    /** That method throws, as when it rejects the task. */
-    public static void thrown() {
-        ofThread().leave();
+    /** A method begins that runs the executor's queue on this thread. */
+    public static void drains(Object executor) {
+        PostageHandoffs state = ofThread();
+        state.own.enter(executor, ++state.depth);
+    }
+
+    /** That method ends, or one that accepts a task throws, as when it rejects the task. */
+    public static void leaves() {
+        PostageHandoffs state = ofThread();
+        state.own.leave(state.depth);
+        state.leave();
+    }
+
+    /** The thread has created an executor whose tasks it is going to run itself. */
+    public static void adopts(Object executor) {
+        ofThread().own.beginWait(executor, executor);
+    }
+
+    /** That executor is shut down. */
+    public static void abandons(Object executor) {
+        ofThread().own.endWaits(executor);
     }
 
     /** The executor has found out whether the task stays away from other threads. */
@@ -102,14 +126,13 @@ public final class PostageHandoffs {
     /** A method begins that may be the body of a task. If the task is being submitted, its own submissions are new ones. */
     static void runs(Object task) {
         PostageHandoffs state = PostageThreads.current().primary().handoffs;
-        if (state == null || state.task != task) {
+        if (state == null) {
             return;
         }
-        if (state.directExecutor == null) {
-            state.directExecutor = state.executor;
-            state.directDepth = state.submissionDepth;
+        state.own.endWaits(task);
+        if (state.task == task) {
+            state.endSubmission();
         }
-        state.endSubmission();
     }
 
     /** Returns whether the method that is left began the current submission. */
@@ -117,10 +140,6 @@ public final class PostageHandoffs {
         if (depth == 0) {
             // it was entered before counting began
             return false;
-        }
-        if (depth == directDepth) {
-            directExecutor = null;
-            directDepth = 0;
         }
         boolean outermost = depth-- == submissionDepth;
         if (outermost) {
@@ -131,7 +150,7 @@ public final class PostageHandoffs {
 
     private void endSubmission() {
         submissionDepth = 0;
-        executor = null;
+        innermost = null;
         task = null;
     }
 

@@ -22,6 +22,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /** Tasks that reach another thread, and some that do not. */
 // what the tasks return does not matter
@@ -97,6 +98,34 @@ public final class HandoffCases {
     }
 
     @Costs
+    public static void submitsToASerialExecutorFromItsOwnTask() {
+        Executor serial = new SerialExecutor(DIRECT);
+        Executor wrapped = task -> serial.execute(task);
+        DIRECT.execute(() -> wrapped.execute(() -> {
+            wrapped.execute(TASK);
+            serial.execute(TASK);
+        }));
+    }
+
+    @Costs
+    public static void queuesTasksThatItRunsLater() {
+        ThreadlessExecutor caller = new ThreadlessExecutor();
+        Executor serial = new SerialExecutor(caller);
+        serial.execute(() -> serial.execute(TASK));
+        serial.execute(TASK);
+        serial.execute(TASK);
+        caller.shutdown();
+    }
+
+    /** It does not matter whether the first task is still running when the second one arrives. */
+    @Costs(handoffs = 2)
+    public static void submitsToASerialExecutorOnAnotherThread() {
+        Executor serial = new SerialExecutor(SINGLE);
+        serial.execute(TASK);
+        serial.execute(TASK);
+    }
+
+    @Costs
     public static void isRejected() {
         ThreadPoolExecutor closed = new ThreadPoolExecutor(1, 1, 1, HOURS, new LinkedBlockingQueue<>());
         closed.shutdown();
@@ -117,6 +146,12 @@ public final class HandoffCases {
         for (ExecutorService executor : List.of(SINGLE, SCHEDULER, EVENT_LOOP)) {
             executor.submit(() -> submitsToItself(executor)).get();
         }
+        Executor serial = new SerialExecutor(FORK_JOIN);
+        CompletableFuture.runAsync(() -> submitsToItsSerialExecutor(serial), serial)
+                .get();
+        ThreadlessExecutor caller = new ThreadlessExecutor();
+        SINGLE.submit(() -> answersAWaitingCaller(new SerialExecutor(caller))).get();
+        caller.shutdown();
         CompletableFuture.runAsync(HandoffCases::forks, FORK_JOIN).get();
         ExecutorService perTask = ThreadCostsProgram.threadPerTask();
         startsAThreadForATask(perTask);
@@ -126,6 +161,17 @@ public final class HandoffCases {
     @Costs
     private static void submitsToItself(Executor own) {
         own.execute(TASK);
+    }
+
+    @Costs
+    private static void submitsToItsSerialExecutor(Executor serial) {
+        serial.execute(TASK);
+    }
+
+    @Costs(handoffs = 2)
+    private static void answersAWaitingCaller(Executor serial) {
+        serial.execute(TASK);
+        serial.execute(TASK);
     }
 
     @Costs(handoffs = 1)
@@ -141,6 +187,48 @@ public final class HandoffCases {
     private static final class Idle extends TimerTask {
         @Override
         public void run() {}
+    }
+
+    /** Runs one task at a time on another executor, like gRPC's {@code SerializingExecutor}. */
+    private static final class SerialExecutor implements Executor, Runnable {
+        private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
+        private final AtomicInteger unfinished = new AtomicInteger();
+        private final Executor delegate;
+
+        SerialExecutor(Executor delegate) {
+            this.delegate = delegate;
+        }
+
+        @Override
+        public void execute(Runnable task) {
+            tasks.add(task);
+            if (unfinished.getAndIncrement() == 0) {
+                delegate.execute(this);
+            }
+        }
+
+        @Override
+        public void run() {
+            do {
+                tasks.remove().run();
+            } while (unfinished.decrementAndGet() > 0);
+        }
+    }
+
+    /** Keeps tasks for the thread that created it, like the class of this name in gRPC. */
+    private static final class ThreadlessExecutor implements Executor {
+        private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
+
+        @Override
+        public void execute(Runnable task) {
+            tasks.add(task);
+        }
+
+        void shutdown() {
+            while (!tasks.isEmpty()) {
+                tasks.remove().run();
+            }
+        }
     }
 
     /** Not an {@code Executor}. */

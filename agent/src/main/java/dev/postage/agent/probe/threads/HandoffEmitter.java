@@ -4,6 +4,7 @@ import dev.postage.agent.instrument.MetricCode;
 import dev.postage.agent.instrument.MetricEmitter;
 import dev.postage.agent.library.EventLoops;
 import dev.postage.agent.library.Libraries;
+import dev.postage.agent.library.SerialExecutors;
 import dev.postage.agent.sites.BuiltInMetric;
 import net.bytebuddy.jar.asm.MethodVisitor;
 import net.bytebuddy.jar.asm.Opcodes;
@@ -14,18 +15,26 @@ final class HandoffEmitter implements MetricEmitter {
     private static final String HANDOFFS = "dev/postage/agent/boot/PostageHandoffs";
     private static final String CONCURRENT = "java/util/concurrent/";
     private static final String THREAD_POOL = CONCURRENT + "ThreadPoolExecutor";
+    private static final String ONE_OBJECT = "(Ljava/lang/Object;)V";
     private static final String TWO_OBJECTS = "(Ljava/lang/Object;Ljava/lang/Object;)V";
 
     private final String className;
 
-    HandoffEmitter(String className) {
+    /** Whether instances of the class have a queue of tasks, or are the worker of one. */
+    private final boolean mayDrain;
+
+    /** @param executor whether the class itself implements {@code Executor}, which pools and event loops only do indirectly */
+    HandoffEmitter(String className, boolean executor) {
         this.className = className;
+        this.mayDrain = executor || SerialExecutors.isTaskQueue(className) || SerialExecutors.isQueueWorker(className);
     }
 
     @Override
     public boolean instruments(int access, String name, String descriptor) {
         return (access & Opcodes.ACC_STATIC) == 0
                 && (acceptsTask(name, descriptor)
+                        || drains(name, descriptor)
+                        || SerialExecutors.runsOnCreator(className)
                         || className.equals(THREAD_POOL)
                         || EventLoops.wakesThread(className, name))
                 && !EventLoops.staysOnTestThread(className);
@@ -45,10 +54,18 @@ final class HandoffEmitter implements MetricEmitter {
         };
     }
 
+    private boolean drains(String name, String descriptor) {
+        return mayDrain && SerialExecutors.runsQueue(name, descriptor);
+    }
+
     @Override
     public void onEntry(MetricCode code) {
         if (acceptsTask(code.name(), code.descriptor())) {
             reportTask(code);
+        } else if (drains(code.name(), code.descriptor())) {
+            reportDrain(code.visitor());
+        } else if (code.name().equals("shutdown") && SerialExecutors.runsOnCreator(className)) {
+            reportThis(code.visitor(), "abandons");
         }
         if (className.equals(THREAD_POOL)) {
             reportThreadPool(code);
@@ -71,6 +88,20 @@ final class HandoffEmitter implements MetricEmitter {
         call(mv, execute && !queue ? "executes" : "accepts", TWO_OBJECTS);
     }
 
+    private void reportDrain(MethodVisitor mv) {
+        mv.visitVarInsn(Opcodes.ALOAD, 0); // executor or its worker
+        if (SerialExecutors.isQueueWorker(className)) {
+            String outer = "L" + className.substring(0, className.lastIndexOf('$')) + ";";
+            mv.visitFieldInsn(Opcodes.GETFIELD, className, "this$0", outer); // executor
+        }
+        call(mv, "drains", ONE_OBJECT);
+    }
+
+    private static void reportThis(MethodVisitor mv, String method) {
+        mv.visitVarInsn(Opcodes.ALOAD, 0); // executor
+        call(mv, method, ONE_OBJECT);
+    }
+
     private static int parameterSlots(MetricCode code) {
         return Type.getArgumentsAndReturnSizes(code.descriptor()) >> 2;
     }
@@ -85,10 +116,7 @@ final class HandoffEmitter implements MetricEmitter {
                 code.push(1); // true
                 call(mv, "stays", "(Z)V");
             }
-            case "runWorker" -> {
-                mv.visitVarInsn(Opcodes.ALOAD, 0); // pool
-                call(mv, "worksFor", "(Ljava/lang/Object;)V");
-            }
+            case "runWorker" -> reportThis(mv, "worksFor");
             default -> {
                 return;
             }
@@ -112,6 +140,8 @@ final class HandoffEmitter implements MetricEmitter {
                 && EventLoops.returnsThread(call.name(), call.descriptor())) {
             mv.visitInsn(Opcodes.DUP); // thread, thread
             call(mv, "runsOn", "(Ljava/lang/Thread;)V");
+        } else if (call.initialisesThis() && SerialExecutors.runsOnCreator(className)) {
+            reportThis(mv, "adopts");
         }
     }
 
@@ -120,12 +150,12 @@ final class HandoffEmitter implements MetricEmitter {
         MethodVisitor mv = code.visitor();
         if (code.name().equals("runWorker")) {
             mv.visitInsn(Opcodes.ACONST_NULL); // null
-            call(mv, "worksFor", "(Ljava/lang/Object;)V");
-        } else if (acceptsTask(code.name(), code.descriptor())) {
-            call(mv, thrown ? "thrown" : "returns", thrown ? "()V" : "()J");
-            if (!thrown) {
-                code.add(BuiltInMetric.HANDOFFS);
-            }
+            call(mv, "worksFor", ONE_OBJECT);
+        } else if (!thrown && acceptsTask(code.name(), code.descriptor())) {
+            call(mv, "returns", "()J"); // handoffs
+            code.add(BuiltInMetric.HANDOFFS);
+        } else if (acceptsTask(code.name(), code.descriptor()) || drains(code.name(), code.descriptor())) {
+            call(mv, "leaves", "()V");
         }
     }
 

@@ -22,12 +22,24 @@ public final class HandoffProbe implements Probe {
     public HandoffProbe() {
         PostageHandoffs.initialize(Executor.class);
         PostageVirtualThreads.initialize();
-        var unused = new HandoffEmitter(THREAD);
+        // also initialises SerialExecutors
+        var unused = new HandoffEmitter(THREAD, false);
     }
 
     @Override
     public Optional<MetricEmitter> emitterFor(ProbedClass type) {
-        return type.name().equals(THREAD) ? threadStarts : Optional.of(new HandoffEmitter(type.name()));
+        return type.name().equals(THREAD)
+                ? threadStarts
+                : Optional.of(new HandoffEmitter(type.name(), implementsExecutor(type)));
+    }
+
+    private static boolean implementsExecutor(ProbedClass type) {
+        for (String name : type.reader().getInterfaces()) {
+            if (name.equals("java/util/concurrent/Executor")) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private static final class ThreadStarts implements MetricEmitter {
