@@ -11,8 +11,8 @@ public final class PostageExecution {
     /** The thread's counters from before, by class and slot; null where they were not set aside. */
     public long[][] before;
 
-    /** The thread's totals on entry, when counting by call path; otherwise null. */
-    public long[] counted;
+    /** The thread's totals on entry, when counting by call path; otherwise null. Opaque to this package. */
+    public Object counted;
 
     /** The call of a suspend function that this is one slice of; null for an ordinary method. */
     public PostageSuspendCall call;

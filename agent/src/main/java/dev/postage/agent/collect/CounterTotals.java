@@ -1,6 +1,7 @@
 package dev.postage.agent.collect;
 
 import dev.postage.agent.sites.AllocationSite;
+import dev.postage.agent.sites.BuiltInMetric;
 import dev.postage.agent.sites.ClassSites;
 import dev.postage.agent.sites.MethodSite;
 import dev.postage.agent.sites.MetricSite;
@@ -28,6 +29,8 @@ final class CounterTotals {
         this.vm = vm;
         this.registry = registry;
         this.coverage = coverage;
+        // initialises both classes before the program starts
+        var unused = new InvocationCost(new long[0], new InvocationCost.Statement(0, "", 0, null));
     }
 
     /** The slots of one class by what they count, and the object size for each allocation site. */
@@ -36,6 +39,9 @@ final class CounterTotals {
         private final AllocationSite[] allocations;
         private final long[] sizes;
         private final MetricSite[] metrics;
+
+        /** The text of the SQL statement that the page counts; null for the page of a class. */
+        private final String statement;
 
         private ClassSlots(ClassSites sites) {
             List<MethodSite> methods = sites.methods();
@@ -47,23 +53,33 @@ final class CounterTotals {
             sizes = new long[allocations.length];
             Arrays.fill(sizes, UNKNOWN);
             metrics = sites.metrics().toArray(new MetricSite[0]);
+            boolean isStatement = metrics.length == 1
+                    && metrics[0].method() == MetricSite.ANY_METHOD
+                    && metrics[0].metric() == BuiltInMetric.SQL_STATEMENTS.number();
+            statement = isStatement ? metrics[0].item() : null;
         }
     }
 
-    /** The length of the arrays that {@link #of} returns. */
+    /** How many totals a cost has. */
     int width() {
         return STANDARD + registry.metrics().size();
     }
 
     /** The totals of the pages, which are indexed by class number and may be null. */
-    synchronized long[] of(long[][] pages) {
+    synchronized InvocationCost of(long[][] pages) {
         long[] sums = new long[width()];
-        for (int number = 0; number < pages.length; number++) {
-            if (pages[number] != null) {
-                add(slots(number), pages[number], number, sums);
+        InvocationCost.Statement statements = null;
+        for (int number = pages.length - 1; number >= 0; number--) {
+            long[] page = pages[number];
+            if (page != null) {
+                ClassSlots slots = slots(number);
+                add(slots, page, number, sums);
+                if (slots.statement != null && page[0] != 0) {
+                    statements = new InvocationCost.Statement(number, slots.statement, page[0], statements);
+                }
             }
         }
-        return sums;
+        return new InvocationCost(sums, statements);
     }
 
     private ClassSlots slots(int number) {

@@ -105,14 +105,11 @@ public final class InvocationCosts {
             state.paths.endsPoint(execution);
         }
         if (execution.counted != null) {
-            long[] cost = counted(state);
-            for (int i = 0; i < cost.length; i++) {
-                cost[i] -= execution.counted[i];
-            }
+            InvocationCost cost = counted(state).minus((InvocationCost) execution.counted);
             state.execution = execution.around;
             add(execution, cost, thrown);
         } else if (execution.before != null) {
-            long[] cost = sums.of(state.counts);
+            InvocationCost cost = sums.of(state.counts);
             state.execution = execution.around;
             PostagePages.putBack(state, execution.before);
             add(execution, cost, thrown);
@@ -121,7 +118,7 @@ public final class InvocationCosts {
         }
     }
 
-    private synchronized void add(PostageExecution execution, long[] cost, boolean thrown) {
+    private synchronized void add(PostageExecution execution, InvocationCost cost, boolean thrown) {
         if (execution.call == null) {
             ((InvocationStatistics) execution.point).add(cost, thrown);
         } else if (((SuspendedInvocation) execution.call.cost).sliceEnds(cost)) {
@@ -139,7 +136,7 @@ public final class InvocationCosts {
         }
     }
 
-    private long[] counted(PostageThread state) {
+    private InvocationCost counted(PostageThread state) {
         return sums.of(CallTreeSnapshot.pages(state.tree));
     }
 

@@ -1,8 +1,12 @@
 package dev.postage.agent.collect;
 
+import dev.postage.agent.counts.ItemCount;
 import dev.postage.agent.counts.MethodName;
 import dev.postage.agent.counts.MetricCount;
 import dev.postage.agent.counts.PointCounts;
+import dev.postage.agent.sites.BuiltInMetric;
+import java.util.ArrayList;
+import java.util.List;
 
 /**
  * The costs of one test or delivery point: its first invocation, and the total, minimum and maximum of the later ones.
@@ -14,15 +18,15 @@ final class InvocationStatistics {
     private MethodName method;
     private long runs;
     private long thrown;
-    private long[] first;
-    private final long[] later;
+    private InvocationCost first;
+    private InvocationCost later;
     private long[] lowest;
     private long[] highest;
 
     /** @param width how many numbers a cost has */
     InvocationStatistics(String className, MethodName method, String sourceName, int width) {
-        this.first = new long[width];
-        this.later = new long[width];
+        this.first = InvocationCost.zero(width);
+        this.later = first;
         this.lowest = new long[width];
         this.highest = new long[width];
         this.sourceName = sourceName;
@@ -31,7 +35,7 @@ final class InvocationStatistics {
     }
 
     int width() {
-        return later.length;
+        return later.totals.length;
     }
 
     /** Sets the class of the lambda that is a Kotest test's body, which is known only once it runs. */
@@ -42,30 +46,38 @@ final class InvocationStatistics {
     /**
      * Adds a run.
      *
-     * @param cost as {@link CounterTotals} returns it; not copied
      * @param ended whether by an exception
      */
-    synchronized void add(long[] cost, boolean ended) {
+    synchronized void add(InvocationCost cost, boolean ended) {
         runs++;
         thrown += ended ? 1 : 0;
         if (runs == 1) {
             first = cost;
             return;
         }
+        later = later.plus(cost);
+        long[] totals = cost.totals;
         if (runs == 2) {
-            lowest = cost.clone();
-            highest = cost.clone();
+            lowest = totals.clone();
+            highest = totals.clone();
         }
-        for (int i = 0; i < cost.length; i++) {
-            later[i] += cost[i];
-            lowest[i] = Math.min(lowest[i], cost[i]);
-            highest[i] = Math.max(highest[i], cost[i]);
+        for (int i = 0; i < totals.length; i++) {
+            lowest[i] = Math.min(lowest[i], totals[i]);
+            highest[i] = Math.max(highest[i], totals[i]);
         }
     }
 
     synchronized PointCounts counts() {
         return new PointCounts(
                 className, method, runs, thrown, cost(first), cost(later), cost(lowest), cost(highest), sourceName);
+    }
+
+    private static PointCounts.Cost cost(InvocationCost cost) {
+        List<ItemCount> items = new ArrayList<>();
+        for (InvocationCost.Statement each = cost.statements; each != null; each = each.next) {
+            items.add(new ItemCount(BuiltInMetric.SQL_STATEMENTS.number(), each.text, each.executions));
+        }
+        return cost(cost.totals).with(items);
     }
 
     private static PointCounts.Cost cost(long[] numbers) {

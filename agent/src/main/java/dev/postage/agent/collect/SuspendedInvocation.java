@@ -6,7 +6,7 @@ package dev.postage.agent.collect;
  */
 final class SuspendedInvocation {
     private final InvocationStatistics point;
-    private final long[] cost;
+    private InvocationCost cost;
     private int running;
     private boolean completed;
     private boolean thrown;
@@ -14,7 +14,7 @@ final class SuspendedInvocation {
 
     SuspendedInvocation(InvocationStatistics point) {
         this.point = point;
-        this.cost = new long[point.width()];
+        this.cost = InvocationCost.zero(point.width());
     }
 
     InvocationStatistics point() {
@@ -26,10 +26,8 @@ final class SuspendedInvocation {
     }
 
     /** Adds a slice's cost, and returns whether that was the end of the run. */
-    synchronized boolean sliceEnds(long[] slice) {
-        for (int i = 0; i < cost.length; i++) {
-            cost[i] += slice[i];
-        }
+    synchronized boolean sliceEnds(InvocationCost slice) {
+        cost = cost.plus(slice);
         running--;
         return reportIfOver();
     }
@@ -55,7 +53,7 @@ final class SuspendedInvocation {
     synchronized void report() {
         if (!reported) {
             reported = true;
-            point.add(cost.clone(), thrown);
+            point.add(cost, thrown);
         }
     }
 }

@@ -40,6 +40,8 @@ package dev.postage.agent.counts;
  *   15    live memory  count, then count x (type name text, objects, bytes); then 0, or 1 and the blocks and bytes of direct memory;
  *                      left out if it was not measured
  *   16    mixes        one number for each method of block 4, which comes before it: the bits of its {@link InstructionMix}
+ *   17    point items  for each point of block 9: the items of its first run, then those of its later runs, each as a list of block 14;
+ *                      comes after blocks 9 and 12, and is left out if no point has any
  *
  *   thread             name text, instructions, blocks, bytes, VM bytes,
  *                      count, then count x (method step, instructions, blocks, bytes),
@@ -86,6 +88,7 @@ final class CountsFormat {
     static final int ITEMS = 14;
     static final int LIVE_MEMORY = 15;
     static final int MIXES = 16;
+    static final int POINT_ITEMS = 17;
 
     static final int MAGIC_LENGTH = 8;
     static final int VERSION_LENGTH = 2;

@@ -73,6 +73,7 @@ public final class CountsWriter {
         deliverers(counts.deliverers());
         points(counts.points());
         extraCounts(ExtraCounts.of(counts.points()), metrics);
+        items(counts.points());
         liveMemory(counts);
         end();
     }
@@ -170,6 +171,13 @@ public final class CountsWriter {
         if (ItemCounts.any(snapshot)) {
             ItemCounts.write(snapshot, payload);
             block(CountsFormat.ITEMS);
+        }
+    }
+
+    private void items(List<PointCounts> points) throws IOException {
+        if (ItemCounts.any(points)) {
+            ItemCounts.write(points, payload);
+            block(CountsFormat.POINT_ITEMS);
         }
     }
 

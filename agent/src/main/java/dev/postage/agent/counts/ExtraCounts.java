@@ -139,6 +139,6 @@ final class ExtraCounts {
 
     private static PointCounts.Cost addedTo(PointCounts.Cost cost, Map<Integer, List<MetricCount>> rows, int row) {
         return new PointCounts.Cost(
-                cost.instructions(), cost.blocks(), cost.bytes(), rows.getOrDefault(row, List.of()));
+                cost.instructions(), cost.blocks(), cost.bytes(), rows.getOrDefault(row, List.of()), cost.items());
     }
 }

@@ -3,7 +3,7 @@ package dev.postage.agent.counts;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The block that adds the items of extra metrics to the threads of a snapshot. */
+/** The blocks that add the items of extra metrics to the threads of a snapshot, and to delivery points. */
 final class ItemCounts {
     private ItemCounts() {}
 
@@ -17,15 +17,37 @@ final class ItemCounts {
         return false;
     }
 
-    /** Writes the payload. */
+    /** Whether any point has items. */
+    static boolean any(List<PointCounts> points) {
+        for (PointCounts point : points) {
+            if (!point.first().items().isEmpty() || !point.later().items().isEmpty()) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Writes the payload for a snapshot. */
     static void write(Snapshot snapshot, BlockOutput payload) {
         for (ThreadCounts thread : snapshot.threads()) {
-            payload.number(thread.items().size());
-            for (ItemCount count : thread.items()) {
-                payload.number(count.metric());
-                payload.text(count.item());
-                payload.number(count.value());
-            }
+            writeList(thread.items(), payload);
+        }
+    }
+
+    /** Writes the payload for points. */
+    static void write(List<PointCounts> points, BlockOutput payload) {
+        for (PointCounts point : points) {
+            writeList(point.first().items(), payload);
+            writeList(point.later().items(), payload);
+        }
+    }
+
+    private static void writeList(List<ItemCount> items, BlockOutput payload) {
+        payload.number(items.size());
+        for (ItemCount count : items) {
+            payload.number(count.metric());
+            payload.text(count.item());
+            payload.number(count.value());
         }
     }
 
@@ -33,13 +55,27 @@ final class ItemCounts {
     static Snapshot addedTo(Snapshot snapshot, BlockInput payload, int metrics) throws CountsFormatException {
         List<ThreadCounts> threads = new ArrayList<>();
         for (ThreadCounts thread : snapshot.threads()) {
-            List<ItemCount> items = new ArrayList<>();
-            for (int left = payload.count("items", 3); left > 0; left--) {
-                items.add(read(payload, metrics));
-            }
-            threads.add(thread.with(thread.methods(), items));
+            threads.add(thread.with(thread.methods(), readList(payload, metrics)));
         }
         return new Snapshot(snapshot.mark(), threads, snapshot.handovers());
+    }
+
+    /** Reads the payload, and returns the points with their items. */
+    static List<PointCounts> addedTo(List<PointCounts> points, BlockInput payload, int metrics)
+            throws CountsFormatException {
+        List<PointCounts> result = new ArrayList<>();
+        for (PointCounts point : points) {
+            result.add(point.withItems(readList(payload, metrics), readList(payload, metrics)));
+        }
+        return result;
+    }
+
+    private static List<ItemCount> readList(BlockInput payload, int metrics) throws CountsFormatException {
+        List<ItemCount> items = new ArrayList<>();
+        for (int left = payload.count("items", 3); left > 0; left--) {
+            items.add(read(payload, metrics));
+        }
+        return items;
     }
 
     private static ItemCount read(BlockInput payload, int metrics) throws CountsFormatException {

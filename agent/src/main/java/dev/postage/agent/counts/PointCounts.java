@@ -45,6 +45,11 @@ public record PointCounts(
         return new PointCounts(className, method, runs, thrown, first, later, lowest, highest, name);
     }
 
+    PointCounts withItems(List<ItemCount> ofFirst, List<ItemCount> ofLater) {
+        return new PointCounts(
+                className, method, runs, thrown, first.with(ofFirst), later.with(ofLater), lowest, highest, sourceName);
+    }
+
     /**
      * What was counted.
      *
@@ -52,15 +57,27 @@ public record PointCounts(
      * @param blocks objects and arrays
      * @param bytes their size
      * @param extra the extra metrics that are not zero, sorted by metric
+     * @param items the SQL statements; the lowest and the highest cost have none
      */
-    public record Cost(long instructions, long blocks, long bytes, List<MetricCount> extra) {
+    public record Cost(long instructions, long blocks, long bytes, List<MetricCount> extra, List<ItemCount> items) {
         public Cost {
             extra = List.copyOf(extra);
+            items = List.copyOf(items);
+        }
+
+        /** A cost without items. */
+        public Cost(long instructions, long blocks, long bytes, List<MetricCount> extra) {
+            this(instructions, blocks, bytes, extra, List.of());
         }
 
         /** A cost without extra metrics. */
         public Cost(long instructions, long blocks, long bytes) {
             this(instructions, blocks, bytes, List.of());
+        }
+
+        /** This cost with other items. */
+        public Cost with(List<ItemCount> otherItems) {
+            return new Cost(instructions, blocks, bytes, extra, otherItems);
         }
     }
 }

@@ -44,6 +44,7 @@ final class RawCountsBuilder {
             case CountsFormat.SOURCE_NAMES -> sourceNames(payload, present(points, "points", start));
             case CountsFormat.METRICS -> metrics = once(metrics, metrics(payload), start);
             case CountsFormat.EXTRA_COUNTS -> extraCounts(payload, start);
+            case CountsFormat.POINT_ITEMS -> pointItems(payload, start);
             case CountsFormat.ITEMS -> items(payload, start);
             case CountsFormat.LIVE_MEMORY -> live = once(live, LiveMemory.read(payload), start);
             case CountsFormat.MIXES -> mixes = once(mixes, mixes(payload, start), start);
@@ -99,6 +100,11 @@ final class RawCountsBuilder {
     private void items(BlockInput payload, int start) throws CountsFormatException {
         int metricCount = present(metrics, "metrics", start).size();
         snapshots.add(ItemCounts.addedTo(removeLastSnapshot(start), payload, metricCount));
+    }
+
+    private void pointItems(BlockInput payload, int start) throws CountsFormatException {
+        int metricCount = present(metrics, "metrics", start).size();
+        points = Optional.of(ItemCounts.addedTo(present(points, "points", start), payload, metricCount));
     }
 
     private void handovers(BlockInput payload, int start) throws CountsFormatException {

@@ -75,7 +75,7 @@ class ExtraCountsTest {
         List<MethodCounts> methods = List.of(new MethodCounts(0, 1, 0, 0), new MethodCounts(2, 3, 0, 0, extra));
         ThreadCounts thread = new ThreadCounts("main", 4, 0, 0, 0, methods, List.of());
         PointCounts.Cost none = new PointCounts.Cost(0, 0, 0);
-        PointCounts.Cost first = new PointCounts.Cost(1, 2, 3, SECOND);
+        PointCounts.Cost first = new PointCounts.Cost(1, 2, 3, SECOND, List.of(new ItemCount(1, "select ?", 7)));
         PointCounts.Cost highest = new PointCounts.Cost(4, 5, 6, extra);
         MethodName test = plain.methods().get(1);
         return new RawCounts(

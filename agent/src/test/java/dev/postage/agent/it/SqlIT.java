@@ -4,6 +4,7 @@ import static dev.postage.agent.counts.Mark.Kind.EXIT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.postage.agent.counts.CountsReader;
+import dev.postage.agent.counts.ItemCount;
 import dev.postage.agent.counts.PointCounts;
 import java.io.File;
 import java.io.IOException;
@@ -11,6 +12,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -31,10 +33,11 @@ class SqlIT {
     @Test
     @Tag("each-jdk")
     void countsEachOutermostCallOnce() throws IOException {
-        MetricTotals totals = count(program().beforehand());
+        MetricTotals totals = count(program().with("apart=on").beforehand());
 
         assertThat(totals.itemsInDeliveries(STATEMENTS)).isEqualTo(expectedItems());
         assertThat(totals.inDeliveries(STATEMENTS)).isEqualTo(UNITS * 15);
+        assertItemsOfPoint(totals);
         assertThat(totals.byMethod(STATEMENTS, EXIT))
                 .containsEntry("SqlProgram#plain", UNITS * 4L)
                 .containsEntry("JdbcPreparedStatement#execute", (long) UNITS);
@@ -52,6 +55,7 @@ class SqlIT {
         assertThat(paths.values().stream().mapToLong(Long::longValue).sum()).isEqualTo(totals.total(STATEMENTS, EXIT));
         // one statement of each unit runs on another thread
         assertThat(pointCosts(totals)).containsExactly(14L, 28L, 14L, 14L);
+        assertItemsOfPoint(totals);
     }
 
     /** The agent cannot see where a call of the driver ends, nor a call that reflection makes. */
@@ -86,6 +90,21 @@ class SqlIT {
         Stream.of("call stored()", "insert into t values (?)", "delete from t where a = ?", "select ? from missing")
                 .forEach(text -> items.put(text, (long) UNITS));
         return items;
+    }
+
+    /** Each unit executes the same statements. */
+    private static void assertItemsOfPoint(MetricTotals totals) {
+        PointCounts unit = totals.counts().points().get(0);
+        Map<String, Long> expected = expectedItems();
+        expected.remove("select ? as elsewhere");
+        expected.replaceAll((text, total) -> total / UNITS);
+        assertThat(byText(unit.first())).isEqualTo(expected);
+        expected.replaceAll((text, perUnit) -> perUnit * (UNITS - 1));
+        assertThat(byText(unit.later())).isEqualTo(expected);
+    }
+
+    private static Map<String, Long> byText(PointCounts.Cost cost) {
+        return cost.items().stream().collect(Collectors.toMap(ItemCount::item, ItemCount::value));
     }
 
     private static Stream<Long> pointCosts(MetricTotals totals) {

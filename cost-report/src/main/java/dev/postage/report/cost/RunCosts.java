@@ -6,7 +6,7 @@ import dev.postage.report.runs.Counts;
  * The cost of one or more runs of a test or listener.
  *
  * @param runs how many, at least 1
- * @param total the sum of all runs
+ * @param total the sum of all runs, with the items of its metrics
  * @param lowest the minimum of each metric in a single run
  * @param highest the maximum of each metric in a single run
  */

@@ -8,6 +8,7 @@ import dev.postage.report.verdict.ExitCode;
 import dev.postage.report.verdict.JudgedSuite;
 import dev.postage.report.verdict.JudgedTest;
 import dev.postage.report.verdict.LimitCheck;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -27,7 +28,7 @@ final class SuiteBuilder {
                 cost.fingerprint().entries(),
                 MetricId.extras(cost.metrics()),
                 judged.tests().stream()
-                        .map(test -> test(test, judged.isCompared()))
+                        .map(test -> test(test, cost.metrics(), judged.isCompared()))
                         .toList(),
                 judged.tests().stream()
                         .flatMap(test -> test.checks().stream().map(check -> check(test.cost(), check)))
@@ -41,7 +42,7 @@ final class SuiteBuilder {
                         .toList()));
     }
 
-    private static TestSuite.Test test(JudgedTest test, boolean compared) {
+    private static TestSuite.Test test(JudgedTest test, List<MetricId> metrics, boolean compared) {
         TestCost cost = test.cost();
         TestSuite.Recorded recorded = new TestSuite.Recorded(
                 test.firstBefore().map(Recorded::figures).map(Amounts::steady),
@@ -52,7 +53,11 @@ final class SuiteBuilder {
                 cost.thrown(),
                 cost.first(),
                 cost.later(),
-                compared ? Optional.of(recorded) : Optional.empty());
+                compared ? Optional.of(recorded) : Optional.empty(),
+                TestItem.largest(metrics, cost.first(), test.firstBefore()),
+                cost.later()
+                        .map(later -> TestItem.largest(metrics, later, test.laterBefore()))
+                        .orElse(List.of()));
     }
 
     private static TestSuite.Check check(TestCost test, LimitCheck check) {

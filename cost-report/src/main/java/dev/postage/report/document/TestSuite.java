@@ -77,6 +77,8 @@ public record TestSuite(
      * @param first the first run in each JVM
      * @param later all other runs
      * @param baseline present if the suite was compared with a baseline; JSON of earlier releases never has it
+     * @param firstItems the SQL statements of the first runs, the most frequent first
+     * @param laterItems the same for the later runs
      */
     public record Test(
             String name,
@@ -84,7 +86,13 @@ public record TestSuite(
             @AtLeast(0) long endedByException,
             RunCosts first,
             @JsonInclude(Include.NON_ABSENT) Optional<RunCosts> later,
-            @JsonInclude(Include.NON_ABSENT) Optional<Recorded> baseline) {}
+            @JsonInclude(Include.NON_ABSENT) Optional<Recorded> baseline,
+
+            @JsonInclude(Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
+            List<TestItem> firstItems,
+
+            @JsonInclude(Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
+            List<TestItem> laterItems) {}
 
     /**
      * The mean cost of a run in the baseline. Both are empty for a new test.

@@ -78,9 +78,10 @@ public final class CountsDecoder {
         return new Counts(method.instructions(), method.blocks(), method.bytes(), labelled(method.extra()));
     }
 
-    /** What a test or listener cost. */
+    /** What a test or listener cost, with its {@link Items}. */
     public Counts of(PointCounts.Cost cost) {
-        return new Counts(cost.instructions(), cost.blocks(), cost.bytes(), labelled(cost.extra()));
+        return new Counts(cost.instructions(), cost.blocks(), cost.bytes(), labelled(cost.extra()))
+                .plus(items(cost.items()));
     }
 
     /** The totals of one thread. The file has extra metrics only by method, so they are added up here. */
@@ -96,8 +97,12 @@ public final class CountsDecoder {
 
     /** The {@link Items} of one thread; zero in every metric itself. */
     Counts items(ThreadCounts thread) {
+        return items(thread.items());
+    }
+
+    private Counts items(List<ItemCount> counts) {
         SortedMap<String, Long> items = new TreeMap<>();
-        for (ItemCount count : thread.items()) {
+        for (ItemCount count : counts) {
             if (used[count.metric()]) {
                 String label = labels.get(count.metric());
                 String key = isWork(label)

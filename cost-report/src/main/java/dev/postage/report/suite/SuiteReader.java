@@ -13,6 +13,7 @@ import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.CountsDecoder;
 import dev.postage.report.runs.Coverage;
 import dev.postage.report.runs.Fingerprint;
+import dev.postage.report.runs.Items;
 import dev.postage.report.runs.MethodKey;
 import dev.postage.report.runs.MetricLabels;
 import java.io.IOException;
@@ -150,6 +151,7 @@ public final class SuiteReader {
 
     private static TestCost cost(MethodKey method, PointCounts test, CountsDecoder decoder) {
         Counts first = decoder.of(test.first());
+        Counts range = Items.removedFrom(first);
         Optional<RunCosts> later = test.runs() > 1
                 ? Optional.of(new RunCosts(
                         test.runs() - 1,
@@ -157,7 +159,7 @@ public final class SuiteReader {
                         decoder.of(test.lowest()),
                         decoder.of(test.highest())))
                 : Optional.empty();
-        return new TestCost(method, test.method().name(), test.thrown(), new RunCosts(1, first, first, first), later);
+        return new TestCost(method, test.method().name(), test.thrown(), new RunCosts(1, first, range, range), later);
     }
 
     private SuiteCost suite(List<Path> files) throws IOException {

@@ -3,6 +3,7 @@ package dev.postage.report.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.postage.agent.counts.CountedMetric;
+import dev.postage.agent.counts.ItemCount;
 import dev.postage.agent.counts.MethodName;
 import dev.postage.agent.counts.MetricCount;
 import dev.postage.agent.counts.PointCounts;
@@ -59,6 +60,39 @@ final class ReadBuiltInMetricTest extends ReadCommandFixture {
                 .containsPattern("also per run\nshop.CartTest.test9 +2 SQL statements, 1 lock taken\n")
                 .contains("\nand 2 more; ");
         assertThat(read(0, FILE, "--all").out()).doesNotContain(" more; ");
+    }
+
+    @Test
+    void namesTheStatementsOfAListenerAndThoseThatGrew() throws IOException {
+        writeTests(List.of(listener(3, new ItemCount(0, "select a", 1))));
+        assertThat(read(0, FILE, "--save-baseline", "main").out())
+                .containsPattern(
+                        "per run:\n +count +test or listener +statement\n +1 +shop.Orders.on, later runs +select a\n");
+        assertThat(text("baselines/main.tests")).contains("item sql.statements 1 select a\n");
+        writeTests(List.of(listener(5, new ItemCount(0, "select a", 1), new ItemCount(0, "select b", 20))));
+
+        String out = read(3, FILE, "--baseline", "main", "--json", "x.json").out();
+
+        assertThat(out.substring(out.indexOf("Broken limits")))
+                .containsPattern(" 0 +20 +shop.Orders.on, later runs +likely N\\+1: select b\n")
+                .doesNotContain("select a");
+        assertThat(text("x.json")).contains("\"laterItems\"", "\"likelyNPlusOne\"");
+        assertThat(run(3, "merge", "x.json").out().replace(" (x)", "")).isEqualTo(out);
+    }
+
+    private static PointCounts listener(long runs, ItemCount... perRun) {
+        Cost one = statements(1, perRun);
+        Cost range = one.with(List.of());
+        MethodName method = new MethodName("shop.Orders", "on", "()V");
+        return new PointCounts("shop.Orders", method, runs, 0, one, statements(runs - 1, perRun), range, range);
+    }
+
+    private static Cost statements(long runs, ItemCount... perRun) {
+        List<ItemCount> items = Stream.of(perRun)
+                .map(item -> new ItemCount(item.metric(), item.item(), runs * item.value()))
+                .toList();
+        long total = items.stream().mapToLong(ItemCount::value).sum();
+        return new Cost(50 * runs, 0, 0, List.of(new MetricCount(0, total)), items);
     }
 
     private void writeTests(List<PointCounts> tests) throws IOException {

@@ -122,7 +122,7 @@ public record ItemTables(boolean complete) {
                 .add(name(ItemCost.of(item.metric(), item.item(), now)));
     }
 
-    private Cell name(ItemCost item) {
+    Cell name(ItemCost item) {
         if (item.metric().type() != MetricType.SQL_STATEMENTS) {
             return Cell.text(item.metric().type().isRetained() ? Cells.type(item.item()) : Text.code(item.item()));
         }

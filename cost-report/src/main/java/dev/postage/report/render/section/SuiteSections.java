@@ -41,7 +41,9 @@ final class SuiteSections {
         Content top = new Content();
         Content rest = new Content();
         addCosts(MetricId.standard(), maxTests, top, rest);
-        top.add(new SuiteMetrics(suite, tables).table(verbosity.allTests() || verbosity.verbose()));
+        boolean complete = verbosity.allTests() || verbosity.verbose();
+        SuiteStatements statements = new SuiteStatements(suite, tables, complete);
+        top.add(new SuiteMetrics(suite, tables).table(complete)).add(statements.mostFrequent());
         MetricFormatter.primary(suite.extraMetrics()).forEach(metric -> addCosts(List.of(metric), maxTests, top, rest));
         String title = suite.withLabel("What a run of each test and listener costs") + ", in "
                 + PlainText.counted(suite.jvms(), "JVM") + ", unit: "
@@ -62,6 +64,7 @@ final class SuiteSections {
                         .toUntitledSection(suite.withLabel("Notes on tests and listeners"), Prominence.FINDING),
                 new Content()
                         .labelled("", tables.brokenLimits())
+                        .add(statements.ofBreaches())
                         .toSection(
                                 suite.withLabel("Broken limits of tests and listeners"), Tone.BAD, Prominence.FINDING),
                 rest.toSection(

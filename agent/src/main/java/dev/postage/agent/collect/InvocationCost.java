@@ -1,0 +1,84 @@
+package dev.postage.agent.collect;
+
+import java.util.Arrays;
+
+/**
+ * What one or more invocations cost. It is made while the program runs, so it uses arrays and loads no class of the JDK. Immutable.
+ */
+final class InvocationCost {
+    /** Instructions, objects, bytes and then the extra metrics. */
+    final long[] totals;
+
+    /** The SQL statements that were executed, sorted by class number; null if there is none. */
+    final Statement statements;
+
+    /** An element of a linked list. */
+    static final class Statement {
+        final int number;
+        final String text;
+        final long executions;
+        final Statement next;
+
+        Statement(int number, String text, long executions, Statement next) {
+            this.number = number;
+            this.text = text;
+            this.executions = executions;
+            this.next = next;
+        }
+    }
+
+    /** @param totals not copied */
+    InvocationCost(long[] totals, Statement statements) {
+        this.totals = totals;
+        this.statements = statements;
+    }
+
+    /** @param width how many totals a cost has */
+    static InvocationCost zero(int width) {
+        return new InvocationCost(new long[width], null);
+    }
+
+    InvocationCost plus(InvocationCost other) {
+        return plus(other, 1);
+    }
+
+    InvocationCost minus(InvocationCost other) {
+        return plus(other, -1);
+    }
+
+    private InvocationCost plus(InvocationCost other, int sign) {
+        long[] sums = Arrays.copyOf(totals, totals.length);
+        for (int i = 0; i < sums.length; i++) {
+            sums[i] += sign * other.totals[i];
+        }
+        return new InvocationCost(sums, merged(statements, other.statements, sign));
+    }
+
+    private static Statement merged(Statement one, Statement other, int sign) {
+        Statement descending = null;
+        while (one != null || other != null) {
+            Statement lowest = other == null || (one != null && one.number <= other.number) ? one : other;
+            long executions = 0;
+            if (one != null && one.number == lowest.number) {
+                executions += one.executions;
+                one = one.next;
+            }
+            if (other != null && other.number == lowest.number) {
+                executions += sign * other.executions;
+                other = other.next;
+            }
+            if (executions != 0) {
+                descending = new Statement(lowest.number, lowest.text, executions, descending);
+            }
+        }
+        return reversed(descending);
+    }
+
+    private static Statement reversed(Statement list) {
+        Statement reversed = null;
+        for (Statement each = list; each != null; each = each.next) {
+            reversed = new Statement(each.number, each.text, each.executions, reversed);
+        }
+        return reversed;
+    }
+}
