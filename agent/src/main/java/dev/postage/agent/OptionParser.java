@@ -1,0 +1,133 @@
+package dev.postage.agent;
+
+import dev.postage.agent.instrument.CountingUnit;
+import dev.postage.agent.instrument.DeliveryPoint;
+import dev.postage.agent.metrics.ExtraMetrics;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/** Splits the text of the {@link AgentOptions} into keys and values, and collects them. */
+final class OptionParser {
+    private static final String VALID =
+            "valid keys are out (required), delivery, test, apart, inside, follow, expect, metrics, retained, threads, exclude, pin, unit, tree, woven, jdk, clock, date and contacts";
+
+    private Optional<Path> out = Optional.empty();
+    private final List<DeliveryPoint> deliveries = new ArrayList<>();
+    private final List<DeliveryPoint> inside = new ArrayList<>();
+    private long expected;
+    private final List<Pattern> threads = new ArrayList<>();
+    private final List<Pattern> excluded = new ArrayList<>();
+    private boolean pinned;
+    private boolean tree;
+    private boolean treeOfDeliveries;
+    private Optional<CountingUnit> unit = Optional.empty();
+    private Optional<Path> cacheFile = Optional.empty();
+    private Optional<Path> jdkCacheFile = Optional.empty();
+    private boolean follows;
+    private boolean timed;
+    private boolean retained;
+    private boolean realDate;
+    private Optional<Path> contacts = Optional.empty();
+    private Optional<Boolean> apart = Optional.empty();
+    private final List<DeliveryPoint> tests = new ArrayList<>();
+    private final List<String> metrics = new ArrayList<>();
+
+    private OptionParser() {}
+
+    /** See {@link AgentOptions#parse}. */
+    static AgentOptions parse(String text) {
+        OptionParser parser = new OptionParser();
+        for (String option : text == null || text.isEmpty() ? List.<String>of() : split(text)) {
+            int equals = option.indexOf('=');
+            if (equals < 1 || equals == option.length() - 1) {
+                throw new IllegalArgumentException("option '" + option
+                        + "' is not of the form key=value (write a comma in a value twice): " + VALID);
+            }
+            parser.option(option.substring(0, equals), option.substring(equals + 1));
+        }
+        return parser.options();
+    }
+
+    /** Splits at single commas. No option is empty, so two commas in a row always stand for a literal comma. */
+    private static List<String> split(String text) {
+        List<String> options = new ArrayList<>();
+        StringBuilder option = new StringBuilder();
+        for (int i = 0; i < text.length(); i++) {
+            char c = text.charAt(i);
+            if (c == ',' && text.startsWith(",", i + 1)) {
+                i++;
+            } else if (c == ',') {
+                options.add(option.toString());
+                option.setLength(0);
+                continue;
+            }
+            option.append(c);
+        }
+        options.add(option.toString());
+        return options;
+    }
+
+    private void option(String key, String value) {
+        switch (key) {
+            case "out" -> out = Optional.of(OptionValues.path(key, OptionValues.ofProcess(value)));
+            case "delivery" -> deliveries.add(DeliveryPoint.parse(value));
+            case "test" -> tests.add(DeliveryPoint.parse(value));
+            case "apart" -> apart = Optional.of(OptionValues.choice(key, value, "on", "off"));
+            case "inside" -> inside.add(OptionValues.inside(value));
+            case "follow" -> follows = OptionValues.choice(key, value, "on", "off");
+            case "expect" -> expected = OptionValues.number(value);
+            case "metrics" -> metrics.add(value);
+            case "retained" -> retained = OptionValues.choice(key, value, "on", "off");
+            case "threads" -> threads.add(OptionValues.glob(value));
+            case "exclude" -> excluded.add(OptionValues.glob(value));
+            case "pin" -> pinned = OptionValues.choice(key, value, "on", "off");
+            case "tree" -> tree(value);
+            case "unit" -> unit = Optional.of(OptionValues.unit(value));
+            case "woven" -> cacheFile = Optional.of(OptionValues.path(key, value));
+            case "clock" -> timed = OptionValues.choice(key, value, "work", "real");
+            case "date" -> realDate = OptionValues.choice(key, value, "real", "auto");
+            case "contacts" -> contacts = Optional.of(OptionValues.path(key, value));
+            case "jdk" -> jdkCacheFile = Optional.of(OptionValues.path(key, value));
+            default -> throw new IllegalArgumentException("option '" + key + "' is unknown: " + VALID);
+        }
+    }
+
+    private void tree(String value) {
+        treeOfDeliveries = value.equals("deliveries");
+        tree = treeOfDeliveries || value.equals("on");
+        if (!tree && !value.equals("off")) {
+            throw new IllegalArgumentException("option tree=" + value + " is invalid: use on, off or deliveries");
+        }
+    }
+
+    private AgentOptions options() {
+        if (out.isEmpty()) {
+            throw new IllegalArgumentException("option out is missing: name the counts file with out=FILE; " + VALID);
+        }
+        return new AgentOptions(
+                out.get(),
+                List.copyOf(deliveries),
+                List.copyOf(inside),
+                expected,
+                List.copyOf(threads),
+                List.copyOf(excluded),
+                pinned,
+                unit,
+                tree,
+                cacheFile,
+                jdkCacheFile,
+                follows,
+                timed,
+                // a JVM that Postage starts (pin=on) is told what to count, so it does not look for tests
+                apart.isPresent() ? apart.get() : !pinned,
+                List.copyOf(tests),
+                treeOfDeliveries,
+                realDate,
+                contacts,
+                ExtraMetrics.of(metrics),
+                retained);
+    }
+}
