@@ -9,19 +9,18 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Map;
-import java.util.zip.CRC32;
 
 /**
  * Writes a counts file. It runs inside the measured JVM while that shuts down, so it is plain loops and streams: no
  * lambda, no logging, and no channel, which an interrupt would close.
  */
 public final class CountsWriter {
-    private final OutputStream out;
-    private final CRC32 checksum = new CRC32();
-    private final BlockOutput payload = new BlockOutput();
+    private final BlockFile file;
+    private final BlockOutput payload;
 
     private CountsWriter(OutputStream out) {
-        this.out = out;
+        this.file = new BlockFile(out);
+        this.payload = file.payload();
     }
 
     /**
@@ -38,7 +37,7 @@ public final class CountsWriter {
         try {
             try (FileOutputStream file = new FileOutputStream(part.toFile())) {
                 OutputStream buffered = new BufferedOutputStream(file, 1 << 16);
-                new CountsWriter(buffered).file(counts);
+                new CountsWriter(buffered).blocks(counts);
                 buffered.flush();
                 file.getFD().sync();
             }
@@ -48,12 +47,11 @@ public final class CountsWriter {
         }
     }
 
-    private void file(RawCounts counts) throws IOException {
-        emit(CountsFormat.magic(), CountsFormat.MAGIC_LENGTH);
-        emit(new byte[] {CountsFormat.VERSION >> 8, CountsFormat.VERSION}, CountsFormat.VERSION_LENGTH);
+    private void blocks(RawCounts counts) throws IOException {
+        file.begin();
         fingerprint(counts);
         payload.number(counts.deliveries());
-        block(CountsFormat.DELIVERIES);
+        file.block(CountsFormat.DELIVERIES);
         coverage(counts.coverage());
         methods(counts.methods());
         mixes(counts.mixes());
@@ -62,26 +60,22 @@ public final class CountsWriter {
         int metrics = counts.metrics().size();
         List<Snapshot> snapshots = counts.snapshots();
         for (int i = 0; i < snapshots.size(); i++) {
-            snapshot(snapshots.get(i));
-            extraCounts(ExtraCounts.of(snapshots.get(i)), metrics);
-            items(snapshots.get(i));
+            new SnapshotWriter(file).write(snapshots.get(i), metrics);
         }
         for (int i = 0; i < counts.paths().size(); i++) {
             paths(counts.paths().get(i));
-            extraCounts(counts.paths().get(i).extra(), metrics);
+            file.extraCounts(counts.paths().get(i).extra(), metrics);
         }
         deliverers(counts.deliverers());
-        points(counts.points());
-        extraCounts(ExtraCounts.of(counts.points()), metrics);
-        items(counts.points());
+        new PointWriter(file).write(counts.points(), metrics);
         liveMemory(counts);
-        end();
+        file.end();
     }
 
     private void liveMemory(RawCounts counts) throws IOException {
         if (counts.live().isPresent()) {
             counts.live().get().write(payload);
-            block(CountsFormat.LIVE_MEMORY);
+            file.block(CountsFormat.LIVE_MEMORY);
         }
     }
 
@@ -91,7 +85,7 @@ public final class CountsWriter {
             payload.text(entry.getKey());
             payload.text(entry.getValue());
         }
-        block(CountsFormat.FINGERPRINT);
+        file.block(CountsFormat.FINGERPRINT);
     }
 
     private void coverage(Coverage coverage) throws IOException {
@@ -101,7 +95,7 @@ public final class CountsWriter {
         payload.number(coverage.hiddenUncounted());
         uncounted(coverage.excluded());
         uncounted(coverage.failed());
-        block(CountsFormat.COVERAGE);
+        file.block(CountsFormat.COVERAGE);
     }
 
     private void uncounted(List<Coverage.Uncounted> classes) {
@@ -127,7 +121,7 @@ public final class CountsWriter {
             payload.text(method.descriptor());
             before = method.className();
         }
-        block(CountsFormat.METHODS);
+        file.block(CountsFormat.METHODS);
     }
 
     private void mixes(List<InstructionMix> mixes) throws IOException {
@@ -137,7 +131,7 @@ public final class CountsWriter {
         for (InstructionMix mix : mixes.toArray(new InstructionMix[0])) {
             payload.number(mix.bits());
         }
-        block(CountsFormat.MIXES);
+        file.block(CountsFormat.MIXES);
     }
 
     private void types(List<String> types) throws IOException {
@@ -145,7 +139,7 @@ public final class CountsWriter {
         for (int i = 0; i < types.size(); i++) {
             payload.text(types.get(i));
         }
-        block(CountsFormat.TYPES);
+        file.block(CountsFormat.TYPES);
     }
 
     private void metrics(List<CountedMetric> metrics) throws IOException {
@@ -157,81 +151,7 @@ public final class CountsWriter {
             payload.text(metric.label());
             payload.text(metric.problem());
         }
-        block(CountsFormat.METRICS);
-    }
-
-    private void extraCounts(Map<Integer, List<MetricCount>> rows, int metrics) throws IOException {
-        if (!rows.isEmpty()) {
-            ExtraCounts.write(rows, metrics, payload);
-            block(CountsFormat.EXTRA_COUNTS);
-        }
-    }
-
-    private void items(Snapshot snapshot) throws IOException {
-        if (ItemCounts.any(snapshot)) {
-            ItemCounts.write(snapshot, payload);
-            block(CountsFormat.ITEMS);
-        }
-    }
-
-    private void items(List<PointCounts> points) throws IOException {
-        if (ItemCounts.any(points)) {
-            ItemCounts.write(points, payload);
-            block(CountsFormat.POINT_ITEMS);
-        }
-    }
-
-    private void snapshot(Snapshot snapshot) throws IOException {
-        payload.octet(snapshot.mark().kind().code());
-        payload.number(snapshot.mark().delivery());
-        List<ThreadCounts> threads = snapshot.threads();
-        payload.number(threads.size());
-        for (int i = 0; i < threads.size(); i++) {
-            thread(threads.get(i));
-        }
-        block(CountsFormat.SNAPSHOT);
-        if (snapshot.handovers().any()) {
-            payload.number(snapshot.handovers().tasks());
-            payload.number(snapshot.handovers().dispatches());
-            block(CountsFormat.HANDOVERS);
-        }
-    }
-
-    private void thread(ThreadCounts thread) {
-        payload.text(thread.name());
-        payload.number(thread.instructions());
-        payload.number(thread.blocks());
-        payload.number(thread.bytes());
-        if (thread.vmBytes() == ThreadCounts.VM_BYTES_UNKNOWN) {
-            payload.octet(0);
-        } else {
-            payload.octet(1);
-            payload.signed(thread.vmBytes());
-        }
-        methodCounts(thread.methods());
-        typeCounts(thread.types());
-    }
-
-    private void methodCounts(List<MethodCounts> methods) {
-        payload.number(methods.size());
-        int before = -1;
-        for (MethodCounts counts : methods.toArray(new MethodCounts[0])) {
-            before = payload.step(before, counts.method());
-            payload.number(counts.instructions());
-            payload.number(counts.blocks());
-            payload.number(counts.bytes());
-        }
-    }
-
-    private void typeCounts(List<TypeCounts> types) {
-        payload.number(types.size());
-        int before = -1;
-        for (int i = 0; i < types.size(); i++) {
-            TypeCounts counts = types.get(i);
-            before = payload.step(before, counts.type());
-            payload.number(counts.blocks());
-            payload.number(counts.bytes());
-        }
+        file.block(CountsFormat.METRICS);
     }
 
     private void deliverers(List<String> threads) throws IOException {
@@ -242,48 +162,7 @@ public final class CountsWriter {
         for (int i = 0; i < threads.size(); i++) {
             payload.text(threads.get(i));
         }
-        block(CountsFormat.DELIVERERS);
-    }
-
-    private void points(List<PointCounts> points) throws IOException {
-        if (points.isEmpty()) {
-            return;
-        }
-        payload.number(points.size());
-        for (int i = 0; i < points.size(); i++) {
-            PointCounts point = points.get(i);
-            payload.text(point.className());
-            payload.text(point.method().className());
-            payload.text(point.method().name());
-            payload.text(point.method().descriptor());
-            payload.number(point.runs());
-            payload.number(point.thrown());
-            cost(point.first());
-            cost(point.later());
-            cost(point.lowest());
-            cost(point.highest());
-        }
-        block(CountsFormat.POINTS);
-        sourceNames(points);
-    }
-
-    private void sourceNames(List<PointCounts> points) throws IOException {
-        boolean renamed = false;
-        for (int i = 0; i < points.size(); i++) {
-            renamed |= !points.get(i).sourceName().equals(points.get(i).method().name());
-        }
-        if (renamed) {
-            for (int i = 0; i < points.size(); i++) {
-                payload.text(points.get(i).sourceName());
-            }
-            block(CountsFormat.SOURCE_NAMES);
-        }
-    }
-
-    private void cost(PointCounts.Cost cost) {
-        payload.number(cost.instructions());
-        payload.number(cost.blocks());
-        payload.number(cost.bytes());
+        file.block(CountsFormat.DELIVERERS);
     }
 
     private void paths(PathCounts paths) throws IOException {
@@ -298,30 +177,6 @@ public final class CountsWriter {
                 payload.signed(paths.number(i, k + 2) - paths.number(i, k + 1));
             }
         }
-        block(CountsFormat.PATHS);
-    }
-
-    private void block(int type) throws IOException {
-        head(type, payload.length());
-        emit(payload.octets(), payload.length());
-        payload.clear();
-    }
-
-    private void end() throws IOException {
-        head(CountsFormat.END, CountsFormat.CHECKSUM_LENGTH);
-        int sum = (int) checksum.getValue();
-        emit(new byte[] {(byte) (sum >> 24), (byte) (sum >> 16), (byte) (sum >> 8), (byte) sum}, 4);
-    }
-
-    private void head(int type, int length) throws IOException {
-        BlockOutput head = new BlockOutput();
-        head.octet(type);
-        head.number(length);
-        emit(head.octets(), head.length());
-    }
-
-    private void emit(byte[] octets, int length) throws IOException {
-        checksum.update(octets, 0, length);
-        out.write(octets, 0, length);
+        file.block(CountsFormat.PATHS);
     }
 }
