@@ -83,6 +83,14 @@ final class UpgradeCommand extends LaunchingCommand {
     private boolean history;
 
     @Option(
+            names = "--metric",
+            paramLabel = "METRIC",
+            converter = MetricIdConverter.class,
+            description = "With --history: also measure retained memory, such as retained.bytes, or"
+                    + " calls(package.Class#method); may be given several times.")
+    private List<MetricId> metrics = new ArrayList<>();
+
+    @Option(
             names = "--limit",
             paramLabel = "GLOB:METRIC<=VALUE",
             description = "A limit, as 'postage count' has it; growth is that from the old release. Default: 5 %% more"
@@ -157,6 +165,10 @@ final class UpgradeCommand extends LaunchingCommand {
         if (given.contains("--chart") && !history) {
             throw new UsageException("--chart needs --history: it draws several releases side by side");
         }
+        if (given.contains("--metric") && !history) {
+            throw new UsageException(
+                    "--metric needs --history. In a comparison, name the metric in --limit or --bisect");
+        }
     }
 
     private void refuse(List<String> given, String option, List<String> others) {
@@ -202,7 +214,8 @@ final class UpgradeCommand extends LaunchingCommand {
         return run.history(
                 library.setup(names.get(0)),
                 releases,
-                program.plan(typed.program().get(), console));
+                program.plan(typed.program().get(), console),
+                metrics);
     }
 
     private int compareWithCommit(UpgradeRun run, String commit)

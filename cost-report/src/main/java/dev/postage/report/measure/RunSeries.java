@@ -1,5 +1,6 @@
 package dev.postage.report.measure;
 
+import dev.postage.report.cost.MetricId;
 import java.util.List;
 
 /**
@@ -12,8 +13,10 @@ import java.util.List;
  * @param oneJvm whether the smaller runs are read from the beginning of the largest, as long as its segments agree
  * @param confirmed whether the result must not rest on one JVM, or on one measurement of varying numbers, as for a
  *     baseline
+ * @param retained whether JVMs are added if the runs do not yield retained memory, even if no verdict depends on it
  */
-public record RunSeries(List<Long> deliveries, boolean prove, int measurements, boolean oneJvm, boolean confirmed) {
+public record RunSeries(
+        List<Long> deliveries, boolean prove, int measurements, boolean oneJvm, boolean confirmed, boolean retained) {
 
     public RunSeries {
         deliveries = List.copyOf(deliveries);
@@ -25,7 +28,7 @@ public record RunSeries(List<Long> deliveries, boolean prove, int measurements, 
 
     /** A series that may rest on a single JVM or measurement. */
     public RunSeries(List<Long> deliveries, boolean prove, int measurements, boolean oneJvm) {
-        this(deliveries, prove, measurements, oneJvm, false);
+        this(deliveries, prove, measurements, oneJvm, false, false);
     }
 
     /** A series in which each run has a JVM of its own. */
@@ -44,6 +47,12 @@ public record RunSeries(List<Long> deliveries, boolean prove, int measurements, 
 
     /** The same series with enough JVMs to show whether their counts agree, and how far apart they are if not. */
     public RunSeries withConfirmation() {
-        return new RunSeries(deliveries, prove, measurements, oneJvm, true);
+        return new RunSeries(deliveries, prove, measurements, oneJvm, true, retained);
+    }
+
+    /** The same series with the JVMs that it takes to measure these metrics. */
+    public RunSeries measuring(List<MetricId> metrics) {
+        boolean asked = metrics.stream().anyMatch(metric -> metric.type().isRetained());
+        return new RunSeries(deliveries, prove, measurements, oneJvm, confirmed, retained || asked);
     }
 }

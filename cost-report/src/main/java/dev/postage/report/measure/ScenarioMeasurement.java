@@ -65,7 +65,10 @@ record ScenarioMeasurement(
     private Judged judgedWithRetainedMemory(List<RunSet> measurements)
             throws LaunchException, RunException, InterruptedException {
         Judged judged = judged(measurements);
-        return MissingLiveMemory.isNeeded(judged, request.series().confirmed())
+        RunSeries series = request.series();
+        return (series.retained()
+                        ? MissingLiveMemory.canAdd(judged)
+                        : MissingLiveMemory.isNeeded(judged, series.confirmed()))
                 ? judged(execute(new MissingLiveMemory(measurements)))
                 : judged;
     }

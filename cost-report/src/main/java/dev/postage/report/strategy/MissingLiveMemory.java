@@ -26,11 +26,14 @@ public record MissingLiveMemory(List<RunSet> measurements) implements RunStrateg
      * @param recording whether the cost may become a baseline
      */
     public static boolean isNeeded(Judged judged, boolean recording) {
-        RunSet runs = judged.cost().runs();
-        if (hasRetained(judged.cost().metrics()) || isImpossible(runs)) {
-            return false;
-        }
-        return (recording && runs.oneJvm()) || isLimited(judged) || mayDifferFromBaseline(judged);
+        return canAdd(judged)
+                && ((recording && judged.cost().runs().oneJvm()) || isLimited(judged) || mayDifferFromBaseline(judged));
+    }
+
+    /** Whether the cost lacks retained memory, and further JVMs can measure it. */
+    public static boolean canAdd(Judged judged) {
+        return !hasRetained(judged.cost().metrics())
+                && !isImpossible(judged.cost().runs());
     }
 
     private static boolean isImpossible(RunSet runs) {

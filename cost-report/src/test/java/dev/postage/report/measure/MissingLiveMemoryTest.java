@@ -10,6 +10,7 @@ import dev.postage.report.baseline.BaselineFile;
 import dev.postage.report.baseline.Recorded;
 import dev.postage.report.cost.Cost;
 import dev.postage.report.cost.Expectation;
+import dev.postage.report.cost.MetricId;
 import dev.postage.report.cost.Owners;
 import dev.postage.report.cost.Scenario;
 import dev.postage.report.runs.Run;
@@ -52,6 +53,21 @@ final class MissingLiveMemoryTest {
         assertThat(isNeeded(judge, 101, List.of())).isTrue();
         assertThat(isNeeded(judge, 200, List.of())).isTrue();
         assertThat(isNeeded(judge(runs(100)), 101, List.of())).isFalse();
+    }
+
+    @Test
+    void isAddedWithoutAVerdictOnlyIfItIsAskedForAndMissing() throws RunException {
+        RunSeries series = RunSeries.inOneJvm(10);
+        Judge judge = Judge.withoutBaseline();
+
+        assertThat(series.measuring(MetricId.standard()).retained()).isFalse();
+        assertThat(series.measuring(MetricId.parse("retained.bytes").stream().toList())
+                        .retained())
+                .isTrue();
+        assertThat(MissingLiveMemory.canAdd(judge.judge(cost(runs(100)), List.of())))
+                .isTrue();
+        assertThat(MissingLiveMemory.canAdd(judge.judge(cost(completed(runs(100))), List.of())))
+                .isFalse();
     }
 
     private static boolean isNeeded(Judge judge, int instructions, List<Limit> limits) throws RunException {

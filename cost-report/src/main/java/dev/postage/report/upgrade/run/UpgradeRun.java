@@ -27,12 +27,12 @@ import dev.postage.report.upgrade.MeasuredRelease;
 import dev.postage.report.upgrade.ReleaseComparison;
 import dev.postage.report.upgrade.ReleaseHistory;
 import dev.postage.report.upgrade.ReleaseMeasurements;
-import dev.postage.report.verdict.Limit;
 import dev.postage.report.verdict.ScopedLimit;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The three kinds of upgrade reports. Each method measures, writes the result, and returns the exit code.
@@ -64,11 +64,13 @@ public record UpgradeRun(Session session, UpgradeWriter writer, List<Long> at, b
             throws LaunchException, IOException, InterruptedException {
         boolean range = versions.size() == 1;
         List<String> ends = range ? RangeSearch.ends(versions.get(0)) : versions;
-        ScenarioPlan counting = plan.withMetrics(
-                        MetricId.requested(bisected.stream().toList()))
-                .withMetrics(Limit.requestedMetrics(
-                        limits.stream().map(ScopedLimit::limit).toList()));
-        ReleaseMeasurements releases = library.releases(ends, counting, new RunSeries(at, false, 1), session);
+        List<MetricId> asked =
+                Stream.concat(bisected.stream(), limited(limits).stream()).toList();
+        ReleaseMeasurements releases = library.releases(
+                ends,
+                plan.withMetrics(MetricId.requested(asked)),
+                new RunSeries(at, false, 1).measuring(asked),
+                session);
         List<String> pair = ends;
         Optional<MetricId> drawn = bisected;
         Invocation command = typed;
@@ -110,13 +112,15 @@ public record UpgradeRun(Session session, UpgradeWriter writer, List<Long> at, b
      * Shows what a message costs with each of several releases. The exit code is 1 if one of them cannot be measured.
      *
      * @param named the releases; empty for the newest of each of the last ten minor versions
+     * @param metrics those to measure that need a request or further JVMs
      * @throws LaunchException if the releases cannot be found
      * @throws IOException if a file cannot be written
      */
-    public int history(LibrarySetup library, List<String> named, ScenarioPlan plan)
+    public int history(LibrarySetup library, List<String> named, ScenarioPlan plan, List<MetricId> metrics)
             throws LaunchException, IOException, InterruptedException {
+        ScenarioPlan counting = plan.called(ClientProgram.VERSION).withMetrics(MetricId.requested(metrics));
         ReleaseMeasurements releases =
-                library.releases(named, plan.called(ClientProgram.VERSION), quickestSeries(plan), session);
+                library.releases(named, counting, quickestSeries(plan).measuring(metrics), session);
         ReportDocument document = ReleaseHistory.of(releases, named.isEmpty() ? releases.minors(MINORS) : named);
         return writer.writeHistory(library.name().replaceFirst("[^:]*:", ""), document);
     }
@@ -141,6 +145,10 @@ public record UpgradeRun(Session session, UpgradeWriter writer, List<Long> at, b
                         limits,
                         typed.running("init", "--help").toString());
         return writer.writeComparison(document, Optional.empty());
+    }
+
+    private static List<MetricId> limited(List<ScopedLimit> limits) {
+        return limits.stream().map(scoped -> scoped.limit().measure().id()).toList();
     }
 
     private void drawChange(ReleaseMeasurements releases, ReleaseComparison comparison, MetricId metric, Path file)
