@@ -17,7 +17,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * every machine.
  *
  * <p>A limit is a number, such as {@code "12"}, or growth against the baseline, such as {@code "+2%"}. A test with a limit on growth,
- * or with no limit at all, also has the default limits of its baseline: 5 % more instructions, no more objects, and
+ * or with no limit at all, also has the default limits of its baseline: 5 % more instructions unless the estimated time clearly
+ * fell, 25 % more estimated time, no more objects, and
  * hardly more allocated bytes, retained memory, I/O, SQL statements or waiting. Its own limit on a metric's growth replaces the default.
  * Baselines are saved in {@code src/test/postage}, one file for each class; commit them.
  */
@@ -39,7 +40,7 @@ public @interface MessageCost {
 
     /**
      * Further limits, written as on the command line but without a scenario, on any metric: {@code "sql.statements<=3"},
-     * {@code "socket.writes<=+0%"} or {@code "retained.bytes<=0"}. {@code "calls(com.acme.Prices#lookUp)<=1"} limits how
+     * {@code "socket.writes<=+0%"}, {@code "time<=2us"} or {@code "retained.bytes<=0"}. {@code "calls(com.acme.Prices#lookUp)<=1"} limits how
      * often a message calls a method; a nested class is written with {@code $}, and a constructor as {@code <init>}. {@code
      * "cold.instructions<=2000000"} limits the first message, which loads classes.
      */

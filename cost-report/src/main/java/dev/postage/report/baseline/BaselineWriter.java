@@ -29,6 +29,7 @@ import java.util.stream.Stream;
  *   uncounted HIDDEN EXCLUDED FAILED
  *   metric NAME STEADY [LOWEST HIGHEST]
  *   item NAME STEADY TEXT
+ *   work PRICES [RANGE] KIND=QUANTITY ...
  *   method CLASS NAME DESCRIPTOR COUNTS
  *   package NAME COUNTS
  *   type NAME OBJECTS BYTES
@@ -40,7 +41,8 @@ import java.util.stream.Stream;
  *   metrics|limits|condition ...
  * </pre>
  *
- * <p>{@link Columns} describes COUNTS, and {@link MetricLines} the steady cost in built-in metrics. Numbers are per message, except that {@code cold} and {@code run} are whole runs
+ * <p>{@link Columns} describes COUNTS, {@link MetricLines} the steady cost in built-in metrics, and {@link WorkLine} the
+ * estimate of time. Numbers are per message, except that {@code cold} and {@code run} are whole runs
  * and {@code uncounted} counts classes; these three lines are omitted if they hold only zeros. {@code lowest} and {@code
  * highest} are present if several JVMs measured the cost. Each scenario has the metrics, limits and conditions below
  * {@code all scenarios} in addition to its own.
@@ -79,6 +81,7 @@ final class BaselineWriter {
         text.append("\nscenario ").append(escapeLast(name)).append('\n');
         costs(entry);
         MetricLines.format(entry).forEach(this::line);
+        WorkLine.format(entry).ifPresent(this::line);
         methods(entry);
         long messages = entry.figures().messages();
         entry.types()

@@ -4,9 +4,11 @@ import static dev.postage.report.baseline.syntax.Escapes.escapeLast;
 
 import dev.postage.report.baseline.legacy.LegacyCallTrees;
 import dev.postage.report.baseline.syntax.SyntaxException;
+import dev.postage.report.cost.MetricId;
 import dev.postage.report.files.OutputFile;
 import dev.postage.report.files.TextFile;
 import dev.postage.report.runs.CallTree.Call;
+import dev.postage.report.runs.TimeEstimate;
 import java.io.IOException;
 import java.io.Writer;
 import java.nio.file.Files;
@@ -24,6 +26,7 @@ import java.util.List;
  * unit TEXT
  * jdk TEXT
  * metrics NAME ...
+ * prices DIGEST
  * DEPTH INSTRUCTIONS BLOCKS BYTES CLASS NAME DESCRIPTOR NAME=NUMBER ...
  * end NUMBER
  * </pre>
@@ -31,6 +34,9 @@ import java.util.List;
  * <p>Each call path has one line, after that of its caller, whose depth is one less; a thread begins at depth 0. Counts
  * are totals of all messages, without callees. The line {@code metrics} and the named numbers are optional, see {@link
  * Columns}. The last line holds the number of paths.
+ *
+ * <p>A tree with an estimate of time names the {@code prices} behind it. Paths keep no quantities of work, so a release with other
+ * prices reads the tree without its time.
  */
 public final class CallTreeFile {
     /** The file name extension. */
@@ -48,6 +54,9 @@ public final class CallTreeFile {
         out.write("unit " + escapeLast(recorded.unit()) + "\njdk " + escapeLast(recorded.jdk()) + "\n");
         if (!columns.named().isEmpty()) {
             out.write("metrics " + String.join(" ", columns.names()) + "\n");
+        }
+        if (recorded.metrics().contains(MetricId.time())) {
+            out.write("prices " + TimeEstimate.pricesId() + "\n");
         }
         List<Call> calls = recorded.tree().calls();
         int[] depths = new int[calls.size()];

@@ -5,6 +5,7 @@ import dev.postage.report.baseline.syntax.Line;
 import dev.postage.report.runs.CallTreeBuilder;
 import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.MethodKey;
+import dev.postage.report.runs.TimeEstimate;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -32,6 +33,7 @@ final class CallTreeReader {
         if (nextIs("metrics")) {
             columns = columns.measuring(Columns.metrics(expect("metrics")));
         }
+        boolean samePrices = nextIs("prices") && expect("prices").rest().equals(TimeEstimate.pricesId());
         int paths = 0;
         for (; next < lines.size() && !nextIs("end"); paths++) {
             addPath(lines.get(next++).fields(), columns);
@@ -40,7 +42,8 @@ final class CallTreeReader {
         if (end.number(0) != paths) {
             throw end.line().damaged(Line.quote(end.line().text()) + " follows " + paths + " paths, so some are lost");
         }
-        return new RecordedTree(scenario, messages, unit, jdk, builder.build(), columns.measured());
+        RecordedTree tree = new RecordedTree(scenario, messages, unit, jdk, builder.build(), columns.measured());
+        return samePrices ? tree : tree.withoutTime();
     }
 
     /** The number of the line before {@code end}, after {@link #read}. */

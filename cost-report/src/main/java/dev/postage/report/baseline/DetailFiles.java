@@ -39,7 +39,9 @@ record DetailFiles(Path folder) {
         SortedMap<String, Recorded> completed = new TreeMap<>(entries);
         completed.replaceAll((scenario, entry) -> {
             Recorded detailed = details.getOrDefault(scenario, entry);
-            return entry.summarizes(detailed) ? entry.with(detailed.methods(), detailed.types()) : entry;
+            return entry.summarizes(detailed) && entry.prices().equals(detailed.prices())
+                    ? entry.with(detailed.methods(), detailed.types())
+                    : entry;
         });
         return completed;
     }

@@ -40,24 +40,32 @@ final class EntryReader {
         List<DefaultLimit> limits = limits();
         Counts steady = counts(own.one("steady"), messages);
         MetricLines builtIn = MetricLines.read(own, columns, messages, steady);
+        WorkLine work = WorkLine.read(own, columns, messages);
         boolean wholeRuns = Stream.of("cold", "run", "uncounted").anyMatch(own::has);
         Figures figures = new Figures(
                 messages,
-                steady.plus(builtIn.steady()),
+                steady.plus(builtIn.steady()).plus(work.steady()),
                 wholeRuns ? wholeRun("cold") : Counts.ZERO,
                 wholeRuns ? wholeRun("run") : Counts.ZERO,
                 columns.measured());
 
         CoverageSize coverage = wholeRuns ? coverage() : CoverageSize.NONE;
         return new Recorded(
-                figures, coverage, fingerprint(shared, own), methods(), types(), spread(steady, builtIn), limits);
+                figures,
+                coverage,
+                fingerprint(shared, own),
+                methods(),
+                types(),
+                spread(steady, builtIn, work),
+                limits,
+                work.prices());
     }
 
-    private Spread spread(Counts steady, MetricLines builtIn) {
+    private Spread spread(Counts steady, MetricLines builtIn, WorkLine work) {
         boolean differed = own.has("lowest") || own.has("highest");
         return new Spread(
-                builtIn.lowest().plus(differed ? counts(own.one("lowest"), messages) : steady),
-                builtIn.highest().plus(differed ? counts(own.one("highest"), messages) : steady),
+                builtIn.lowest().plus(work.lowest()).plus(differed ? counts(own.one("lowest"), messages) : steady),
+                builtIn.highest().plus(work.highest()).plus(differed ? counts(own.one("highest"), messages) : steady),
                 differed ? 2 : 1);
     }
 

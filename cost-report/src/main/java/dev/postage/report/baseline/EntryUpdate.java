@@ -6,6 +6,7 @@ import dev.postage.report.cost.MetricId;
 import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.Fingerprint;
 import dev.postage.report.runs.Observations;
+import dev.postage.report.runs.TimeEstimate;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -39,7 +40,8 @@ record EntryUpdate(Recorded earlier, Recorded now) {
         }
         boolean same = sameMetrics()
                 && sameSteadyCost()
-                && MetricLines.builtIn(now).stream().allMatch(this::isUnchanged);
+                && MetricLines.builtIn(now).stream().allMatch(this::isUnchanged)
+                && sameTime();
         Figures figures = new Figures(
                 after.messages(),
                 same ? before.steady() : after.steady(),
@@ -47,7 +49,8 @@ record EntryUpdate(Recorded earlier, Recorded now) {
                 same ? wholeRun(before.run(), after.run()) : after.run(),
                 after.metrics());
         // an exact cost has the same methods as before, but the new measurement knows all of them by name
-        Recorded detailed = same && !(isExact(now) && earlier.summarizes(now)) ? earlier : now;
+        boolean sameMethods = isExact(now) && earlier.prices().equals(now.prices()) && earlier.summarizes(now);
+        Recorded detailed = same && !sameMethods ? earlier : now;
         return new Recorded(
                 figures,
                 now.coverage(),
@@ -55,7 +58,8 @@ record EntryUpdate(Recorded earlier, Recorded now) {
                 detailed.methods(),
                 detailed.types(),
                 same ? earlier.spread() : now.spread(),
-                now.defaultLimits());
+                now.defaultLimits(),
+                detailed.prices());
     }
 
     /** Whether an entry of a fingerprint describes the program or the agent's release, which no comparison depends on. */
@@ -108,6 +112,16 @@ record EntryUpdate(Recorded earlier, Recorded now) {
             return before.equals(after);
         }
         return keepsMainItems(before, after, metric) && keepsMainItems(after, before, metric);
+    }
+
+    /** Exact quantities are saved however little they moved, because the user's own limit on time may be that tight. */
+    private boolean sameTime() {
+        MetricId time = MetricId.time();
+        boolean exact = Noise.isExact(earlier, time) && Noise.isExact(now, time);
+        return exact
+                ? TimeEstimate.quantities(earlier.figures().steady())
+                        .equals(TimeEstimate.quantities(now.figures().steady()))
+                : earlier.movedTo(now, Measure.steady(time)) == 0;
     }
 
     /** Rare items may come and go. */

@@ -55,10 +55,10 @@ record MetricLines(Counts steady, Counts lowest, Counts highest) {
         return lines;
     }
 
-    /** The built-in metrics that an entry measured. */
+    /** The built-in metrics that an entry counted, which leaves out the estimate of time. */
     static List<MetricId> builtIn(Recorded entry) {
         return entry.figures().metrics().stream()
-                .filter(metric -> metric.type().isBuiltIn())
+                .filter(metric -> metric.type().isBuiltIn() && !metric.type().isTime())
                 .toList();
     }
 
@@ -83,7 +83,7 @@ record MetricLines(Counts steady, Counts lowest, Counts highest) {
     static MetricLines read(Section section, Columns columns, long messages, Counts others) {
         MetricLines all = new MetricLines(readItems(section, columns, messages), Counts.ZERO, Counts.ZERO);
         for (Fields fields : section.all("metric")) {
-            MetricId metric = columns.listed(fields.name(), fields.line());
+            MetricId metric = counted(fields, columns);
             if (metric.of(others) != 0) {
                 throw fields.line().damaged(Line.quote(metric.label()) + " is also in the line 'steady'");
             }
@@ -100,10 +100,18 @@ record MetricLines(Counts steady, Counts lowest, Counts highest) {
         return all;
     }
 
+    private static MetricId counted(Fields fields, Columns columns) {
+        MetricId metric = columns.listed(fields.name(), fields.line());
+        if (metric.type().isTime()) {
+            throw fields.line().damaged("'time' cannot be set here, because it is computed from the line 'work'");
+        }
+        return metric;
+    }
+
     private static Counts readItems(Section section, Columns columns, long messages) {
         SortedMap<String, Long> items = new TreeMap<>();
         for (Fields fields : section.all("item")) {
-            MetricId metric = columns.listed(fields.name(), fields.line());
+            MetricId metric = counted(fields, columns);
             long total = fields.total(messages);
             items.put(Items.key(metric.label(), fields.rest()), total);
         }

@@ -18,6 +18,7 @@ import dev.postage.report.runs.MethodKey;
 import dev.postage.report.runs.Run;
 import dev.postage.report.runs.RunSet;
 import dev.postage.report.runs.Tally;
+import dev.postage.report.runs.TimeEstimate;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -39,6 +40,8 @@ import java.util.stream.Stream;
  *     name that ends with {@code .*} is the sum of a package
  * @param spread the lowest and highest steady cost of the JVMs that measured it
  * @param defaultLimits the limits on growth that apply unless the user sets others; at most one for each metric
+ * @param prices the {@linkplain TimeEstimate#pricesId() table} that priced the time of the methods. The time in the figures and
+ *     the spread always has this release's prices
  */
 public record Recorded(
         Figures figures,
@@ -47,13 +50,32 @@ public record Recorded(
         SortedMap<MethodKey, Counts> methods,
         SortedMap<String, Allocation> types,
         Spread spread,
-        List<DefaultLimit> defaultLimits) {
+        List<DefaultLimit> defaultLimits,
+        String prices) {
+    /**
+     * The estimate of time has clearly moved if the lower value is this many percent below the higher one. It rests on a guess of
+     * each method's instruction mix, so a few percent mean nothing.
+     */
+    public static final int CLEAR_TIME_PERCENT = 10;
+
     private static final List<DefaultLimit> UNSTATED_LIMITS = DefaultLimit.parseAll(LegacyBaselines.DEFAULT_LIMITS);
 
     public Recorded {
         methods = Collections.unmodifiableSortedMap(new TreeMap<>(methods));
         types = Collections.unmodifiableSortedMap(new TreeMap<>(types));
         defaultLimits = defaultLimits.stream().sorted(DefaultLimit.ORDER).toList();
+    }
+
+    /** An entry whose methods have this release's prices. */
+    public Recorded(
+            Figures figures,
+            CoverageSize coverage,
+            Fingerprint fingerprint,
+            SortedMap<MethodKey, Counts> methods,
+            SortedMap<String, Allocation> types,
+            Spread spread,
+            List<DefaultLimit> defaultLimits) {
+        this(figures, coverage, fingerprint, methods, types, spread, defaultLimits, TimeEstimate.pricesId());
     }
 
     /** An entry with the default limits of baselines that state none: 5 % more instructions, and no more objects. */
@@ -118,6 +140,11 @@ public record Recorded(
                 .toList();
     }
 
+    /** Whether the methods have an estimate of time that can be compared with a new one. */
+    public boolean hasTimeByMethod() {
+        return figures.metrics().contains(MetricId.time()) && prices.equals(TimeEstimate.pricesId());
+    }
+
     /** The lowest value that any JVM measured. */
     public Amount lowest(Measure measure) {
         return spread.lowest(measure, figures);
@@ -130,7 +157,8 @@ public record Recorded(
 
     /**
      * The direction in which a steady measure moved from this entry to a later one: -1 for down, 1 for up, and 0 if the two
-     * differ by no more than the wider of their spreads. A built-in metric that may be noisy must also move by a share of its default limit.
+     * differ by no more than the wider of their spreads. A built-in metric that may be noisy must also move by a share of its default limit,
+     * and the estimate of time by {@value #CLEAR_TIME_PERCENT} %.
      */
     public int movedTo(Recorded later, Measure measure) {
         long lowest = later.lowest(measure).difference();
@@ -164,10 +192,11 @@ public record Recorded(
         return PackageSummary.typesLike(types, later);
     }
 
-    /** What a method cost; empty when only its package is known. */
+    /** What a method cost, without a time that has other prices; empty when only its package is known. */
     public Optional<Counts> method(MethodKey method) {
         return PackageSummary.keyIn(methods, method).equals(method)
                 ? Optional.of(methods.getOrDefault(method, Counts.ZERO))
+                        .map(counts -> hasTimeByMethod() ? counts : TimeEstimate.removedFrom(counts))
                 : Optional.empty();
     }
 
@@ -203,12 +232,12 @@ public record Recorded(
 
     /** This entry with other methods and types. */
     public Recorded with(SortedMap<MethodKey, Counts> otherMethods, SortedMap<String, Allocation> otherTypes) {
-        return new Recorded(figures, coverage, fingerprint, otherMethods, otherTypes, spread, defaultLimits);
+        return new Recorded(figures, coverage, fingerprint, otherMethods, otherTypes, spread, defaultLimits, prices);
     }
 
     /** This entry with other conditions. */
     public Recorded with(Fingerprint other) {
-        return new Recorded(figures, coverage, other, methods, types, spread, defaultLimits);
+        return new Recorded(figures, coverage, other, methods, types, spread, defaultLimits, prices);
     }
 
     /**

@@ -2,6 +2,7 @@ package dev.postage.report.baseline;
 
 import dev.postage.report.cost.MetricId;
 import dev.postage.report.runs.CallTree;
+import dev.postage.report.runs.TimeEstimate;
 import java.util.List;
 
 /**
@@ -23,5 +24,16 @@ public record RecordedTree(
     /** A tree of the standard metrics alone. */
     public RecordedTree(String scenario, long messages, String unit, String jdk, CallTree tree) {
         this(scenario, messages, unit, jdk, tree, MetricId.standard());
+    }
+
+    /** This tree without an estimate of time. */
+    RecordedTree withoutTime() {
+        return new RecordedTree(
+                scenario,
+                messages,
+                unit,
+                jdk,
+                tree.map((method, counts) -> TimeEstimate.removedFrom(counts)),
+                metrics.stream().filter(metric -> !metric.type().isTime()).toList());
     }
 }

@@ -10,8 +10,18 @@ import java.util.Set;
 
 /** The indented lines below one heading of a baseline file, by their first word. Their order does not matter. */
 final class Section {
-    private static final Set<String> UNNAMED =
-            Set.of("messages", "metrics", "steady", "lowest", "highest", "cold", "run", "uncounted", "limits", "place");
+    private static final Set<String> UNNAMED = Set.of(
+            "messages",
+            "metrics",
+            "steady",
+            "lowest",
+            "highest",
+            "cold",
+            "run",
+            "uncounted",
+            "limits",
+            "place",
+            "work");
 
     /** The kinds of lines that may repeat, with the number of fields that tell them apart. */
     private static final Map<String, Integer> NAMED =

@@ -49,6 +49,7 @@ public record CallTreeGraph(Console console, FlameOutput output, MetricId metric
     void requireMetric(StoredTree saved, String name) throws IOException {
         if (!saved.recorded().metrics().contains(metric)) {
             throw new IOException(name + " was saved without " + metric.displayName()
+                    + (metric.type().isTime() ? ", or with the prices of another release" : "")
                     + ": save it again with --metric '" + metric.displayName() + "'");
         }
     }

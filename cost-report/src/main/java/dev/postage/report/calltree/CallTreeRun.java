@@ -4,6 +4,7 @@ import dev.postage.report.baseline.CallTreeFile;
 import dev.postage.report.baseline.RecordedTree;
 import dev.postage.report.baseline.StoredTree;
 import dev.postage.report.console.Console;
+import dev.postage.report.console.UsageException;
 import dev.postage.report.cost.MetricId;
 import dev.postage.report.files.OutputFile;
 import dev.postage.report.launch.LaunchException;
@@ -34,12 +35,17 @@ public record CallTreeRun(Session session, GraphSubject subject, TreeShape shape
      * @param messages N, if the user gave it
      * @param baseline the baseline to compare it with
      * @param saveAs the baseline to save it as
+     * @throws UsageException if the estimate of time is asked of a whole run
      * @throws LaunchException if a run fails
      * @throws IOException if a file cannot be read or written, if the baseline is not comparable, or if the metric
      *     could not be counted or is zero everywhere
      */
     public void draw(CallTreeGraph graph, Optional<Long> messages, Optional<String> baseline, Optional<String> saveAs)
             throws LaunchException, IOException, InterruptedException {
+        if (shape.wholeRun() && graph.metric().type().isTime()) {
+            throw new UsageException(
+                    "time is only estimated per message: leave out --whole-run, or draw another metric");
+        }
         long count = checked(messages.orElse(subject.defaultMessages()));
         Optional<StoredTree> saved = baseline.isPresent() ? Optional.of(read(baseline.get())) : Optional.empty();
         if (saved.isPresent()) {

@@ -19,6 +19,17 @@ final class MetricIdConverter implements ITypeConverter<MetricId>, Iterable<Stri
         return MetricId.parse(text).orElseThrow(() -> new TypeConversionException(MetricId.unknown(text)));
     }
 
+    /** Lists the metrics without the estimate of time. */
+    static final class Counted implements Iterable<String> {
+        @Override
+        public Iterator<String> iterator() {
+            return Stream.of(MetricType.values())
+                    .filter(type -> !type.isTime())
+                    .map(MetricType::syntax)
+                    .iterator();
+        }
+    }
+
     /** Lists the metrics that a flame graph can show. */
     static final class Drawable implements Iterable<String> {
         @Override

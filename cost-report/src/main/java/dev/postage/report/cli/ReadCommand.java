@@ -1,6 +1,7 @@
 package dev.postage.report.cli;
 
 import dev.postage.report.console.Console;
+import dev.postage.report.console.UsageException;
 import dev.postage.report.cost.Metric;
 import dev.postage.report.cost.MetricId;
 import dev.postage.report.cost.SuiteCost;
@@ -13,6 +14,7 @@ import dev.postage.report.suite.SuiteGate;
 import dev.postage.report.suite.SuiteReader;
 import dev.postage.report.verdict.JudgedSuite;
 import dev.postage.report.verdict.LimitException;
+import dev.postage.report.verdict.ScopedLimit;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -64,7 +66,7 @@ final class ReadCommand implements Callable<Integer> {
     @Option(
             names = "--limit",
             paramLabel = "GLOB:METRIC<=VALUE",
-            completionCandidates = MetricIdConverter.class,
+            completionCandidates = MetricIdConverter.Counted.class,
             description = {
                 "A limit on each run of the tests whose name (package.Class.method) matches the pattern; repeatable.",
                 "METRIC: one of those listed below. It applies to later runs if there"
@@ -124,6 +126,7 @@ final class ReadCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws LimitException, IOException {
+        requireNoTime();
         Optional<SuiteFlame> graph = flame.isPresent()
                 ? Optional.of(new SuiteFlame(console.directory().resolve(flame.get()), metric))
                 : Optional.empty();
@@ -159,5 +162,16 @@ final class ReadCommand implements Callable<Integer> {
                                     + " is not saved, because the counts are incomplete"));
         }
         return report.exitCode();
+    }
+
+    private void requireNoTime() throws LimitException {
+        boolean asked = metric.type().isTime();
+        for (String limit : limits) {
+            asked |= ScopedLimit.parse(limit).limit().measure().id().type().isTime();
+        }
+        if (asked) {
+            throw new UsageException("'postage read' has no estimate of time, because your own JVM hides the work of"
+                    + " intrinsics from the agent. Use @MessageCost or 'postage count' for it");
+        }
     }
 }

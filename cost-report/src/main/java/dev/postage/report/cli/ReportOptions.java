@@ -32,7 +32,7 @@ final class ReportOptions {
                 "A limit on scenarios whose name fits the pattern; may be given several times.",
                 "METRIC: one of those listed below, per message. With cold. in front it is the total of the"
                         + " one-message run, with run. that of the largest run. VALUE: a number, +P%% over the baseline, or +P%%+F to"
-                        + " allow at least F more."
+                        + " allow at least F more. Values for time may have a unit: 2us, +20%%+50ns."
             })
     private List<String> limits = new ArrayList<>();
 
@@ -49,7 +49,8 @@ final class ReportOptions {
             names = "--baseline",
             paramLabel = "NAME",
             description =
-                    "Compare with this baseline. Its default limits allow 5 %% more instructions, no more objects, and"
+                    "Compare with this baseline. Its default limits allow 5 %% more instructions (more if the estimated time"
+                            + " fell), 25 %% more estimated time, no more objects, and"
                             + " little more memory, I/O, SQL or waiting.")
     private Optional<String> baseline = Optional.empty();
 

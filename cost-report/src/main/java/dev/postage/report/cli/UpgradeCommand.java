@@ -93,8 +93,9 @@ final class UpgradeCommand extends LaunchingCommand {
     @Option(
             names = "--limit",
             paramLabel = "GLOB:METRIC<=VALUE",
-            description = "A limit, as 'postage count' has it; growth is that from the old release. Default: 5 %% more"
-                    + " instructions, no more objects, and little more memory, I/O, SQL or waiting.")
+            description =
+                    "A limit, as 'postage count' has it; growth is that from the old release. Default: 5 %% more"
+                            + " instructions (more if the estimated time fell), 25 %% more estimated time, no more objects, and little more memory, I/O, SQL or waiting.")
     private List<String> limits = new ArrayList<>();
 
     @Option(names = "--flame", paramLabel = "FILE", description = "Write a flame graph of what has changed.")

@@ -17,6 +17,11 @@ public sealed interface MetricId permits Metric, ExtraMetric {
         return List.of(Metric.values());
     }
 
+    /** The estimate of processor time. */
+    static MetricId time() {
+        return new ExtraMetric(MetricType.TIME, MetricType.TIME.key());
+    }
+
     /** The metric with this label or display name; empty if there is none. */
     static Optional<MetricId> parse(String text) {
         return standard().stream()

@@ -14,7 +14,7 @@ public enum MetricType {
     /** The size of the allocated objects. */
     BYTES("bytes", "bytes", Argument.NONE, "+10%+256"),
     /** The estimated processor time on the reference machine, in nanoseconds. It has a steady value only. */
-    TIME("time", "ns of estimated time", Argument.NONE, ""),
+    TIME("time", "ns of estimated time", Argument.NONE, "+25%+5"),
     /** Objects that are still reachable after the message, by type. */
     RETAINED_OBJECTS("retained.objects", "objects retained", Argument.NONE, "+10%+0.5"),
     /** The size of those objects, by type. */
@@ -120,6 +120,16 @@ public enum MetricType {
     /** Whether it is memory that stays in use. That has a steady value only, and belongs to no method. */
     public boolean isRetained() {
         return this == RETAINED_OBJECTS || this == RETAINED_BYTES || this == RETAINED_DIRECT;
+    }
+
+    /** Whether it is the estimate of time, which is computed from the other counts and a table of prices. */
+    public boolean isTime() {
+        return this == TIME;
+    }
+
+    /** Whether it has a value for whole runs, and not only one per message. */
+    public boolean coversWholeRuns() {
+        return !isRetained() && !isTime();
     }
 
     /** Whether it counts waiting, of which an idle thread does more on a slower machine. */

@@ -37,9 +37,10 @@ public record ItemCost(
     /** The agent's names for sums of different statements, each of which may have run only once. */
     private static final Set<String> CATCH_ALLS = Set.of("(other statements)", "(unknown statements)");
 
-    /** The largest items of each metric, in descending order. */
+    /** The largest items of each metric, in descending order. Those of time are in {@link TimeDetails}. */
     static List<ItemCost> largest(List<MetricId> metrics, Counts total, long messages) {
         return metrics.stream()
+                .filter(metric -> !metric.type().isTime())
                 .flatMap(metric -> Items.of(total, metric.label()).entrySet().stream()
                         .filter(item -> item.getValue() > 0)
                         .sorted(Map.Entry.<String, Long>comparingByValue().reversed())

@@ -222,7 +222,8 @@ final class JsonMixIns {
             Optional<Amount> before,
 
             @JsonInclude(Include.NON_ABSENT) Optional<Allowance> allowed,
-            LimitCheck.Outcome outcome) {}
+            LimitCheck.Outcome outcome,
+            @JsonInclude(Include.NON_ABSENT) Optional<String> waiver) {}
 
     private record ReplacedShape(@JsonProperty("limit") Limit replaced, Limit by, boolean loosened) {}
 

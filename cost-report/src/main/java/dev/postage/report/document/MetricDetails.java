@@ -24,6 +24,7 @@ import java.util.Optional;
  * @param grownItems after a breach, the items that grew most in the metrics of the broken limits
  * @param changedItems the items that changed most in the metrics that moved
  * @param skippedDefaults metrics that the baseline limits by default but that were not measured
+ * @param time what the estimate of time consists of; empty if there is none
  */
 public record MetricDetails(
         @JsonInclude(Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
@@ -41,10 +42,13 @@ public record MetricDetails(
         List<ItemGrowth> changedItems,
 
         @JsonInclude(Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
-        List<MetricId> skippedDefaults) {
+        List<MetricId> skippedDefaults,
+
+        @JsonProperty("estimatedTime") @JsonInclude(Include.NON_ABSENT)
+        Optional<TimeDetails> time) {
 
     static final MetricDetails NONE =
-            new MetricDetails(List.of(), Map.of(), Optional.empty(), List.of(), List.of(), List.of());
+            new MetricDetails(List.of(), Map.of(), Optional.empty(), List.of(), List.of(), List.of(), Optional.empty());
 
     static MetricDetails of(Judged judged) {
         Figures figures = judged.cost().figures();
@@ -54,7 +58,8 @@ public record MetricDetails(
                 Optional.of(judged.movement()).filter(movement -> !movement.equals(Movement.NONE)),
                 judged.verdict() instanceof Verdict.Breach breach ? breach.items() : List.of(),
                 judged.changedItems(),
-                metrics(judged.skippedDefaults()));
+                metrics(judged.skippedDefaults()),
+                TimeDetails.of(judged));
     }
 
     static List<MetricId> metrics(List<Verdict.Obstacle.UnmeasuredMetric> unmeasured) {

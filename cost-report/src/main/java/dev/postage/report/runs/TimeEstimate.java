@@ -7,6 +7,7 @@ import java.util.EnumMap;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * Turns counted work into the metric {@code time}.
@@ -27,6 +28,13 @@ public final class TimeEstimate {
     private static final String WORK_ITEM = WORK + '[';
     private static final Map<Work, String> WORK_KEYS = keys(WORK);
     private static final Map<Work, String> TIME_KEYS = keys(LABEL);
+
+    private static final String PRICES_ID = "%08x"
+            .formatted(Stream.of(Work.values())
+                    .map(work -> work.key() + "="
+                            + Double.doubleToLongBits(Prices.shipped().of(work)))
+                    .toList()
+                    .hashCode());
 
     private TimeEstimate() {}
 
@@ -83,6 +91,23 @@ public final class TimeEstimate {
         TIME_KEYS.forEach((work, key) -> quantities.put(work, priced.extra(key)));
         quantities.values().removeIf(quantity -> quantity == 0);
         return quantities;
+    }
+
+    /** Priced counts that hold nothing but these quantities and their estimate. */
+    public static Counts of(Map<Work, Long> quantities) {
+        SortedMap<String, Long> items = new TreeMap<>();
+        quantities.forEach((work, quantity) -> items.put(TIME_KEYS.get(work), quantity));
+        return repriced(new Counts(0, 0, 0, items));
+    }
+
+    /** Priced counts without the estimate and its items. */
+    public static Counts removedFrom(Counts priced) {
+        return priced.filter(key -> !Items.metricOf(key).equals(LABEL));
+    }
+
+    /** A digest of this release's prices. Files keep it with any estimate that cannot be computed again from quantities. */
+    public static String pricesId() {
+        return PRICES_ID;
     }
 
     /** The native methods whose own work is missing from the estimate in priced counts, with their calls. */

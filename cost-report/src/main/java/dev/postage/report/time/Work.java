@@ -94,6 +94,11 @@ public enum Work {
         return description;
     }
 
+    /** Whether its quantity is a number of bytecode instructions. Those kinds come first. */
+    public boolean isBytecode() {
+        return compareTo(OBJECT) < 0;
+    }
+
     /** The labels of the metrics that add up to its quantity; empty if it is counted for the estimate alone. */
     public List<String> metrics() {
         return metrics;

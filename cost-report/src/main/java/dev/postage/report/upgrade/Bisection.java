@@ -107,8 +107,9 @@ public final class Bisection {
             throws LaunchException {
         boolean moved = Recorded.of(lowest.cost()).movedTo(Recorded.of(highest.cost()), Measure.steady(metric)) != 0;
         if (!moved) {
-            throw new LaunchException("a message costs as many " + metric.displayName() + " with " + lowest.version()
-                    + " as with " + highest.version() + ": there is no step to find");
+            String same = metric.type().isTime() ? "about as much time" : "as many " + metric.displayName();
+            throw new LaunchException("a message costs " + same + " with " + lowest.version() + " as with "
+                    + highest.version() + ": there is no step to find");
         }
     }
 

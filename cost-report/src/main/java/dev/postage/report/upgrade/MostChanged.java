@@ -9,24 +9,30 @@ import dev.postage.report.cost.Metric;
 import dev.postage.report.cost.MetricId;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.ToDoubleFunction;
 
 /** Chooses the metric that a search over releases follows if the user names none. */
 final class MostChanged {
+    /** A count that changed by less than this share does not explain a clear change in time. */
+    private static final double NOTABLE = 0.05;
+
     private MostChanged() {}
 
     /**
      * The metric with the largest relative change, in either direction. Built-in metrics without a default limit are never
-     * chosen: they move with almost every release.
+     * chosen: they move with almost every release. The estimate of time is only chosen if it moved and no count explains that.
      */
     static MetricId between(Cost first, Cost last) {
         Recorded before = Recorded.of(first);
         Recorded after = Recorded.of(last);
-        return first.figures().metricsSharedWith(last.figures()).stream()
+        List<MetricId> moved = first.figures().metricsSharedWith(last.figures()).stream()
                 .filter(metric -> !metric.type().isBuiltIn()
                         || metric.type().defaultLimit().isPresent())
                 .filter(metric -> before.movedTo(after, Measure.steady(metric)) != 0)
-                .max(Comparator.comparingDouble(metric -> change(first.steady(metric), last.steady(metric), metric)))
-                .orElse(Metric.INSTRUCTIONS);
+                .toList();
+        ToDoubleFunction<MetricId> change =
+                metric -> metric.type().isTime() ? NOTABLE : change(first.steady(metric), last.steady(metric), metric);
+        return moved.stream().max(Comparator.comparingDouble(change)).orElse(Metric.INSTRUCTIONS);
     }
 
     private static double change(Amount before, Amount after, MetricId metric) {

@@ -52,6 +52,15 @@ record BaselineDiff(Recorded baseline, Cost cost) {
                 .toList();
     }
 
+    /** The metrics by which to rank the methods that broke limits on these. Others stand in for a time that methods lack. */
+    List<MetricId> rankingMetrics(List<MetricId> broken) {
+        return broken.contains(MetricId.time()) && !baseline.hasTimeByMethod()
+                ? Stream.concat(broken.stream(), rankingMetrics().stream())
+                        .distinct()
+                        .toList()
+                : broken;
+    }
+
     /** Every method of either side, in order. A renamed method is paired with its old name. */
     List<MethodGrowth> methods() {
         Map<MethodKey, Counts> before = shared(baseline.methods());
@@ -92,7 +101,8 @@ record BaselineDiff(Recorded baseline, Cost cost) {
     }
 
     private List<ItemGrowth> items(MetricId metric) {
-        if (!metrics().contains(metric) || !baseline.hasItems(metric)) {
+        // the items of time are quantities of different things, which cannot be ranked as they are
+        if (!metrics().contains(metric) || metric.type().isTime() || !baseline.hasItems(metric)) {
             return List.of();
         }
         Map<String, Long> now = Items.of(cost.figures().steady(), metric.label());
@@ -117,7 +127,10 @@ record BaselineDiff(Recorded baseline, Cost cost) {
     }
 
     private Map<MethodKey, Counts> shared(Map<MethodKey, Counts> methods) {
-        Set<String> labels = metrics().stream().map(MetricId::label).collect(Collectors.toSet());
+        Set<String> labels = metrics().stream()
+                .filter(metric -> !metric.type().isTime() || baseline.hasTimeByMethod())
+                .map(MetricId::label)
+                .collect(Collectors.toSet());
         Map<MethodKey, Counts> shared = new TreeMap<>(methods);
         shared.replaceAll((method, counts) -> counts.retaining(labels));
         return shared;

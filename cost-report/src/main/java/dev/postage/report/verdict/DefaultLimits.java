@@ -4,16 +4,22 @@ import dev.postage.report.baseline.Recorded;
 import dev.postage.report.cost.Amount;
 import dev.postage.report.cost.Cost;
 import dev.postage.report.cost.Measure;
+import dev.postage.report.cost.Metric;
 import dev.postage.report.cost.MetricId;
 import dev.postage.report.cost.MetricType;
 import java.math.BigDecimal;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Checks the default limits on allocated bytes and on built-in metrics. Nobody asked for them, so they must never fail a build by
  * chance: such a limit is broken if even the lowest value is beyond both the limit and the spread, and holds otherwise.
  */
 final class DefaultLimits {
+    private static final String WAIVER =
+            "The default limit on instructions is waived, because the estimated time fell by "
+                    + Recorded.CLEAR_TIME_PERCENT + " % or more.";
+
     private DefaultLimits() {}
 
     /** The default limits of an entry that can be applied to a cost. */
@@ -31,6 +37,31 @@ final class DefaultLimits {
     static boolean isLenient(Limit limit) {
         MetricType type = limit.measure().id().type();
         return limit.origin() instanceof Origin.BuiltIn && (type.isBuiltIn() || type == MetricType.BYTES);
+    }
+
+    /**
+     * Waives the default limit on instructions if the estimate of time clearly fell. Entries without a default limit on time were
+     * saved under other rules, and keep them.
+     */
+    static LimitCheck waivedIfFaster(LimitCheck check, Recorded before, Cost cost) {
+        MetricId time = MetricId.time();
+        boolean waived = check.outcome() != LimitCheck.Outcome.HELD
+                && check.limit().origin() instanceof Origin.BuiltIn
+                && check.limit().measure().id() == Metric.INSTRUCTIONS
+                && check.actual().compareTo(before.figures().steady(Metric.INSTRUCTIONS)) > 0
+                && before.defaultLimits().stream()
+                        .anyMatch(limit -> limit.metric().equals(time))
+                && cost.figures().metricsSharedWith(before.figures()).contains(time)
+                && before.movedTo(Recorded.of(cost), Measure.steady(time)) < 0;
+        return waived
+                ? new LimitCheck(
+                        check.limit(),
+                        check.actual(),
+                        check.before(),
+                        check.allowed(),
+                        LimitCheck.Outcome.HELD,
+                        Optional.of(WAIVER))
+                : check;
     }
 
     static Allowance allowance(Limit limit, Recorded before, Recorded now) {

@@ -205,7 +205,8 @@ public final class Judge {
                     .distinct()
                     .toList();
             Optional<BaselineDiff> diff = comparable.map(recorded -> new BaselineDiff(recorded, cost));
-            List<MethodGrowth> grown = diff.map(both -> Rankings.most(both.methods(), MethodGrowth::more, metrics))
+            List<MethodGrowth> grown = diff.map(
+                            both -> Rankings.most(both.methods(), MethodGrowth::more, both.rankingMetrics(metrics)))
                     .orElse(List.of());
             List<TypeGrowth> types = diff.map(both -> Rankings.most(both.types(), TypeGrowth::more, metrics))
                     .orElse(List.of());

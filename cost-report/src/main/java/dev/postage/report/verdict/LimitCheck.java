@@ -11,12 +11,24 @@ import java.util.Optional;
  * @param before the baseline's value, if there is a comparable one; for a test it may cover another number of runs
  * @param allowed the highest value allowed; empty when there is nothing to grow from
  * @param outcome what came out
+ * @param waiver why the limit holds although the value is above it, as a sentence; only a default limit can be waived
  */
 public record LimitCheck(
-        Limit limit, Amount actual, Optional<Amount> before, Optional<Allowance> allowed, Outcome outcome) {
+        Limit limit,
+        Amount actual,
+        Optional<Amount> before,
+        Optional<Allowance> allowed,
+        Outcome outcome,
+        Optional<String> waiver) {
+    /** A check whose limit is not waived. */
+    public LimitCheck(
+            Limit limit, Amount actual, Optional<Amount> before, Optional<Allowance> allowed, Outcome outcome) {
+        this(limit, actual, before, allowed, outcome, Optional.empty());
+    }
+
     /** What came out of a check. */
     public enum Outcome {
-        /** The value is within the limit. */
+        /** The value is within the limit, or the limit is waived. */
         HELD,
         /** The value is above the limit. */
         BROKEN,

@@ -69,9 +69,10 @@ final class LimitChecker {
                 || outcome == Outcome.UNCHECKED
                 || (outcome == Outcome.HELD && DefaultLimits.isLenient(limit))
                 || (measure.phase() == Phase.STEADY && stays(outcome, allowed, cost, measure, build.get()));
-        return known
+        LimitCheck check = known
                 ? new LimitCheck(limit, actual, before, Optional.of(allowed), outcome)
                 : new LimitCheck(limit, actual, before, Optional.empty(), Outcome.UNCHECKED);
+        return DefaultLimits.waivedIfFaster(check, comparable.get(), cost);
     }
 
     /**

@@ -5,6 +5,8 @@ import dev.postage.report.cost.MetricId;
 import dev.postage.report.cost.Phase;
 import dev.postage.report.runs.Glob;
 import java.math.BigDecimal;
+import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -13,7 +15,12 @@ final class LimitParser {
     private static final String AT_MOST = "<=";
     // Fifteen digits before and six behind the point are more than any count needs, and keep arithmetic cheap.
     private static final Pattern NUMBER = Pattern.compile("[0-9]{1,15}(\\.[0-9]{1,6})?");
-    private static final Pattern GROWTH = Pattern.compile("([+-])(" + NUMBER + ")%(?:\\+(" + NUMBER + "))?");
+    private static final Pattern GROWTH = Pattern.compile("([+-])(" + NUMBER + ")%(?:\\+(.+))?");
+    private static final Pattern DURATION = Pattern.compile("(" + NUMBER + ") ?(\\p{L}+)");
+
+    /** Units of time as powers of ten of a nanosecond. Keyboards produce either the micro sign or the Greek letter mu. */
+    private static final Map<String, Integer> TIME_UNITS =
+            Map.of("ns", 0, "us", 3, "\u00b5s", 3, "\u03bcs", 3, "ms", 6, "s", 9);
 
     private final String text;
     private final int start;
@@ -65,7 +72,7 @@ final class LimitParser {
                         start,
                         MetricId.unknown(label.replaceFirst("^(cold|run)\\.", ""))
                                 + "; put 'cold.' or 'run.' in front for a whole run"));
-        if (measure.phase() != Phase.STEADY && measure.id().type().isRetained()) {
+        if (measure.phase() != Phase.STEADY && !measure.id().type().coversWholeRuns()) {
             throw failure(
                     start,
                     measure.id().label() + " is only measured per message: leave out '"
@@ -78,14 +85,9 @@ final class LimitParser {
         String value = text.substring(valueStart).strip();
         Matcher growth = GROWTH.matcher(value);
         if (growth.matches()) {
-            return growth(growth, valueStart);
+            return growth(growth, valueStart, measure);
         }
-        if (!NUMBER.matcher(value).matches()) {
-            throw failure(
-                    valueStart,
-                    "value '" + value
-                            + "' found, expected a number such as 160, or growth against the baseline such as +2%, +2%+50 or -1%");
-        }
+        BigDecimal number = number(value, measure).orElseThrow(() -> malformed(valueStart, measure));
         if (measure.phase() != Phase.STEADY && value.contains(".")) {
             throw failure(
                     valueStart,
@@ -93,20 +95,39 @@ final class LimitParser {
                             + text.substring(start, text.indexOf(AT_MOST, start))
                                     .strip() + " is a total, not a number per message");
         }
-        return new Bound.AtMost(new BigDecimal(value));
+        return new Bound.AtMost(number);
     }
 
-    private Bound growth(Matcher growth, int valueStart) throws LimitException {
+    /** A plain number or, for time, one with a unit, which is converted to nanoseconds. */
+    private static Optional<BigDecimal> number(String value, Measure measure) {
+        Matcher duration = DURATION.matcher(value);
+        if (measure.id().type().isTime() && duration.matches()) {
+            return Optional.ofNullable(TIME_UNITS.get(duration.group(3)))
+                    .map(new BigDecimal(duration.group(1))::movePointRight);
+        }
+        return Optional.of(value).filter(NUMBER.asMatchPredicate()).map(BigDecimal::new);
+    }
+
+    private LimitException malformed(int valueStart, Measure measure) {
+        String expected = measure.id().type().isTime()
+                ? "a time such as 500ns, 2us or 1.5ms, or growth against the baseline such as +20% or +20%+50ns"
+                : "a number such as 160, or growth against the baseline such as +2%, +2%+50 or -1%";
+        return failure(valueStart, "value '" + text.substring(valueStart).strip() + "' found, expected " + expected);
+    }
+
+    private Bound growth(Matcher growth, int valueStart, Measure measure) throws LimitException {
         boolean improvement = growth.group(1).equals("-");
         String floor = growth.group(4);
+        BigDecimal least = floor == null
+                ? BigDecimal.ZERO
+                : number(floor, measure).orElseThrow(() -> malformed(valueStart, measure));
         if (improvement && floor != null) {
             throw failure(
                     valueStart + growth.start(4) - 1,
                     "floor '+" + floor + "' found behind a demanded improvement, expected none");
         }
         BigDecimal percent = new BigDecimal(growth.group(2));
-        return new Bound.Growth(
-                improvement ? percent.negate() : percent, floor == null ? BigDecimal.ZERO : new BigDecimal(floor));
+        return new Bound.Growth(improvement ? percent.negate() : percent, least);
     }
 
     private LimitException failure(int position, String message) {

@@ -21,7 +21,8 @@ import java.util.regex.Pattern;
  *
  * <p>A change in the cost of JDK classes may then come from the JDK or from the program, and the two cannot be told
  * apart. On the baseline's build, the steady cost would be at most {@code less} higher and at most {@code more} lower.
- * Whole runs cannot be compared at all, because JDK start-up dominates them.
+ * Whole runs cannot be compared at all, because JDK start-up dominates them. The estimate of time is left out, so that no
+ * verdict depends on whether the baseline's methods have today's prices.
  *
  * @param java the baseline's version
  * @param more what classes of the JDK cost more than in the baseline, over all messages
@@ -68,7 +69,10 @@ public record OtherBuild(String java, Counts more, Counts less) {
         Set<MethodKey> methods = new TreeSet<>(earlier.keySet());
         methods.addAll(later.keySet());
         List<String> shared = new BaselineDiff(before, cost)
-                .metrics().stream().map(MetricId::label).toList();
+                .metrics().stream()
+                        .filter(metric -> !metric.type().isTime())
+                        .map(MetricId::label)
+                        .toList();
         Counts more = Counts.ZERO;
         Counts less = Counts.ZERO;
         for (MethodKey method : methods) {

@@ -35,7 +35,10 @@ public final class SuggestedLimits {
      */
     public record Start(MetricId metric, BigDecimal atMost, boolean tight) {}
 
-    /** Objects first; none on a metric of which nothing certain is known, or on a built-in one that is zero. */
+    /**
+     * Objects first; none on a metric of which nothing certain is known, or on a built-in one that is zero. None on
+     * time either, because new prices would break a fixed limit on it.
+     */
     public static List<Start> of(Cost cost) {
         List<Start> limits = new ArrayList<>();
         for (Metric metric : List.of(Metric.BLOCKS, Metric.BYTES, Metric.INSTRUCTIONS)) {
@@ -57,6 +60,7 @@ public final class SuggestedLimits {
         Recorded today = Recorded.of(cost);
         BigDecimal least = metric.type().isRetained() ? ((Bound.Growth) usual.bound()).floor() : BigDecimal.ZERO;
         boolean matters = metric.type().isBuiltIn()
+                && !metric.type().isTime()
                 && value(cost.lowest(usual.measure()), 3).compareTo(least) > 0
                 && (!metric.type().isWaiting() || today.waitsRegularly());
         if (!matters) {

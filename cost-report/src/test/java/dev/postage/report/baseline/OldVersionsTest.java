@@ -17,6 +17,7 @@ import dev.postage.report.runs.MethodKey;
 import dev.postage.report.runs.RunException;
 import dev.postage.report.runs.RunSet;
 import dev.postage.report.runs.ThreadFilter;
+import dev.postage.report.sample.Estimated;
 import dev.postage.report.sample.SampleProgram;
 import dev.postage.report.sample.Samples;
 import dev.postage.report.verdict.Judge;
@@ -171,8 +172,15 @@ final class OldVersionsTest {
         boolean delivering = entry.fingerprint().entries().containsValue(Fingerprint.DELIVERING);
         ThreadFilter threads = delivering ? ThreadFilter.delivering() : ThreadFilter.standard();
         RunSet runs = Samples.runs(program, threads, 1, messages, 2 * messages);
-        return new Judge(Optional.of(file), List.of())
-                .judge(Cost.of(Scenario.of(scenario, Expectation.EXACT), List.of(runs), Owners.standard()), List.of())
-                .verdict();
+        Judge judge = new Judge(Optional.of(file), List.of());
+        Cost counted = Cost.of(Scenario.of(scenario, Expectation.EXACT), List.of(runs), Owners.standard());
+        Verdict verdict = judge.judge(counted, List.of()).verdict();
+        for (double nanoseconds : List.of(0.0, 1e6)) {
+            assertThat(judge.judge(Estimated.copying(nanoseconds).addedTo(counted), List.of())
+                            .verdict())
+                    .as("with an estimate of time")
+                    .hasSameClassAs(verdict);
+        }
+        return verdict;
     }
 }

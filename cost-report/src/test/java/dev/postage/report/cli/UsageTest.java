@@ -77,7 +77,9 @@ final class UsageTest {
             "flame raw -o x.png",
             "flame ras -o x.svg",
             "flame raw 1 -o x.svg",
-            "flame raw --metric time -o x.svg",
+            "flame raw --metric speed -o x.svg",
+            "flame raw --metric time --whole-run -o x.svg",
+            "read --limit *:time<=2us",
             "flame raw --baseline a/b -o x.svg",
             "flame raw --save-baseline a/b -o x.svg",
             "flame --diff a.tree -o x.svg",
@@ -190,7 +192,9 @@ final class UsageTest {
             TestConsole console = console();
             assertThat(console.execute(command, "--help")).isZero();
             for (MetricType metric : MetricType.values()) {
-                assertThat(console.out()).as(command).contains(" " + metric.syntax());
+                if (!command.equals("read") || !metric.isTime()) {
+                    assertThat(console.out()).as(command).contains(" " + metric.syntax());
+                }
             }
         }
     }

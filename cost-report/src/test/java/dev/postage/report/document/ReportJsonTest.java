@@ -19,6 +19,7 @@ import dev.postage.report.cost.Scenario;
 import dev.postage.report.runs.Run;
 import dev.postage.report.runs.RunSet;
 import dev.postage.report.runs.ThreadFilter;
+import dev.postage.report.sample.Estimated;
 import dev.postage.report.sample.Golden;
 import dev.postage.report.sample.SampleProgram;
 import dev.postage.report.sample.SampleReports;
@@ -46,6 +47,12 @@ final class ReportJsonTest {
                 SampleReports.proofs(),
                 SampleReports.open(),
                 SampleReports.builtIn(),
+                new Report(
+                        List.of(Estimated.copying(40)
+                                .instructions(2_700)
+                                .with("time[unpriced a.B.c]", 1)
+                                .after(Estimated.copying(100))),
+                        false),
                 new Report(List.of(), false))) {
             assertThat(violations(MAPPER.readTree(ReportDocument.of(report).json())))
                     .isEmpty();

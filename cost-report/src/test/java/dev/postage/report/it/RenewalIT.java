@@ -32,14 +32,14 @@ final class RenewalIT {
                 .containsPattern("\n  objects +1\\.0 +2\\.0 +\\+1\\.0 +\\+100\\.0 %\n")
                 .contains(
                         "Of that in classes of the JDK, per message: +0.000 instructions, +0.000 objects, +0.000 bytes.")
-                .containsPattern(" \\+1\\.0 +\\+32\\.0 +" + Effort.class.getName() + "\\.handle");
+                .containsPattern(" \\+1\\.0 +\\+32\\.0 +\\+[0-9.]+ ns +" + Effort.class.getName() + "\\.handle");
         List<String> now = Files.readAllLines(file);
         assertThat(now).anyMatch(line -> line.matches("  steady \\S+ 2 64"));
-        // what one message costs, the run that is made of it, the method and the type
+        // what one message costs, the run that is made of it, its work, the method and the type
         assertThat(now.stream()
                         .filter(line -> !before.contains(line))
                         .map(line -> line.strip().replaceFirst(" .*", "")))
-                .containsExactly("steady", "run", "method", "type");
+                .containsExactly("steady", "run", "work", "method", "type");
         heavier.judged(folder, "--baseline", "main").ends(0);
     }
 }

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("ci")
 final class VaryingGateIT {
     private static final String AT = "10,20";
+    private static final String ANY_TIME = "*:time<=+0%+1s";
 
     @TempDir
     private static Path measured;
@@ -88,7 +89,8 @@ final class VaryingGateIT {
     void whatIsDeclaredToVaryStillBreaksTheDefaultLimitsOfItsBaseline() throws Exception {
         efforts.count(AT, "10", 1, "--varies", "--save-baseline", "main").ends(0);
 
-        assertThat(efforts.count(AT, "35", 5, "--varies", "--baseline", "main")
+        // whether these few nanoseconds exceed the default limit's floor depends on the prices
+        assertThat(efforts.count(AT, "35", 5, "--varies", "--baseline", "main", "--limit", ANY_TIME)
                         .ends(3)
                         .out())
                 .contains("broke 2 default limits");
@@ -108,7 +110,7 @@ final class VaryingGateIT {
                 .contains("broke 1 limit");
         assertThat(folder.resolve("baselines/main.txt")).content().contains("\n  lowest ", "\n  highest ");
 
-        String[] judged = {"--baseline", "main", "--limit", "*:instructions<=+1000000%"};
+        String[] judged = {"--baseline", "main", "--limit", "*:instructions<=+1000000%", "--limit", ANY_TIME};
         chance.withoutExact().judged(folder, judged).ends(0);
         Measurement heavier = efforts.count(AT, "chance", 2, "--delivery", POINT);
         assertThat(heavier.judged(folder, judged).ends(3).out()).contains("broke 1 default limit", "objects<=+0%");

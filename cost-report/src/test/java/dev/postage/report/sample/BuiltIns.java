@@ -11,14 +11,17 @@ import java.util.List;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** Costs with given values in built-in metrics, over 1,000 messages. Those that are not given were measured as zero. */
+/**
+ * Costs with given values in built-in metrics, over 1,000 messages. Those that are not given were measured as zero,
+ * except for time, which {@link Estimated} has.
+ */
 public final class BuiltIns {
     private static final long MESSAGES = 1_000;
 
     private final TreeMap<String, Long> lowest = new TreeMap<>();
     private final TreeMap<String, Long> highest = new TreeMap<>();
     private final List<String> labels = Stream.of(MetricType.values())
-            .filter(MetricType::isBuiltIn)
+            .filter(type -> type.isBuiltIn() && !type.isTime())
             .map(MetricType::key)
             .toList();
 

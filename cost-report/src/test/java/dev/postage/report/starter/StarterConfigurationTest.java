@@ -40,9 +40,9 @@ final class StarterConfigurationTest {
     void initRefusesAnUnknownMetric() {
         TestConsole console = new TestConsole(folder, Map.of());
 
-        assertThat(console.execute("init", "--metric", "time", "--", "-cp", ".", "shop.Main", "{n}"))
+        assertThat(console.execute("init", "--metric", "speed", "--", "-cp", ".", "shop.Main", "{n}"))
                 .isEqualTo(2);
-        assertThat(console.err()).contains("unknown metric 'time'");
+        assertThat(console.err()).contains("unknown metric 'speed'");
     }
 
     private String text(List<String> metrics) throws Exception {

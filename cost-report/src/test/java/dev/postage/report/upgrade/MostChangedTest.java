@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.postage.report.cost.Cost;
 import dev.postage.report.cost.Metric;
+import dev.postage.report.cost.MetricId;
 import dev.postage.report.sample.BuiltIns;
+import dev.postage.report.sample.Estimated;
 import org.junit.jupiter.api.Test;
 
 /** Which metric a search over releases follows by default. */
@@ -16,6 +18,18 @@ final class MostChangedTest {
 
         assertThat(MostChanged.between(leaking, fixed).label()).isEqualTo("retained.bytes");
         assertThat(MostChanged.between(fixed, leaking).label()).isEqualTo("retained.bytes");
+    }
+
+    @Test
+    void timeIsChosenOnlyIfNoCountExplainsIt() throws Exception {
+        Cost first = Estimated.copying(100).cost();
+
+        assertThat(MostChanged.between(
+                        first, Estimated.copying(900).instructions(1_010).cost()))
+                .isEqualTo(MetricId.time());
+        assertThat(MostChanged.between(
+                        first, Estimated.copying(900).instructions(1_500).cost()))
+                .isEqualTo(Metric.INSTRUCTIONS);
     }
 
     @Test

@@ -6,6 +6,7 @@ import dev.postage.report.cost.MetricId;
 import dev.postage.report.document.Measured;
 import dev.postage.report.document.ReportDocument;
 import dev.postage.report.render.text.ExactnessFormatter;
+import dev.postage.report.render.text.MetricWords;
 import dev.postage.report.render.text.Numbers;
 import dev.postage.report.render.text.XmlEscaper;
 import java.util.List;
@@ -31,6 +32,9 @@ record BarPanel(String title, List<ReportDocument.Entry> entries, MetricId metri
     /** A smaller change is drawn as no change. */
     private static final long NOTABLE_PER_MILLE = 5;
 
+    /** The same for the estimate of time, in which a few percent mean nothing. */
+    private static final long NOTABLE_TIME_PER_MILLE = 100;
+
     /** Draws the panel with its upper left corner at x and y. */
     void draw(StringBuilder out, int x, int y) {
         out.append("<text class=\"name\" x=\"" + x + "\" y=\"" + (y + 18) + "\">" + XmlEscaper.escaped(title)
@@ -52,7 +56,12 @@ record BarPanel(String title, List<ReportDocument.Entry> entries, MetricId metri
                 out.append("<rect class=\"" + colour(before, now) + "\" x=\"" + left + "\" y=\"" + (ground - height)
                         + "\" width=\"" + (width - GAP) + "\" height=\"" + height + "\" rx=\"2\"/>\n");
                 boolean repeatable = measured.certainty().exact() || ExactnessFormatter.isFromOneJvm(measured);
-                text(out, "", middle, ground - height - 5, (repeatable ? "" : "\u2248 ") + Numbers.perMessage(now));
+                text(
+                        out,
+                        "",
+                        middle,
+                        ground - height - 5,
+                        (repeatable && !metric.type().isTime() ? "" : "\u2248 ") + MetricWords.value(metric, now));
                 if (metric == Metric.INSTRUCTIONS) {
                     text(out, "faint", middle, ground + 30, objects(measured));
                 }
@@ -78,10 +87,11 @@ record BarPanel(String title, List<ReportDocument.Entry> entries, MetricId metri
         return Math.max(0, amount.difference() * 1_000 / amount.messages());
     }
 
-    private static String colour(Optional<Amount> before, Amount now) {
+    private String colour(Optional<Amount> before, Amount now) {
         long was = perThousand(before.orElse(now));
         long more = perThousand(now) - was;
-        if (Math.abs(more) * 1_000 < NOTABLE_PER_MILLE * Math.max(1, was)) {
+        long notable = metric.type().isTime() ? NOTABLE_TIME_PER_MILLE : NOTABLE_PER_MILLE;
+        if (Math.abs(more) * 1_000 < notable * Math.max(1, was)) {
             return "same";
         }
         return more > 0 ? "more" : "less";

@@ -49,7 +49,7 @@ public final class BenchmarkJson {
                 // the name identifies a series that users have stored, so it keeps the label
                 numbers.add(new Point(
                         measured.name() + " " + metric.label(),
-                        metric.type().key() + "/message",
+                        (metric.type().isTime() ? "estimated ns" : metric.type().key()) + "/message",
                         Numbers.value(measured.steady().of(metric)).stripTrailingZeros(),
                         measured.certainty().range().flatMap(spread -> range(spread, metric))));
             }

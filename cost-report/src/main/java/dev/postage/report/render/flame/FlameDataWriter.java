@@ -74,6 +74,9 @@ final class FlameDataWriter {
         Caption caption = graph.caption();
         json.writeStringField("scenario", caption.scenario());
         json.writeStringField("unit", caption.unit());
+        if (graph.metric().type().isTime()) {
+            json.writeBooleanField("nanoseconds", true);
+        }
         json.writeStringField("jdk", caption.jdk());
         json.writeNumberField("messages", graph.messages());
         if (graph.comparison().isPresent()) {

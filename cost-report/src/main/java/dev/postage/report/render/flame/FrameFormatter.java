@@ -1,7 +1,10 @@
 package dev.postage.report.render.flame;
 
 import dev.postage.report.cost.Amount;
+import dev.postage.report.cost.MetricId;
+import dev.postage.report.render.text.Durations;
 import dev.postage.report.render.text.MethodNames;
+import dev.postage.report.render.text.MetricWords;
 import dev.postage.report.render.text.Numbers;
 import dev.postage.report.runs.MethodKey;
 
@@ -28,13 +31,17 @@ final class FrameFormatter {
 
     /** The cost of a frame with its callees, and its change or its share of {@code all}. */
     String numbers(long total, long totalBefore, long all) {
+        MetricId metric = graph.metric();
         Amount now = amount(total);
         if (graph.comparison().isPresent()) {
             Amount before = amount(totalBefore);
-            return "per message: " + Numbers.perMessage(before) + " before, " + Numbers.perMessage(now) + " after, "
-                    + Numbers.signed(now.minus(before));
+            return "per message: " + MetricWords.value(metric, before) + " before, " + MetricWords.value(metric, now)
+                    + " after, " + MetricWords.signed(metric, now.minus(before));
         }
         String share = all == 0 ? "" : ", " + Numbers.share(now, amount(all));
+        if (metric.type().isTime()) {
+            return MetricWords.named(metric, Durations.of(now)) + " per message" + share;
+        }
         return Numbers.perMessage(now) + " " + graph.caption().unit() + " per message, " + Numbers.whole(total)
                 + " in all" + share;
     }

@@ -5,7 +5,6 @@ import dev.postage.report.cost.MetricId;
 import dev.postage.report.cost.Owners;
 import dev.postage.report.render.text.MethodNames;
 import dev.postage.report.render.text.MetricWords;
-import dev.postage.report.render.text.Numbers;
 import dev.postage.report.runs.CallTree;
 import dev.postage.report.runs.MethodKey;
 import java.util.ArrayList;
@@ -32,8 +31,9 @@ public record LargestGrowth(MetricId metric, Owners owners) {
         return byPlace(after.withoutTypes().minus(before.withoutTypes())).entrySet().stream()
                 .filter(place -> !place.getKey().isEmpty() && place.getValue() > 0)
                 .max(Map.Entry.comparingByValue())
-                .map(place -> "Grew most, by " + Numbers.signed(new Amount(place.getValue(), messages)) + " "
-                        + MetricWords.name(metric) + " per message: "
+                .map(place -> "Grew most, by "
+                        + MetricWords.named(metric, MetricWords.signed(metric, new Amount(place.getValue(), messages)))
+                        + " per message: "
                         + place.getKey().stream().map(MethodNames::of).collect(Collectors.joining(" calls ")));
     }
 

@@ -95,7 +95,8 @@ final class SpeedscopeFlame {
         json.writeStartObject();
         json.writeStringField("type", "sampled");
         json.writeStringField("name", name);
-        json.writeStringField("unit", metric == Metric.BYTES ? "bytes" : "none");
+        json.writeStringField(
+                "unit", metric == Metric.BYTES ? "bytes" : metric.type().isTime() ? "nanoseconds" : "none");
         json.writeArrayFieldStart("weights");
         for (CallTree.Call call : calls) {
             long weight = metric.of(call.self());

@@ -14,6 +14,7 @@ import dev.postage.report.render.layout.Section;
 import dev.postage.report.render.layout.Table;
 import dev.postage.report.render.layout.Text;
 import dev.postage.report.render.layout.Tone;
+import dev.postage.report.render.text.Durations;
 import dev.postage.report.render.text.MetricFormatter;
 import dev.postage.report.render.text.MetricWords;
 import dev.postage.report.render.text.Numbers;
@@ -62,7 +63,7 @@ final class BreakdownSection {
 
     private Content details(List<Text> flameLinks) {
         Causes causes = measured.causes();
-        content.items(flameLinks);
+        content.items(flameLinks).add(TimeTables.all(measured));
         addMethods(
                 "Your own methods that grew",
                 measured.judgement().grownOwnMethods().stream().map(BreakdownSection::item));
@@ -130,9 +131,12 @@ final class BreakdownSection {
         Amount now = perMessage(metric, item.now());
         Text change = item.before()
                 .filter(before -> !MetricFormatter.lacksBaseline(measured, metric))
-                .map(before -> Cells.change(now, perMessage(metric, before)))
+                // a method that ran but has no time in the baseline was priced with another table
+                .filter(before -> !metric.type().isTime() || metric.of(before) != 0 || before.equals(Counts.ZERO))
+                .map(before -> Cells.change(metric, now, perMessage(metric, before)))
                 .orElse(Text.EMPTY);
-        return Cell.number(now.difference() == 0 ? "0" : Numbers.cost(now)).withNote(change);
+        String cost = metric.type().isTime() ? Durations.of(now) : Numbers.cost(now);
+        return Cell.number(now.difference() == 0 ? "0" : cost).withNote(change);
     }
 
     private Amount perMessage(MetricId metric, Counts counts) {

@@ -5,6 +5,7 @@ import dev.postage.report.cost.MetricId;
 import dev.postage.report.render.layout.Cell;
 import dev.postage.report.render.layout.Text;
 import dev.postage.report.render.layout.Tone;
+import dev.postage.report.render.text.Durations;
 import dev.postage.report.render.text.MethodNames;
 import dev.postage.report.render.text.MetricWords;
 import dev.postage.report.render.text.Numbers;
@@ -42,6 +43,9 @@ final class Cells {
             // these are zero so often that 0.000 would draw the eye from the values that are not
             return "0";
         }
+        if (metric.type().isTime()) {
+            return Durations.of(amount);
+        }
         // retained memory is the one metric that a message can lower
         return metric.type().isRetained()
                 ? Numbers.perMessage(amount)
@@ -49,13 +53,14 @@ final class Cells {
     }
 
     /** A note such as {@code +1.0 (+0.5 %)}; empty if nothing changed. Both amounts must cover as many messages. */
-    static Text change(Amount now, Amount before) {
+    static Text change(MetricId metric, Amount now, Amount before) {
         Amount more = now.minus(before);
-        if (more.difference() == 0) {
+        String percent = before.difference() == 0 ? "new" : MetricWords.growth(metric, now, before);
+        if (more.difference() == 0 || percent.isEmpty()) {
             return Text.EMPTY;
         }
-        String percent = before.difference() == 0 ? "new" : Numbers.growth(more, before);
-        return Text.of(Numbers.signed(more) + " (" + percent + ")").in(more.difference() > 0 ? Tone.BAD : Tone.GOOD);
+        return Text.of(MetricWords.signed(metric, more) + " (" + percent + ")")
+                .in(more.difference() > 0 ? Tone.BAD : Tone.GOOD);
     }
 
     private static Text javaName(String name, String className) {

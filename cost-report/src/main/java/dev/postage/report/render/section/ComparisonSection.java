@@ -14,8 +14,8 @@ import dev.postage.report.render.layout.Text;
 import dev.postage.report.render.layout.Tone;
 import dev.postage.report.render.text.MetricFormatter;
 import dev.postage.report.render.text.MetricWords;
-import dev.postage.report.render.text.Numbers;
 import dev.postage.report.render.text.PlainText;
+import dev.postage.report.render.text.TimeNotes;
 import dev.postage.report.render.text.VerdictFormatter;
 import dev.postage.report.verdict.Changes;
 import java.util.List;
@@ -35,6 +35,7 @@ final class ComparisonSection {
                 .filter(measured -> measured.before().isPresent())
                 .collect(Collectors.partitioningBy(measured -> upgrade || hasChanged(measured)));
         Content content = new Content().labelled("", table(byShown.get(true), !upgrade));
+        content.labelled("", TimeNotes.waivers(report));
         List<Measured> unchanged = byShown.get(false);
         if (!unchanged.isEmpty()) {
             content.indented(new Content()
@@ -62,7 +63,11 @@ final class ComparisonSection {
             Text name =
                     Text.code(measured.name()).then(withVerdict ? ": " + VerdictFormatter.withMovement(measured) : "");
             table.row().add(Cell.text(name).spanning(table.header().columns()));
-            MetricFormatter.comparedInReport(measured).forEach(metric -> addRow(table, measured, metric));
+            List<MetricId> notable = MetricFormatter.comparedInReport(measured);
+            MetricFormatter.primaryAnd(
+                            MetricFormatter.compared(measured),
+                            metric -> notable.contains(metric) || metric.type().isTime())
+                    .forEach(metric -> addRow(table, measured, metric));
         }
         return table;
     }
@@ -71,17 +76,20 @@ final class ComparisonSection {
         Amount before = measured.before().orElseThrow().of(metric);
         Amount now = measured.steady().of(metric);
         Amount more = now.minus(before);
-        boolean same = more.difference() == 0;
-        table.row()
+        Table.Row row = table.row()
                 .text("  " + MetricWords.scaledName(metric))
-                .numbers(Cells.cost(metric, before), Cells.cost(metric, now))
-                .numbers(
-                        same ? "none" : Numbers.signed(MetricWords.scaled(metric, more)),
-                        same ? "" : growth(metric, more, before));
-    }
-
-    private static String growth(MetricId metric, Amount more, Amount before) {
-        return before.difference() == 0 && metric.type().isBuiltIn() ? "new" : Numbers.growth(more, before);
+                .numbers(Cells.cost(metric, before), Cells.cost(metric, now));
+        if (more.difference() == 0) {
+            row.numbers("none", "");
+            return;
+        }
+        boolean appeared = before.difference() == 0 && metric.type().isBuiltIn();
+        String growth = appeared ? "new" : MetricWords.growth(metric, now, before);
+        row.numbers(
+                growth.isEmpty() && metric.type().isTime()
+                        ? "under 1 %"
+                        : MetricWords.signed(metric, MetricWords.scaled(metric, more)),
+                growth);
     }
 
     private static String unchanged(List<Measured> scenarios, boolean all) {

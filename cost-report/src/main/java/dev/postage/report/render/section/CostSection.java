@@ -98,7 +98,7 @@ final class CostSection {
     private static Cell steady(Measured measured, MetricId metric) {
         Amount now = measured.steady().of(metric);
         Text change = MetricFormatter.before(measured, metric)
-                .map(before -> Cells.change(now, before))
+                .map(before -> Cells.change(metric, now, before))
                 .orElse(Text.EMPTY);
         return Cell.number(Numbers.cost(now)).withNote(change);
     }

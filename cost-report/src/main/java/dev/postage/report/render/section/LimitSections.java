@@ -14,6 +14,7 @@ import dev.postage.report.render.text.BaselineNotes;
 import dev.postage.report.render.text.FormattedLimitCheck;
 import dev.postage.report.render.text.LimitFormatter;
 import dev.postage.report.render.text.MetricFormatter;
+import dev.postage.report.render.text.MetricWords;
 import dev.postage.report.render.text.PlainText;
 import dev.postage.report.verdict.Limit;
 import dev.postage.report.verdict.LimitCheck;
@@ -132,12 +133,13 @@ final class LimitSections {
                 check.outcome(),
                 FormattedLimitCheck.of(check),
                 Optional.of(check.limit()));
+        check.waiver().ifPresent(reason -> row.text("waived"));
     }
 
     /** @param limit empty if an earlier release wrote the result and did not save it */
     static Table.Row addCheck(
             Table.Row row, Measure measure, Outcome outcome, FormattedLimitCheck numbers, Optional<Limit> limit) {
-        return row.text(measure.displayName())
+        return row.text(measure.id().type().isTime() ? MetricWords.name(measure.id()) : measure.displayName())
                 .numbers(numbers.before())
                 .add(Cell.number(numbers.now()).in(outcome == Outcome.BROKEN ? Tone.BAD : Tone.PLAIN))
                 .numbers(numbers.change(), numbers.allowed())

@@ -13,7 +13,6 @@ import dev.postage.report.render.layout.Table;
 import dev.postage.report.render.layout.Text;
 import dev.postage.report.render.text.MetricFormatter;
 import dev.postage.report.render.text.MetricWords;
-import dev.postage.report.render.text.Numbers;
 import dev.postage.report.runs.Counts;
 import dev.postage.report.verdict.Changes;
 import dev.postage.report.verdict.LimitCheck;
@@ -21,6 +20,7 @@ import dev.postage.report.verdict.MethodGrowth;
 import dev.postage.report.verdict.TypeGrowth;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -45,6 +45,7 @@ public record MethodTables(List<MetricId> metrics, long messages) {
                 .toList();
         return ItemTables.BRIEF
                 .changes(details.grownItems(), "grew", measured.messages())
+                .add(TimeTables.explainBreach(measured))
                 .add(ItemTables.BRIEF.costs(details.items(), withoutGrowth))
                 .add(
                         measured.grown().isEmpty() && measured.grownOwn().isEmpty()
@@ -53,9 +54,14 @@ public record MethodTables(List<MetricId> metrics, long messages) {
     }
 
     private static Content grown(Measured measured) {
+        List<MetricId> broken = MetricFormatter.broken(measured);
+        // if the baseline's methods have other prices, the metrics that moved have to explain the time
+        boolean withoutTime = broken.contains(MetricId.time())
+                && measured.grown().stream().allMatch(growth -> MetricId.time().of(growth.more()) == 0);
         MethodTables tables = new MethodTables(
-                MetricFormatter.primaryAnd(
-                        MetricFormatter.compared(measured), MetricFormatter.broken(measured)::contains),
+                withoutTime
+                        ? MetricFormatter.comparedInReport(measured)
+                        : MetricFormatter.primaryAnd(MetricFormatter.compared(measured), broken::contains),
                 measured.messages());
         return new Content()
                 .labelled("Methods that grew most, per message:", tables.methods(measured.grown()))
@@ -100,7 +106,7 @@ public record MethodTables(List<MetricId> metrics, long messages) {
         for (MethodGrowth growth : methods) {
             // a method may have changed only in a metric that has no column, and a renamed one in none
             if (growth.earlier().isPresent() || columns.stream().anyMatch(metric -> metric.of(growth.more()) != 0)) {
-                addRow(table, columns, growth.more(), Numbers::signed, Cells.method(growth));
+                addRow(table, columns, growth.more(), MetricWords::signed, Cells.method(growth));
             }
         }
         return table;
@@ -108,7 +114,8 @@ public record MethodTables(List<MetricId> metrics, long messages) {
 
     private Table types(List<TypeGrowth> types) {
         Table table = table(TYPE_METRICS, "type");
-        types.forEach(growth -> addRow(table, TYPE_METRICS, growth.more(), Numbers::signed, Cells.type(growth.type())));
+        types.forEach(
+                growth -> addRow(table, TYPE_METRICS, growth.more(), MetricWords::signed, Cells.type(growth.type())));
         return table;
     }
 
@@ -125,7 +132,7 @@ public record MethodTables(List<MetricId> metrics, long messages) {
                 MetricFormatter.primaryAnd(measured.metrics(), metric::equals), methods, Causes.MethodCost::now);
         Table table = table(columns, "method");
         methods.forEach(method ->
-                tables.addRow(table, columns, method.now(), Numbers::perMessage, Cells.method(method.method())));
+                tables.addRow(table, columns, method.now(), MetricWords::value, Cells.method(method.method())));
         String hint =
                 measured.comesFromTest() || measured.judgement().baseline().isPresent()
                         ? ""
@@ -141,13 +148,18 @@ public record MethodTables(List<MetricId> metrics, long messages) {
 
     // A method usually changes in one metric only; plain zeros let that one stand out.
     private void addRow(
-            Table table, List<MetricId> columns, Counts counts, Function<Amount, String> format, Text name) {
+            Table table,
+            List<MetricId> columns,
+            Counts counts,
+            BiFunction<MetricId, Amount, String> format,
+            Text name) {
         table.row()
                 .numbers(
                         columns,
                         metric -> metric.of(counts) == 0
                                 ? "0"
-                                : format.apply(MetricWords.scaled(metric, new Amount(metric.of(counts), messages))))
+                                : format.apply(
+                                        metric, MetricWords.scaled(metric, new Amount(metric.of(counts), messages))))
                 .add(Cell.text(name));
     }
 }

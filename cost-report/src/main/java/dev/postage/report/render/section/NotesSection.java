@@ -12,6 +12,7 @@ import dev.postage.report.render.text.HandoverNotes;
 import dev.postage.report.render.text.LibraryNotes;
 import dev.postage.report.render.text.LimitFormatter;
 import dev.postage.report.render.text.SpreadFormatter;
+import dev.postage.report.render.text.TimeNotes;
 import dev.postage.report.render.text.UncheckedLimits;
 import dev.postage.report.render.text.UncountedMetrics;
 import dev.postage.report.render.text.UnitNotes;
@@ -27,6 +28,7 @@ final class NotesSection {
         return new Content()
                 .items(Tone.WARNING, ofEach(report, SpreadFormatter::notes))
                 .items(Tone.WARNING, UncountedMetrics.notes(report))
+                .items(Tone.WARNING, TimeNotes.unpriced(report))
                 .items(Tone.WARNING, HandoverNotes.notes(report))
                 .items(Tone.WARNING, LibraryNotes.notes(report))
                 .items(Tone.WARNING, SelfCheckSections.notes(report))

@@ -12,7 +12,9 @@ import dev.postage.report.render.layout.Text;
 import dev.postage.report.render.text.MetricFormatter;
 import dev.postage.report.render.text.MetricWords;
 import dev.postage.report.render.text.Numbers;
+import dev.postage.report.render.text.TimeNotes;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** What follows the main table: the metrics that have no column there, and their items. */
@@ -29,19 +31,35 @@ final class OtherMetrics {
     }
 
     private static Content inWords(ReportDocument report) {
-        Table table = Table.light();
-        table.header().text("scenario", "also per message");
+        if (report.scenarios().size() != 1) {
+            return unlessEmpty(ofSeveral(report.measured()));
+        }
+        Content content = new Content();
         for (Measured measured : report.measured()) {
             String words = MetricFormatter.inWords(measured);
-            if (words.isEmpty()) {
-                continue;
+            if (!words.isEmpty()) {
+                content.paragraph("Also per message: " + words + ".");
             }
-            if (report.scenarios().size() == 1) {
-                return new Content().paragraph("Also per message: " + words + ".");
-            }
-            table.row().add(Cells.scenario(measured.name())).text(words);
+            TimeNotes.sentence(measured).ifPresent(content::paragraph);
         }
-        return unlessEmpty(table);
+        return content;
+    }
+
+    private static Table ofSeveral(List<Measured> scenarios) {
+        boolean timed =
+                scenarios.stream().anyMatch(measured -> measured.steady().has(MetricId.time()));
+        Table table = Table.light();
+        Table.Row header = table.header().text("scenario");
+        (timed ? header.numbers("estimated time") : header).text("also per message");
+        for (Measured measured : scenarios) {
+            String words = MetricFormatter.inWords(measured);
+            Optional<String> time = TimeNotes.estimate(measured);
+            if (!words.isEmpty() || time.isPresent()) {
+                Table.Row row = table.row().add(Cells.scenario(measured.name()));
+                (timed ? row.numbers(time.orElse("")) : row).text(words);
+            }
+        }
+        return table;
     }
 
     /** The user asked for these, so a zero is worth showing. */
@@ -67,7 +85,7 @@ final class OtherMetrics {
                         Numbers.cost(now),
                         Numbers.whole(metric.of(measured.costs().cold())));
         MetricFormatter.before(measured, metric).ifPresent(before -> {
-            Text change = Cells.change(now, before);
+            Text change = Cells.change(metric, now, before);
             row.numbers(Numbers.cost(before), change.isEmpty() ? "none" : change.plain());
         });
     }
@@ -81,8 +99,8 @@ final class OtherMetrics {
                     .filter(metric -> measured.steady().of(metric).difference() > 0)
                     .filter(metric -> verbose || (!MetricWords.isLowLevel(metric) && !isAmong(metric, broken)))
                     .toList();
-            Content tables =
-                    new ItemTables(verbose).costs(measured.metricDetails().items(), metrics);
+            Content tables = (verbose ? TimeTables.all(measured) : new Content())
+                    .add(new ItemTables(verbose).costs(measured.metricDetails().items(), metrics));
             if (report.scenarios().size() == 1) {
                 return tables;
             }

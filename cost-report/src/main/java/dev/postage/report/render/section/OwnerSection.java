@@ -48,7 +48,9 @@ final class OwnerSection {
         groups.forEach((group, members) -> {
             Content charts = new Content();
             addChart(charts, "Steady, per message", members, measured -> steady(measured, metric));
-            addChart(charts, "Cold, start and first message", members, measured -> cold(measured, metric));
+            if (metric.type().coversWholeRuns()) {
+                addChart(charts, "Cold, start and first message", members, measured -> cold(measured, metric));
+            }
             content.subsection(group.map(name -> "Group " + name).orElse(ungrouped), charts);
         });
         return content;
@@ -68,11 +70,12 @@ final class OwnerSection {
     private static Block.Bar steady(Measured measured, MetricId metric) {
         return new Block.Bar(
                 measured.name(),
-                Numbers.perMessage(MetricWords.scaled(metric, measured.steady().of(metric))),
+                MetricWords.value(
+                        metric, MetricWords.scaled(metric, measured.steady().of(metric))),
                 segments(
                         measured.costs().owners(),
                         counts -> MetricWords.scaled(metric, new Amount(metric.of(counts), measured.messages())),
-                        Numbers::perMessage));
+                        amount -> MetricWords.value(metric, amount)));
     }
 
     private static Block.Bar cold(Measured measured, MetricId metric) {

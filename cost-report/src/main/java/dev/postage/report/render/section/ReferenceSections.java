@@ -27,6 +27,9 @@ final class ReferenceSections {
                         "These numbers measure the work that the program asks for. They are not CPU time, and not what"
                                 + " is still allocated after the JIT compiler has optimised the code. Fewer instructions are"
                                 + " usually faster, but only a benchmark can show it.")
+                .paragraph(
+                        "The estimated time comes from no clock. It is the counted work, priced as on a reference machine after the"
+                                + " JIT compiler has finished. It leaves out waiting, cache misses and mispredicted branches.")
                 .paragraph("An exact number is a property of the program: with the same input and the same build of the"
                         + " JDK, it is the same on every machine and under any load.")
                 .toSection("What the numbers mean", Tone.STRONG, Prominence.REFERENCE);

@@ -71,7 +71,8 @@ public final class RenewalSection {
 
     private static void addRow(Table table, Measure measure, Figures before, Figures now) {
         boolean steady = measure.phase() == Phase.STEADY;
-        Function<Amount, String> format = steady ? Numbers::perMessage : total -> Numbers.whole(total.difference());
+        Function<Amount, String> format =
+                steady ? amount -> MetricWords.value(measure.id(), amount) : total -> Numbers.whole(total.difference());
         Amount later = now.amount(measure);
         Table.Row row = table.row().text(measure.phase().prefix() + MetricWords.name(measure.id()));
         if (!now.metrics().contains(measure.id())) {
@@ -87,7 +88,9 @@ public final class RenewalSection {
         row.numbers(format.apply(earlier), format.apply(later));
         if (earlier.messages() == later.messages() && earlier.compareTo(later) != 0) {
             Amount more = later.minus(earlier);
-            row.numbers((more.difference() > 0 ? "+" : "") + format.apply(more), Numbers.growth(more, earlier));
+            row.numbers(
+                    (more.difference() > 0 ? "+" : "") + format.apply(more),
+                    MetricWords.growth(measure.id(), later, earlier));
         }
     }
 

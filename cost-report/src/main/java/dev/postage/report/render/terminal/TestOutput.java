@@ -15,6 +15,7 @@ import dev.postage.report.render.section.MethodTables;
 import dev.postage.report.render.section.UnjudgedSections;
 import dev.postage.report.render.text.BaselineNotes;
 import dev.postage.report.render.text.ClockNotes;
+import dev.postage.report.render.text.Durations;
 import dev.postage.report.render.text.ExactnessFormatter;
 import dev.postage.report.render.text.FormattedLimitCheck;
 import dev.postage.report.render.text.HandoverNotes;
@@ -23,6 +24,7 @@ import dev.postage.report.render.text.MetricFormatter;
 import dev.postage.report.render.text.MetricWords;
 import dev.postage.report.render.text.Numbers;
 import dev.postage.report.render.text.PlainText;
+import dev.postage.report.render.text.TimeNotes;
 import dev.postage.report.render.text.UncheckedLimits;
 import dev.postage.report.render.text.UncountedMetrics;
 import dev.postage.report.render.text.UnitNotes;
@@ -70,7 +72,10 @@ public final class TestOutput {
                 .flatMap(TestOutput::nextStep)
                 .distinct()
                 .toList();
-        return write(report, notes).write(new Content().labelled("", nextSteps)).text();
+        // the test's JVM prints this, in a charset of its own
+        return Durations.inAscii(write(report, notes)
+                .write(new Content().labelled("", nextSteps))
+                .text());
     }
 
     /** Like {@link #render}, for a scenario that a command measured, with advice for the command line. */
@@ -127,7 +132,9 @@ public final class TestOutput {
                     + ExactnessFormatter.word(measured) + ")");
             content.indented(details(measured));
         }
-        content.labelled("", notes)
+        content.labelled("", TimeNotes.waivers(report))
+                .labelled("", notes)
+                .labelled("", TimeNotes.unpriced(report))
                 .labelled("", UncountedMetrics.notes(report))
                 .labelled("", UncheckedLimits.notes(report))
                 .labelled("", UnitNotes.uncountedCalls(report));
@@ -146,6 +153,7 @@ public final class TestOutput {
         if (!others.isEmpty()) {
             content.paragraph("Also per message: " + others + ".");
         }
+        TimeNotes.sentence(measured).ifPresent(content::paragraph);
         boolean breach = measured.verdict() == Word.BREACH;
         if ((breach || VerdictFormatter.mixed(measured).isPresent())
                 && !MetricFormatter.changed(measured).isEmpty()) {
@@ -172,7 +180,7 @@ public final class TestOutput {
     private static String breach(LimitCheck check) {
         FormattedLimitCheck numbers = FormattedLimitCheck.of(check);
         Measure measure = check.limit().measure();
-        return numbers.now() + " " + MetricWords.name(measure.id())
+        return MetricWords.named(measure.id(), numbers.now())
                 + (measure.phase() == Phase.STEADY ? " per message" : " in a whole run") + " found, at most "
                 + numbers.allowed() + " expected"
                 + (check.before().isPresent() ? ", " + numbers.before() + " recorded" : "");

@@ -144,8 +144,10 @@ public final class BaselineNotes {
         if (broken.stream().allMatch(id -> id.type().isRetained())) {
             return "To see who allocates what is retained: postage flame --metric objects, with the same scenario or program.";
         }
+        // time follows the counts, so it is only worth drawing if no count broke its limit
         String metric = broken.stream()
                 .filter(id -> !MetricId.standard().contains(id) && !id.type().isRetained())
+                .filter(id -> !id.type().isTime() || broken.size() == 1)
                 .findFirst()
                 .map(id -> " --metric '" + id.label() + "'")
                 .orElse("");

@@ -22,6 +22,9 @@ public record FormattedLimitCheck(String before, String now, String change, Stri
 
     public static FormattedLimitCheck of(
             Measure measure, Amount actual, Optional<Amount> baseline, Optional<Allowance> allowance) {
+        if (measure.id().type().isTime()) {
+            return ofTime(actual, baseline, allowance.map(Numbers::value));
+        }
         BigDecimal now = Numbers.value(actual);
         Optional<BigDecimal> allowed = allowance.map(Numbers::value);
         int decimals = measure.phase() != Phase.STEADY
@@ -37,6 +40,16 @@ public record FormattedLimitCheck(String before, String now, String change, Stri
                 allowed.map(value ->
                                 decimals == 0 ? Numbers.fixed(value, 0, RoundingMode.FLOOR) : rounded(value, decimals))
                         .orElse(NONE));
+    }
+
+    private static FormattedLimitCheck ofTime(Amount actual, Optional<Amount> baseline, Optional<BigDecimal> allowed) {
+        BigDecimal now = Numbers.value(actual);
+        return new FormattedLimitCheck(
+                baseline.map(Durations::of).orElse(NONE),
+                Durations.distinct(now, allowed.orElse(now)),
+                baseline.map(before -> before.difference() == 0 ? "new" : Durations.growth(actual, before))
+                        .orElse(NONE),
+                allowed.map(most -> Durations.distinct(most, now)).orElse(NONE));
     }
 
     private static String rounded(BigDecimal value, int decimals) {

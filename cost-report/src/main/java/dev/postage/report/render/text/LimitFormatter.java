@@ -6,13 +6,16 @@ import dev.postage.report.verdict.LimitCheck;
 import dev.postage.report.verdict.Origin;
 import java.math.BigDecimal;
 import java.util.List;
+import java.util.function.Function;
 
 /** Formats limits in the syntax that users write, and says where each was set. */
 public final class LimitFormatter {
     private LimitFormatter() {}
 
     public static String limit(Limit limit) {
-        return limit.measure().displayName() + "<=" + bound(limit.bound());
+        Function<BigDecimal, String> number =
+                limit.measure().id().type().isTime() ? Durations::inLimit : BigDecimal::toPlainString;
+        return limit.measure().displayName() + "<=" + bound(limit.bound(), number);
     }
 
     public static String origin(Origin origin) {
@@ -43,14 +46,14 @@ public final class LimitFormatter {
                 .count();
     }
 
-    private static String bound(Bound bound) {
+    private static String bound(Bound bound, Function<BigDecimal, String> number) {
         if (bound instanceof Bound.AtMost atMost) {
-            return atMost.value().toPlainString();
+            return number.apply(atMost.value());
         }
         Bound.Growth growth = (Bound.Growth) bound;
         BigDecimal percent = growth.percent();
         String sign = percent.signum() < 0 ? "-" : "+";
-        String floor = growth.floor().signum() == 0 ? "" : "+" + growth.floor().toPlainString();
+        String floor = growth.floor().signum() == 0 ? "" : "+" + number.apply(growth.floor());
         return sign + percent.abs().toPlainString() + "%" + floor;
     }
 }

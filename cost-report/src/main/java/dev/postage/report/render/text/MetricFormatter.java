@@ -58,13 +58,22 @@ public final class MetricFormatter {
                 .toList();
     }
 
-    /** The built-in metrics of a message in words; the empty string if all are zero. */
+    /** The built-in metrics of a message in words, except for time; the empty string if all are zero. */
     public static String inWords(Measured measured) {
-        Optional<Certainty.Range> range = measured.certainty().range();
         return MetricWords.list(
-                builtIn(measured.metrics()),
-                metric -> valueOr(range.map(Certainty.Range::lowest), measured, metric),
-                metric -> valueOr(range.map(Certainty.Range::highest), measured, metric));
+                builtIn(measured.metrics()).stream()
+                        .filter(metric -> !metric.type().isTime())
+                        .toList(),
+                metric -> lowest(measured, metric),
+                metric -> highest(measured, metric));
+    }
+
+    static Amount lowest(Measured measured, MetricId metric) {
+        return valueOr(measured.certainty().range().map(Certainty.Range::lowest), measured, metric);
+    }
+
+    static Amount highest(Measured measured, MetricId metric) {
+        return valueOr(measured.certainty().range().map(Certainty.Range::highest), measured, metric);
     }
 
     private static Amount valueOr(Optional<Amounts> amounts, Measured measured, MetricId metric) {

@@ -48,6 +48,9 @@ public final class MetricWords {
 
     /** What a number of this metric counts: {@code socket writes}, {@code calls(com.acme.Prices#lookUp)}. */
     public static String name(MetricId metric) {
+        if (metric.type().isTime()) {
+            return "estimated time";
+        }
         return metric.type().onRequest() ? metric.displayName() : metric.type().plural();
     }
 
@@ -63,8 +66,31 @@ public final class MetricWords {
                 : amount;
     }
 
+    /** A cost per message: a duration with its unit for time, and {@link Numbers#perMessage} for any other metric. */
+    public static String value(MetricId metric, Amount amount) {
+        return metric.type().isTime() ? Durations.of(amount) : Numbers.perMessage(amount);
+    }
+
+    /** The same with its sign. */
+    public static String signed(MetricId metric, Amount amount) {
+        return metric.type().isTime() ? Durations.signed(Numbers.value(amount)) : Numbers.signed(amount);
+    }
+
+    /** The signed change in per cent; empty if there is none to give. Both amounts must cover as many messages. */
+    public static String growth(MetricId metric, Amount now, Amount before) {
+        return metric.type().isTime() ? Durations.growth(now, before) : Numbers.growth(now.minus(before), before);
+    }
+
+    /** A formatted value with what it measures: {@code 2.0 objects}, {@code 86 µs of estimated time}. */
+    public static String named(MetricId metric, String value) {
+        return value + (metric.type().isTime() ? " of " : " ") + name(metric);
+    }
+
     /** The old and the new value: {@code socket writes 1 -> 430}. */
     public static String change(MetricId metric, Amount before, Amount now) {
+        if (metric.type().isTime()) {
+            return name(metric) + " " + Durations.of(before) + " -> " + Durations.of(now);
+        }
         BigDecimal from = Numbers.value(scaled(metric, before));
         BigDecimal to = Numbers.value(scaled(metric, now));
         return scaledName(metric) + " " + Numbers.brief(from, to) + " -> " + Numbers.brief(to, from);

@@ -139,8 +139,14 @@ public final class SpreadFormatter {
     /** Explains a limit that lies between the lowest and the highest measured value. */
     public static String undecided(Measured measured, LimitCheck check) {
         MetricId metric = check.limit().measure().id();
-        return LimitFormatter.limit(check.limit()) + " allows "
-                + Numbers.decimal(check.allowed().map(Numbers::value).orElseThrow()) + ", measured was "
+        BigDecimal allowed = check.allowed().map(Numbers::value).orElseThrow();
+        if (metric.type().isTime()) {
+            BigDecimal lowest = Numbers.value(MetricFormatter.lowest(measured, metric));
+            BigDecimal highest = Numbers.value(MetricFormatter.highest(measured, metric));
+            return LimitFormatter.limit(check.limit()) + " allows " + Durations.of(allowed) + ", and the estimate is "
+                    + Durations.distinct(lowest, highest) + " to " + Durations.distinct(highest, lowest);
+        }
+        return LimitFormatter.limit(check.limit()) + " allows " + Numbers.decimal(allowed) + ", measured was "
                 + measured.certainty()
                         .range()
                         .filter(range -> metrics(range).contains(metric))

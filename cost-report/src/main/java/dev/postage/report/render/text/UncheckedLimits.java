@@ -84,8 +84,10 @@ public final class UncheckedLimits {
                 .filter(before::has)
                 .filter(metric ->
                         now.of(metric).difference() > before.of(metric).difference())
-                .map(metric -> MetricWords.name(metric) + " from " + Numbers.perMessage(before.of(metric)) + " to "
-                        + Numbers.perMessage(now.of(metric)))
+                .filter(metric -> !metric.type().isTime()
+                        || !Durations.of(now.of(metric)).equals(Durations.of(before.of(metric))))
+                .map(metric -> MetricWords.name(metric) + " from " + MetricWords.value(metric, before.of(metric))
+                        + " to " + MetricWords.value(metric, now.of(metric)))
                 .collect(Collectors.joining(", "));
         return grown.isEmpty() ? "Nothing grew." : "Per message, these grew: " + grown + ".";
     }

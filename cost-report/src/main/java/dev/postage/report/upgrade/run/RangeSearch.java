@@ -6,7 +6,7 @@ import dev.postage.report.console.UsageException;
 import dev.postage.report.cost.MetricId;
 import dev.postage.report.launch.LaunchException;
 import dev.postage.report.releases.Version;
-import dev.postage.report.render.text.Numbers;
+import dev.postage.report.render.text.MetricWords;
 import dev.postage.report.upgrade.Bisection;
 import dev.postage.report.upgrade.MeasuredRelease;
 import dev.postage.report.upgrade.ReleaseMeasurements;
@@ -51,11 +51,13 @@ public record RangeSearch(String first, String last, Invocation typed, Console c
 
     /** Names the release that was found, and says in which direction it moved the metric. */
     void announce(String library, Bisection.Found found) {
+        MetricId metric = found.metric();
         console.err().println((found.after().contains(":") ? "" : library + " ") + found.after() + " did it.");
         console.err()
                 .println((found.grew() ? "It raised " : "It lowered ")
-                        + found.metric().displayName() + " from " + Numbers.perMessage(found.from()) + " to "
-                        + Numbers.perMessage(found.to()) + " per message.");
+                        + (metric.type().isTime() ? "the estimated time" : metric.displayName()) + " from "
+                        + MetricWords.value(metric, found.from()) + " to " + MetricWords.value(metric, found.to())
+                        + " per message.");
     }
 
     /** The user's command with two releases in place of the range. */
@@ -65,10 +67,9 @@ public record RangeSearch(String first, String last, Invocation typed, Console c
 
     @Override
     public void measured(MeasuredRelease release, MetricId metric) {
-        console.err()
-                .println(release.version() + ": "
-                        + Numbers.perMessage(release.cost().steady(metric)) + " " + metric.displayName()
-                        + " per message");
+        String value = MetricWords.value(metric, release.cost().steady(metric));
+        String cost = metric.type().isTime() ? MetricWords.named(metric, value) : value + " " + metric.displayName();
+        console.err().println(release.version() + ": " + cost + " per message");
     }
 
     @Override

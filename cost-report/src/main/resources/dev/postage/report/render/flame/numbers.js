@@ -22,5 +22,17 @@ function ratio(number, divisor) {
   return sign + grouped(digits.slice(0, point)) + '.' + digits.slice(point);
 }
 
+/** An estimate of time with two significant digits, such as 1.5 ms; less than a hundredth of a nanosecond is 0. */
+function duration(nanoseconds) {
+  const size = Number(Math.abs(nanoseconds).toPrecision(2));
+  if (size < 0.005) {
+    return '0';
+  }
+  const unit = [1e3, 1e6, 1e9].filter(least => size >= least).length;
+  const value = size / 1000 ** unit;
+  const digits = value < 10 ? value.toFixed(value < 1 ? 2 : 1) : grouped(value.toFixed(0));
+  return (nanoseconds < 0 ? '-' : '') + digits + ' ' + ['ns', '\u00b5s', 'ms', 's'][unit];
+}
+
 /** Per cent of another number; a dash where there is nothing to divide by. */
 const percent = (number, of) => of === 0 ? '–' : ratio(number * 100, of) + ' %';

@@ -83,7 +83,7 @@ function spoken(i) {
   const [now, before] = [tree.total[i], tree.totalBefore[i]];
   const numbers = tree.compared
     ? `${tables.perMessage(before)} before, ${tables.perMessage(now)} after, ${tree.change(i) === 'same' ? 'unchanged' : tree.change(i)}`
-    : `${tables.perMessage(now)} ${data.unit} per message, ${percent(now, tree.total[0])}`;
+    : `${tables.perMessage(now)} ${data.nanoseconds ? 'of ' : ''}${data.unit} per message, ${percent(now, tree.total[0])}`;
   const owner = tree.owner(i) ? `, ${tree.owner(i).name}` : '';
   return `${tree.name(i)}${owner}: ${numbers}`;
 }
@@ -316,7 +316,7 @@ function figures() {
   return tree.compared
     ? [figure(`${data.before}, per message`, tables.perMessage(before)), figure(`${data.after}, per message`, tables.perMessage(now)),
       figure('change', signed(tables.perMessage(now - before)) + (before === 0 ? '' : `, ${signed(percent(now - before, before))}`))]
-    : [figure(`${data.unit} per message`, tables.perMessage(now)), figure('in all', whole(now))];
+    : [figure(`${data.unit} per message`, tables.perMessage(now)), figure('in all', tables.inAll(now))];
 }
 
 get('figures').replaceChildren(...figures());

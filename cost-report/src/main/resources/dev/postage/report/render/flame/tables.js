@@ -13,7 +13,11 @@ class Tables {
   }
 
   perMessage(number) {
-    return ratio(number, this.messages);
+    return this.tree.data.nanoseconds ? duration(number / this.messages) : ratio(number, this.messages);
+  }
+
+  inAll(number) {
+    return this.tree.data.nanoseconds ? duration(number) : whole(number);
   }
 
   /** Cells for a number: before, after and change of a comparison, else per message, in all and its share. */
@@ -21,7 +25,7 @@ class Tables {
     const {tree} = this;
     const texts = tree.compared
       ? [this.perMessage(before), this.perMessage(now), signed(this.perMessage(now - before)), this.growth(now, before)]
-      : [this.perMessage(now), whole(now), percent(now, tree.total[0])];
+      : [this.perMessage(now), this.inAll(now), percent(now, tree.total[0])];
     return texts.map(text => element('td', {textContent: text}));
   }
 
@@ -44,7 +48,7 @@ class Tables {
   frame(i) {
     const {tree} = this;
     const [now, before] = [tree.total[i], tree.totalBefore[i]];
-    const exact = element('tr', {}, ...['In all', whole(before), whole(now), signed(whole(now - before)), ''].map((text, column) =>
+    const exact = element('tr', {}, ...['In all', this.inAll(before), this.inAll(now), signed(this.inAll(now - before)), ''].map((text, column) =>
       element(column === 0 ? 'th' : 'td', {scope: 'row', textContent: text})));
     return [this.head(tree.compared ? 'Per message' : ''), element('tbody', {},
       this.row('With all it calls', now, before),

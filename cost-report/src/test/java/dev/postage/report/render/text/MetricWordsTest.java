@@ -30,7 +30,7 @@ final class MetricWordsTest {
     @Test
     void everyMetricHasASingular() {
         Map<String, Long> ones = Stream.of(MetricType.values())
-                .filter(MetricType::isBuiltIn)
+                .filter(type -> type.isBuiltIn() && !type.isTime())
                 .collect(Collectors.toMap(MetricType::key, type -> MESSAGES));
         ones.put("waits.micros", 1_000 * MESSAGES);
 
