@@ -1,5 +1,6 @@
 package dev.postage.report.baseline;
 
+import dev.postage.report.cost.MetricId;
 import dev.postage.report.runs.CallTree;
 import java.util.List;
 import java.util.Optional;
@@ -22,10 +23,15 @@ public record StoredTree(String file, int lastLine, RecordedTree recorded, boole
      * @throws BaselineFormatException if it is such a prefix
      */
     public void requireNoPartOf(RecordedTree other) throws BaselineFormatException {
+        if (ended) {
+            return;
+        }
         List<CallTree.Call> own = recorded.tree().calls();
-        List<CallTree.Call> more = other.tree().calls();
-        if (!ended
-                && own.size() < more.size()
+        // an old file has fewer metrics than a new tree of the same program
+        List<String> labels = recorded.metrics().stream().map(MetricId::label).toList();
+        List<CallTree.Call> more =
+                other.tree().map((method, counts) -> counts.retaining(labels)).calls();
+        if (own.size() < more.size()
                 && more.get(own.size()).caller() >= 0
                 && more.subList(0, own.size()).equals(own)) {
             throw new BaselineFormatException(

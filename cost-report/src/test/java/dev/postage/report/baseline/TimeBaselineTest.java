@@ -136,6 +136,20 @@ final class TimeBaselineTest {
         assertThat(CallTreeFile.read(file).tree().total()).isEqualTo(counts);
     }
 
+    @Test
+    void anOldTreeThatWasCutOffIsNoticedBesideOneWithTime() {
+        Counts counts = new Counts(5, 0, 0);
+        Counts timed = counts.plus(TIME.counts(70));
+        CallTree cut = new CallTree(List.of(new CallTree.Call(-1, Estimated.HANDLER, counts)));
+        CallTree whole = new CallTree(List.of(
+                new CallTree.Call(-1, Estimated.HANDLER, timed), new CallTree.Call(0, Estimated.HANDLER, timed)));
+        StoredTree stored =
+                new StoredTree("old.tree", 6, new RecordedTree("raw", 10, "instructions", "JDK 17", cut), false);
+
+        assertThatThrownBy(() -> stored.requireNoPartOf(new RecordedTree("raw", 10, "instructions", "JDK 17", whole)))
+                .hasMessageContaining("looks cut off");
+    }
+
     /** Another table shows only in the digest and in the time of the methods. */
     private String saveWithOtherPrices(Estimated cost) throws Exception {
         String text = save(cost).replace(TimeEstimate.pricesId(), OTHER_PRICES).replaceAll(" time=[0-9.]+", " time=7");
