@@ -315,7 +315,7 @@ function figures() {
   const [now, before] = [tree.total[0], tree.totalBefore[0]];
   return tree.compared
     ? [figure(`${data.before}, per message`, tables.perMessage(before)), figure(`${data.after}, per message`, tables.perMessage(now)),
-      figure('change', signed(tables.perMessage(now - before)) + (before === 0 ? '' : `, ${signed(percent(now - before, before))}`))]
+      figure('change', signed(tables.perMessage(now - before)) + (before === 0 ? '' : `, ${tables.change(now, before)}`))]
     : [figure(`${data.unit} per message`, tables.perMessage(now)), figure('in all', tables.inAll(now))];
 }
 

@@ -30,7 +30,14 @@ class Tables {
   }
 
   growth(now, before) {
-    return before === 0 ? now === 0 ? '' : 'new' : now === 0 ? 'gone' : signed(percent(now - before, before));
+    return before === 0 ? now === 0 ? '' : 'new' : now === 0 ? 'gone' : this.change(now, before);
+  }
+
+  /** In per cent of a number that is not 0. An estimate of time gets two significant digits. */
+  change(now, before) {
+    return signed(this.tree.data.nanoseconds
+      ? whole(Math.round(Number(((now - before) * 100 / Math.abs(before)).toPrecision(2)))) + ' %'
+      : percent(now - before, before));
   }
 
   head(...first) {
