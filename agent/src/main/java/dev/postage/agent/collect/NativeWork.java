@@ -93,7 +93,7 @@ final class NativeWork {
                 name.equals("init") || name.equals("reset")
                         ? BuiltInMetric.WORK_DEFLATE_RESET
                         : BuiltInMetric.WORK_VM_CALL;
-            case "java.util.zip.Inflater" -> BuiltInMetric.WORK_VM_CALL;
+            case "java.util.zip.Inflater", "sun.nio.ch.NativeThread" -> BuiltInMetric.WORK_VM_CALL;
             default -> isSystemCall(owner) ? BuiltInMetric.WORK_SYSTEM_CALL : BuiltInMetric.WORK_UNPRICED;
         };
     }
