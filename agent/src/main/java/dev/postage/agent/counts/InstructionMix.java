@@ -48,8 +48,6 @@ public record InstructionMix(long bits) {
         ACCESSOR,
         /** JDK code that must be inlined and largely folds away, such as that of method handles and {@code VarHandle}s. */
         FORCED_INLINE,
-        /** It has loops, and none of them makes a call. */
-        TIGHT_LOOP,
         /** Replaced with a few machine instructions. */
         INTRINSIC,
         /** A loop that is replaced with vector instructions or handwritten code. */

@@ -107,7 +107,7 @@ final class MixEstimator {
             return facts.loops() ? Shape.INTRINSIC_LOOP : Shape.INTRINSIC;
         }
         if (facts.loops()) {
-            return facts.callingLoops.isEmpty() ? Shape.TIGHT_LOOP : Shape.ORDINARY;
+            return Shape.ORDINARY;
         }
         if (facts.forcedInline) {
             return Shape.FORCED_INLINE;

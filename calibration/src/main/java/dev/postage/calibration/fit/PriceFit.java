@@ -1,6 +1,8 @@
 package dev.postage.calibration.fit;
 
 import dev.postage.calibration.data.Observation;
+import dev.postage.report.time.Work;
+import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -23,9 +25,17 @@ public final class PriceFit {
 
     /**
      * The weight of log(price / starting price). Moving a price by a factor of 2 costs as much as an error of 15 % in one workload.
-     * This holds prices in place that the workloads cannot tell apart, such as those of bytecodes that always occur together.
      */
     private static final double PULL = 0.2;
+
+    /**
+     * The same for the kinds of ordinary bytecode. They always occur together, so with a weak pull the fit uses a rare kind, such as
+     * casts, to stand in for whatever the model lacks. An edit that adds one cast would then look like a regression.
+     */
+    private static final double BYTECODE_PULL = 0.6;
+
+    private static final List<String> BYTECODE_KINDS =
+            EnumSet.range(Work.MOVE, Work.TYPE_CHECK).stream().map(Work::key).toList();
 
     private static final int MAX_STEPS = 10_000;
 
@@ -71,8 +81,9 @@ public final class PriceFit {
             residuals[row] = residual(observations.get(row), pricesNs, jacobian[row]);
         }
         for (int k = 0; k < keys.size(); k++) {
-            residuals[observations.size() + k] = PULL * (logPrices.getEntry(k) - start[k]);
-            jacobian[observations.size() + k][k] = PULL;
+            double pull = BYTECODE_KINDS.contains(keys.get(k)) ? BYTECODE_PULL : PULL;
+            residuals[observations.size() + k] = pull * (logPrices.getEntry(k) - start[k]);
+            jacobian[observations.size() + k][k] = pull;
         }
         return new Pair<>(new ArrayRealVector(residuals, false), new Array2DRowRealMatrix(jacobian, false));
     }

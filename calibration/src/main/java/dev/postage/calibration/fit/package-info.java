@@ -1,2 +1,2 @@
-/** Fits prices to observations. Uses Hipparchus and {@code data}. */
+/** Fits prices to observations. Uses Hipparchus, {@code data} and the kinds of work. */
 package dev.postage.calibration.fit;

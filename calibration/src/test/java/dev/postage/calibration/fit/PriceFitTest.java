@@ -16,9 +16,9 @@ import org.junit.jupiter.api.Test;
 
 class PriceFitTest {
     private static final Map<String, Double> TRUE_NS =
-            Map.of("branch", 0.3, "object", 7.0, "write", 4_000.0, "unused", 1.0);
+            Map.of("copy", 0.3, "object", 7.0, "write", 4_000.0, "unused", 1.0);
     private static final Map<String, Double> STARTING_NS =
-            Map.of("branch", 1.0, "object", 2.0, "write", 1_000.0, "unused", 50.0);
+            Map.of("copy", 1.0, "object", 2.0, "write", 1_000.0, "unused", 50.0);
 
     private final Random random = new Random(1);
 
@@ -51,7 +51,7 @@ class PriceFitTest {
     }
 
     private static void assertNearTruePrices(Map<String, Double> fittedNs, int percent) {
-        for (String key : List.of("branch", "object", "write")) {
+        for (String key : List.of("copy", "object", "write")) {
             assertThat(fittedNs.get(key)).as(key).isCloseTo(TRUE_NS.get(key), withinPercentage(percent));
         }
     }
@@ -62,7 +62,7 @@ class PriceFitTest {
 
     private Observation observation(double slowdown) {
         Map<String, Double> work =
-                Map.of("branch", around(10_000), "object", around(400), "write", around(1), "unused", 0.0);
+                Map.of("copy", around(10_000), "object", around(400), "write", around(1), "unused", 0.0);
         Quantities quantities = new Quantities("synthetic", 1, work);
         return new Observation(
                 quantities, slowdown * quantities.estimateNs(TRUE_NS) * Math.exp(0.05 * random.nextGaussian()));

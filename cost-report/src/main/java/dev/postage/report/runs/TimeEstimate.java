@@ -58,7 +58,7 @@ public final class TimeEstimate {
         SortedMap<String, Long> items = new TreeMap<>();
         Items.of(counts, WORK).forEach((item, parts) -> {
             if (item.startsWith(UNPRICED) && parts > 0) {
-                items.put(Items.key(LABEL, item), parts / InstructionWork.WHOLE);
+                items.put(Items.key(LABEL, item), whole(parts));
             }
         });
         work(counts).forEach((work, parts) -> items.put(TIME_KEYS.get(work), whole(Math.max(0, parts))));

@@ -73,11 +73,21 @@ final class TimeCostsTest {
         with(program, "java.math.BigInteger", Shape.INTRINSIC_LOOP);
         with(program, "java.util.zip.CRC32C", Shape.INTRINSIC_LOOP);
         with(program, "sun.security.provider.SHA2", Shape.INTRINSIC_LOOP);
-        with(program, "com.sun.crypto.provider.GHASH", Shape.TIGHT_LOOP);
+        with(program, "com.sun.crypto.provider.GHASH", Shape.ORDINARY);
 
         assertThat(TimeEstimate.quantities(cost(program).figures().steady()))
-                .containsOnlyKeys(Work.VECTOR, Work.BASE64, Work.BIG_INTEGER, Work.DIGEST, Work.CIPHER)
+                .containsOnlyKeys(Work.VECTOR, Work.BASE64, Work.BIG_INTEGER, Work.DIGEST, Work.GHASH)
                 .allSatisfy((work, quantity) -> assertThat(quantity).isEqualTo(1_000L));
+    }
+
+    @Test
+    void inliningAnAccessorDoesNotSaveItsDivision() throws RunException {
+        Counts steady = cost(with(new SampleProgram(), "shop.Till", Shape.ACCESSOR))
+                .figures()
+                .steady();
+
+        assertThat(TimeEstimate.quantities(steady))
+                .containsOnly(entry(Work.ACCESSOR, 750L), entry(Work.DIVISION, 250L));
     }
 
     @Test

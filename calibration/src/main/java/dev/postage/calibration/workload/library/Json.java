@@ -4,16 +4,19 @@ import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.ObjectReader;
 import com.fasterxml.jackson.databind.ObjectWriter;
 import com.google.gson.Gson;
+import com.google.gson.JsonObject;
 import dev.postage.calibration.workload.Order;
 import dev.postage.calibration.workload.Samples;
 import dev.postage.calibration.workload.Workload;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 
 /** Orders as JSON, with Jackson and Gson. */
 final class Json {
@@ -37,6 +40,18 @@ final class Json {
         ObjectMapper mapper = new ObjectMapper();
         List<String> messages = Samples.map(Samples.largeOrders(), mapper::writeValueAsString);
         return index -> mapper.readTree(messages.get(index)).path("lines").size();
+    }
+
+    static Workload jacksonWriteTree() throws Exception {
+        ObjectMapper mapper = new ObjectMapper();
+        List<JsonNode> trees = Samples.map(Samples.smallOrders(), mapper::valueToTree);
+        return index -> mapper.writeValueAsString(trees.get(index)).length();
+    }
+
+    static Workload jacksonConvert() {
+        ObjectMapper mapper = new ObjectMapper();
+        List<Order> orders = Samples.smallOrders();
+        return index -> mapper.convertValue(orders.get(index), Map.class).size();
     }
 
     static Workload jacksonStreamRead() throws Exception {
@@ -69,6 +84,12 @@ final class Json {
         Gson gson = new Gson();
         List<String> messages = Samples.map(Samples.smallOrders(), gson::toJson);
         return index -> gson.fromJson(messages.get(index), Order.class).id();
+    }
+
+    static Workload gsonReadTree() throws Exception {
+        List<String> messages = Samples.map(Samples.smallOrders(), new Gson()::toJson);
+        Gson gson = new Gson();
+        return index -> gson.fromJson(messages.get(index), JsonObject.class).size();
     }
 
     static Workload gsonWrite() {

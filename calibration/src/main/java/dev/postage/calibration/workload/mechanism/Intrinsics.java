@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.zip.Checksum;
 import javax.crypto.Cipher;
 import javax.crypto.spec.GCMParameterSpec;
+import javax.crypto.spec.IvParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
 
 /** JDK methods that the JIT compiler replaces with hand-written machine code. */
@@ -51,8 +52,8 @@ final class Intrinsics {
         };
     }
 
-    static Workload digest() throws Exception {
-        MessageDigest digest = MessageDigest.getInstance("SHA-256");
+    static Workload digest(String algorithm) throws Exception {
+        MessageDigest digest = MessageDigest.getInstance(algorithm);
         List<byte[]> payloads = Samples.payloads(2_048);
         return index -> digest.digest(payloads.get(index))[0];
     }
@@ -67,6 +68,13 @@ final class Intrinsics {
             cipher.init(Cipher.ENCRYPT_MODE, key, new GCMParameterSpec(128, nonce.array()));
             return cipher.doFinal(payloads.get(index)).length;
         };
+    }
+
+    static Workload chainedCipher() throws Exception {
+        Cipher cipher = Cipher.getInstance("AES/CBC/PKCS5Padding");
+        cipher.init(Cipher.ENCRYPT_MODE, new SecretKeySpec(new byte[16], "AES"), new IvParameterSpec(new byte[16]));
+        List<byte[]> payloads = Samples.payloads(2_048);
+        return index -> cipher.doFinal(payloads.get(index)).length;
     }
 
     static Workload base64() {
