@@ -19,6 +19,7 @@ public final class InstructionWork {
      * has one price.
      */
     private static final Map<String, Work> INTRINSIC_CLASSES = Map.ofEntries(
+            Map.entry("jdk.internal.misc.Unsafe", Work.INTRINSIC),
             Map.entry(DIGESTS + "MD5", Work.MD5),
             Map.entry(DIGESTS + "SHA", Work.DIGEST),
             Map.entry(DIGESTS + "SHA2", Work.DIGEST),

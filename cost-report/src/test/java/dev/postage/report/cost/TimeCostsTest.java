@@ -68,6 +68,7 @@ final class TimeCostsTest {
     @Test
     void pricesIntrinsicsByTheirFamily() throws RunException {
         SampleProgram program = new SampleProgram();
+        with(program, "jdk.internal.misc.Unsafe", Shape.ORDINARY);
         with(program, "java.lang.StringLatin1", Shape.INTRINSIC_LOOP);
         with(program, "java.util.Base64$Encoder", Shape.INTRINSIC_LOOP);
         with(program, "java.math.BigInteger", Shape.INTRINSIC_LOOP);
@@ -76,7 +77,7 @@ final class TimeCostsTest {
         with(program, "com.sun.crypto.provider.GHASH", Shape.ORDINARY);
 
         assertThat(TimeEstimate.quantities(cost(program).figures().steady()))
-                .containsOnlyKeys(Work.VECTOR, Work.BASE64, Work.BIG_INTEGER, Work.DIGEST, Work.GHASH)
+                .containsOnlyKeys(Work.INTRINSIC, Work.VECTOR, Work.BASE64, Work.BIG_INTEGER, Work.DIGEST, Work.GHASH)
                 .allSatisfy((work, quantity) -> assertThat(quantity).isEqualTo(1_000L));
     }
 
