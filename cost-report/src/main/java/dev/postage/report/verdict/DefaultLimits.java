@@ -7,9 +7,13 @@ import dev.postage.report.cost.Measure;
 import dev.postage.report.cost.Metric;
 import dev.postage.report.cost.MetricId;
 import dev.postage.report.cost.MetricType;
+import dev.postage.report.runs.Counts;
+import dev.postage.report.runs.Items;
 import java.math.BigDecimal;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Checks the default limits on allocated bytes and on built-in metrics. Nobody asked for them, so they must never fail a build by
@@ -71,6 +75,22 @@ final class DefaultLimits {
         Amount base = new Amount(Math.max(0, expected.difference()), expected.messages());
         Allowance byLimit = Allowance.of((Bound.Growth) limit.bound(), base);
         long spread = Math.max(before.spread().width(measure.id()), now.spread().width(measure.id()));
-        return new Allowance(byLimit.total().max(BigDecimal.valueOf(base.difference() + spread)), base.messages());
+        return new Allowance(byLimit.total().max(BigDecimal.valueOf(base.difference() + spread)), base.messages())
+                .wider(measure.id().type() == MetricType.RETAINED_BYTES ? arraysOfOtherThreads(now) : 0);
+    }
+
+    /**
+     * The retained bytes of a few arrays that are larger than everything the counted threads allocated. Another thread's buffer pool
+     * has then added a chunk, which depends on timing and can happen in all JVMs of one measurement and in none of the next.
+     */
+    private static long arraysOfOtherThreads(Recorded entry) {
+        Counts steady = entry.figures().steady();
+        Set<String> numerous =
+                Items.of(steady, MetricType.RETAINED_OBJECTS.key()).keySet();
+        return Items.of(steady, MetricType.RETAINED_BYTES.key()).entrySet().stream()
+                .filter(type -> type.getKey().endsWith("[]") && !numerous.contains(type.getKey()))
+                .mapToLong(Map.Entry::getValue)
+                .filter(bytes -> bytes > steady.bytes())
+                .sum();
     }
 }

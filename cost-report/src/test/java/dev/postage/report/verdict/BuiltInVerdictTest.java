@@ -89,6 +89,21 @@ final class BuiltInVerdictTest {
                 .isEqualTo(new Verdict.Pass());
     }
 
+    @ParameterizedTest
+    @CsvSource({"2900, 0, false", "9000, 0, true", "2900, 0.4, true"})
+    void aChunkThatAnotherThreadAddsToItsPoolIsNoLeak(long allocated, double arrays, boolean broken) throws Exception {
+        SampleProgram program = consumer(100, 1, allocated);
+        Cost now = BuiltIns.of("retained.bytes", 8_400)
+                .and("retained.bytes[byte[]]", 8_389)
+                .and("retained.objects[byte[]]", arrays)
+                .cost(program);
+
+        assertThat(judge(List.of(), new BuiltIns().cost(program))
+                        .judge(now, List.of())
+                        .verdict())
+                .isInstanceOf(broken ? Verdict.Breach.class : Verdict.Pass.class);
+    }
+
     @Test
     void aRangeAcrossADefaultLimitPassesButLeavesTheUsersOwnUndecided() throws Exception {
         Judge judge = judge(List.of(), BuiltIns.of(WRITES, 1).cost());
