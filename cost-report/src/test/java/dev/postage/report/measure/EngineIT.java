@@ -19,6 +19,7 @@ import dev.postage.report.launch.programs.Effort;
 import dev.postage.report.launch.programs.Messages;
 import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.ThreadFilter;
+import dev.postage.report.runs.TimeEstimate;
 import dev.postage.report.verdict.ExitCode;
 import dev.postage.report.verdict.Failed;
 import dev.postage.report.verdict.Judge;
@@ -136,7 +137,8 @@ final class EngineIT {
         ScenarioPlan plan = plan(Effort.class, "5", "1");
         RecordedTree tree = engine.tree(plan, MESSAGES, new TreeShape(false, false, false), heard);
         assertThat(tree.messages()).isEqualTo(MESSAGES);
-        assertThat(tree.tree().total())
+        assertThat(tree.tree().total().extra(TimeEstimate.LABEL)).isPositive();
+        assertThat(TimeEstimate.removedFrom(tree.tree().total()))
                 .isEqualTo(engine.exactCost(plan, MESSAGES, new Heard()).counts());
         assertThat(heard.events()).containsExactly("2 runs", "5 with 4", "5 ended", "5 with 8", "5 ended");
     }
