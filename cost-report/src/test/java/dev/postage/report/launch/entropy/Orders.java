@@ -6,7 +6,6 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -18,6 +17,22 @@ final class Orders {
     private static final Set<Integer> SET = IntStream.range(0, MANY).boxed().collect(Collectors.toUnmodifiableSet());
     private static final Map<Integer, Integer> MAP =
             IntStream.range(0, MANY).boxed().collect(Collectors.toUnmodifiableMap(i -> i, i -> i));
+
+    /** Constants that nothing else has hashed, and so many that two JVMs never order them alike by chance. */
+    private enum Letter {
+        A,
+        B,
+        C,
+        D,
+        E,
+        F,
+        G,
+        H,
+        I,
+        J,
+        K,
+        L
+    }
 
     private Orders() {}
 
@@ -57,9 +72,9 @@ final class Orders {
     }
 
     static int enums() {
-        Map<TimeUnit, Integer> map = new HashMap<>(64);
-        for (TimeUnit unit : TimeUnit.values()) {
-            map.put(unit, map.size());
+        Map<Letter, Integer> map = new HashMap<>(64);
+        for (Letter letter : Letter.values()) {
+            map.put(letter, map.size());
         }
         return EntropyProgram.folded(new ArrayList<>(map.values()));
     }
