@@ -30,7 +30,7 @@ public final class PriceFit {
 
     /**
      * The same for the kinds of ordinary bytecode. They always occur together, so with a weak pull the fit uses a rare kind, such as
-     * casts, to stand in for whatever the model lacks. An edit that adds one cast would then look like a regression.
+     * casts, to make up for whatever the model lacks. An edit that adds one cast would then look like a regression.
      */
     private static final double BYTECODE_PULL = 0.6;
 

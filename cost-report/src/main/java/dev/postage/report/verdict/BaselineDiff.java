@@ -52,7 +52,7 @@ record BaselineDiff(Recorded baseline, Cost cost) {
                 .toList();
     }
 
-    /** The metrics by which to rank the methods that broke limits on these. Others stand in for a time that methods lack. */
+    /** The metrics for ranking methods after limits on these broke. If the methods have no comparable time, their counts are used. */
     List<MetricId> rankingMetrics(List<MetricId> broken) {
         return broken.contains(MetricId.time()) && !baseline.hasTimeByMethod()
                 ? Stream.concat(broken.stream(), rankingMetrics().stream())

@@ -67,7 +67,7 @@ record SuiteStatements(TestSuite suite, SuiteTables tables, boolean complete) {
         return (grown.isEmpty() ? all : grown).stream().limit(complete ? all.size() : MAX_ROWS_PER_BREACH);
     }
 
-    /** The first runs stand in for later runs that a test does not have. */
+    /** Uses the first runs if a test has no later ones. */
     private static Stream<Row> rows(Test test, Phase phase) {
         boolean later = phase == Phase.STEADY && test.later().isPresent();
         return (later ? test.laterItems() : test.firstItems()).stream().map(item -> new Row(test, later, item));
