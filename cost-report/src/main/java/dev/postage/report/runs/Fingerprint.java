@@ -30,7 +30,7 @@ public record Fingerprint(SortedMap<String, String> entries) {
      */
     public static final String PLACE = PROGRAM + "at.";
 
-    /** Name of the entry for the packages that are the program's own, with blanks between them; those below them are too. */
+    /** Name of the entry for the packages and classes of the {@linkplain OwnCode own code}, separated by spaces. */
     public static final String PACKAGES = PROGRAM + "packages";
 
     /**

@@ -3,6 +3,7 @@ package dev.postage.report.verdict;
 import dev.postage.report.baseline.Baseline;
 import dev.postage.report.baseline.Recorded;
 import dev.postage.report.cost.Cost;
+import dev.postage.report.runs.OwnCode;
 import java.util.List;
 import java.util.Optional;
 
@@ -54,16 +55,16 @@ public record Judged(
     }
 
     /**
-     * Of a breach, at most five methods of the program's own packages that grew, however little and in whichever metric. Empty
+     * Of a breach, at most five of the program's own methods that grew, however little and in whichever metric. Empty
      * where {@link #grown()} is, unless the broken limit is on retained memory, which belongs to no method.
      */
     public List<MethodGrowth> grownOwn() {
-        OwnMethods own = new OwnMethods(cost.runs().fingerprint());
+        OwnCode own = OwnCode.of(cost.runs().fingerprint());
         // by all metrics, because a method that makes the JDK allocate more grows only in instructions
         return diff().filter(diff -> verdict instanceof Verdict.Breach breach && (!grown().isEmpty() || isLeak(breach)))
                 .map(diff -> Rankings.most(
                         diff.methods().stream()
-                                .filter(growth -> own.test(growth.method()))
+                                .filter(growth -> own.declares(growth.method()))
                                 .toList(),
                         MethodGrowth::more,
                         diff.rankingMetrics()))

@@ -1,0 +1,49 @@
+package dev.postage.report.runs;
+
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Tells a program's own classes from those of its libraries and the JDK.
+ *
+ * @param prefixes packages, which include their subpackages, and classes, which include their nested classes
+ */
+public record OwnCode(Set<String> prefixes) {
+    /** What may follow a prefix in a name: a member of the package, a nested class, or the brackets of an array. */
+    private static final String BOUNDARIES = ".$[";
+
+    public OwnCode {
+        prefixes = Set.copyOf(prefixes);
+    }
+
+    /** The own code of the run or baseline with these conditions, as {@link Fingerprint#PACKAGES} lists it. */
+    public static OwnCode of(Fingerprint conditions) {
+        String prefixes = conditions.entries().getOrDefault(Fingerprint.PACKAGES, "");
+        return new OwnCode(Stream.of(prefixes.split(" "))
+                .filter(prefix -> !prefix.isEmpty())
+                .collect(Collectors.toSet()));
+    }
+
+    /**
+     * Whether a class is the program's own. Classes in no package always are.
+     *
+     * @param className a binary name with dots, or an array type as Java source writes it
+     */
+    public boolean contains(String className) {
+        if (className.indexOf('.') < 0 || prefixes.contains(className)) {
+            return true;
+        }
+        for (int i = 1; i < className.length(); i++) {
+            if (BOUNDARIES.indexOf(className.charAt(i)) >= 0 && prefixes.contains(className.substring(0, i))) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Whether it is a method of an own class. A baseline's sum of a package and an allocated type are not methods. */
+    public boolean declares(MethodKey method) {
+        return !method.descriptor().isEmpty() && contains(method.className());
+    }
+}

@@ -1,0 +1,25 @@
+package dev.postage.report.runs;
+
+import java.util.regex.Pattern;
+
+/**
+ * Makes names independent of the order of a source file. Compilers number lambdas, anonymous and local classes in the order
+ * in which they appear, so moving a method renames them. Each such number becomes an {@code N}: {@code lambda$fee$N}, Kotlin's
+ * {@code fee$lambda$N}, {@code Tariff$N}. Several methods or classes may then share a name. A stable name maps to itself.
+ */
+public final class SourceNames {
+    /** After a dollar sign, and in the forms of older Kotlin compilers and of Groovy. */
+    private static final Pattern NUMBER = Pattern.compile("(\\$(?:lambda-)?|_closure)[0-9]+");
+
+    private SourceNames() {}
+
+    /** The method without the numbers in its class, name and descriptor. */
+    public static MethodKey stable(MethodKey method) {
+        return new MethodKey(stable(method.className()), stable(method.name()), stable(method.descriptor()));
+    }
+
+    /** The name of a class, type or method without its numbers. */
+    public static String stable(String name) {
+        return name.indexOf('$') < 0 ? name : NUMBER.matcher(name).replaceAll("$1N");
+    }
+}
