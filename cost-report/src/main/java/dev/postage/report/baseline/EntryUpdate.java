@@ -5,11 +5,14 @@ import dev.postage.report.cost.Measure;
 import dev.postage.report.cost.MetricId;
 import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.Fingerprint;
+import dev.postage.report.runs.MethodKey;
 import dev.postage.report.runs.Observations;
+import dev.postage.report.runs.OwnCode;
 import dev.postage.report.runs.TimeEstimate;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * Merges a new measurement into an existing entry so that a diff of the file shows only real changes. Without this,
@@ -39,6 +42,7 @@ record EntryUpdate(Recorded earlier, Recorded now) {
             return now;
         }
         boolean same = sameMetrics()
+                && sameOwnCode()
                 && sameSteadyCost()
                 && MetricLines.builtIn(now).stream().allMatch(this::isUnchanged)
                 && sameTime();
@@ -77,6 +81,14 @@ record EntryUpdate(Recorded earlier, Recorded now) {
     private boolean sameConditions() {
         return earlier.fingerprint().differencesTo(now.fingerprint()).stream()
                 .allMatch(difference -> isIncidental(difference.name()));
+    }
+
+    /** Whether both would list the same methods and types by name. Otherwise the earlier lines do not fit the new prefixes. */
+    private boolean sameOwnCode() {
+        OwnCode before = OwnCode.of(earlier.fingerprint());
+        OwnCode after = OwnCode.of(now.fingerprint());
+        return Stream.concat(now.methods().keySet().stream().map(MethodKey::className), now.types().keySet().stream())
+                .allMatch(name -> before.contains(name) == after.contains(name));
     }
 
     private boolean sameMetrics() {

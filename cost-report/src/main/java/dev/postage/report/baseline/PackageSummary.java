@@ -6,15 +6,15 @@ import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.Fingerprint;
 import dev.postage.report.runs.MethodKey;
 import dev.postage.report.runs.Observations;
+import dev.postage.report.runs.OwnCode;
+import dev.postage.report.runs.SourceNames;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BinaryOperator;
-import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
-import java.util.stream.Stream;
 
 /**
  * Shortens thousands of methods and types to what people can review: the program's own keep their names, and all others
@@ -31,15 +31,15 @@ final class PackageSummary {
     /** What a summary keeps about the program, besides its places. The rest changes with every build. */
     private static final Set<String> STABLE = Set.of(Fingerprint.PACKAGES, Fingerprint.EXPECT, Observations.DATE);
 
-    private final Predicate<String> own;
+    private static final Owners STANDARD_OWNERS = Owners.standard();
 
-    /** @param conditions name the program's own packages */
-    PackageSummary(Fingerprint conditions) {
-        String packages = conditions.entries().getOrDefault(Fingerprint.PACKAGES, "");
-        Owners owners = Owners.standard();
-        this.own = packages.isEmpty()
-                ? name -> owners.ownerOf(name).equals(Owners.APPLICATION)
-                : name -> Stream.of(packages.split(" ")).anyMatch(prefix -> name.startsWith(prefix + "."));
+    private final Recorded entry;
+    private final OwnCode own;
+
+    /** @param entry tells which code is the program's own, and which sums there are */
+    PackageSummary(Recorded entry) {
+        this.entry = entry;
+        this.own = OwnCode.of(entry.fingerprint());
     }
 
     /** The entry as it is committed. */
@@ -54,23 +54,26 @@ final class PackageSummary {
         if (isSummary(entry)) {
             return stable;
         }
-        PackageSummary summary = new PackageSummary(entry.fingerprint());
+        PackageSummary summary = new PackageSummary(entry);
         return stable.with(
                 sums(entry.methods(), summary::method, Counts::plus),
                 sums(entry.types(), summary::type, Allocation::plus));
     }
 
     private MethodKey method(MethodKey method) {
-        return isOwn(method.className()) ? method : ofPackage(packageOf(method.className()));
+        return keepsName(method.className()) ? method : ofPackage(packageOf(method.className()));
     }
 
     private String type(String type) {
         boolean basic = type.startsWith(JAVA_LANG) && type.indexOf('.', JAVA_LANG.length()) < 0;
-        return basic || isOwn(type) ? type : packageOf(type) + ALL_TYPES;
+        return basic || keepsName(type) ? type : packageOf(type) + ALL_TYPES;
     }
 
-    boolean isOwn(String className) {
-        return className.indexOf('.') < 0 || own.test(className);
+    /** If an entry does not say which code is its own, only that of well-known libraries and the JDK is added up. */
+    private boolean keepsName(String className) {
+        return entry.fingerprint().entries().containsKey(Fingerprint.PACKAGES)
+                ? own.contains(className)
+                : STANDARD_OWNERS.ownerOf(className).equals(Owners.APPLICATION);
     }
 
     private static String packageOf(String className) {
@@ -97,26 +100,47 @@ final class PackageSummary {
                 || entry.types().keySet().stream().anyMatch(PackageSummary::isPackage);
     }
 
-    /** Adds up later methods under the keys of a baseline. Those of a package that it does not list keep their names. */
-    static SortedMap<MethodKey, Counts> methodsLike(Map<MethodKey, Counts> baseline, Map<MethodKey, Counts> later) {
-        return sums(later, method -> keyIn(baseline, method), Counts::plus);
+    /** Adds up later methods under the keys of the entry. Those of a package that it does not list keep their names. */
+    SortedMap<MethodKey, Counts> methodsLike(Map<MethodKey, Counts> later) {
+        return sums(later, this::keyOf, Counts::plus);
     }
 
     /** Like {@link #methodsLike}, for types. */
-    static SortedMap<String, Allocation> typesLike(Map<String, Allocation> baseline, Map<String, Allocation> later) {
-        return sums(later, type -> keyIn(baseline, type), Allocation::plus);
+    SortedMap<String, Allocation> typesLike(Map<String, Allocation> later) {
+        return sums(later, this::keyOf, Allocation::plus);
     }
 
-    /** The method's package if the baseline has a sum for it, otherwise the method. */
-    static MethodKey keyIn(Map<MethodKey, Counts> baseline, MethodKey method) {
+    /**
+     * The key under which the entry has a method, or would have it. An own method is never part of a sum, although a library's
+     * sum may have a package above it, as {@code org.apache.commons} is.
+     */
+    MethodKey keyOf(MethodKey method) {
+        if (own.declares(method)) {
+            return SourceNames.stable(method);
+        }
         MethodKey sum = ofPackage(packageOf(method.className()));
-        return baseline.containsKey(sum) && !isPackage(method) ? sum : method;
+        return entry.methods().containsKey(sum) && !entry.methods().containsKey(method) && !isPackage(method)
+                ? sum
+                : method;
     }
 
-    /** The type's package if the baseline has only a sum for it, otherwise the type. */
-    static String keyIn(Map<String, Allocation> baseline, String type) {
+    /** The same for a type. */
+    String keyOf(String type) {
+        if (own.contains(type)) {
+            return SourceNames.stable(type);
+        }
         String sum = packageOf(type) + ALL_TYPES;
-        return baseline.containsKey(sum) && !baseline.containsKey(type) && !isPackage(type) ? sum : type;
+        return entry.types().containsKey(sum) && !entry.types().containsKey(type) && !isPackage(type) ? sum : type;
+    }
+
+    /** Adds up the own methods that have the same {@linkplain SourceNames stable name}. */
+    static SortedMap<MethodKey, Counts> stableMethods(Map<MethodKey, Counts> methods, OwnCode own) {
+        return sums(methods, method -> own.declares(method) ? SourceNames.stable(method) : method, Counts::plus);
+    }
+
+    /** The same for types. */
+    static SortedMap<String, Allocation> stableTypes(Map<String, Allocation> types, OwnCode own) {
+        return sums(types, type -> own.contains(type) ? SourceNames.stable(type) : type, Allocation::plus);
     }
 
     private static <K extends Comparable<K>, V> SortedMap<K, V> sums(

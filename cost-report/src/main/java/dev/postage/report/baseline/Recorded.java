@@ -15,8 +15,10 @@ import dev.postage.report.runs.Coverage;
 import dev.postage.report.runs.Fingerprint;
 import dev.postage.report.runs.Items;
 import dev.postage.report.runs.MethodKey;
+import dev.postage.report.runs.OwnCode;
 import dev.postage.report.runs.Run;
 import dev.postage.report.runs.RunSet;
+import dev.postage.report.runs.SourceNames;
 import dev.postage.report.runs.Tally;
 import dev.postage.report.runs.TimeEstimate;
 import java.util.Collections;
@@ -24,12 +26,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 
 /**
- * One entry of a baseline: the saved cost of a scenario or test.
+ * One entry of a baseline: the saved cost of a scenario or test. The program's own methods and types are added up by their
+ * {@linkplain SourceNames stable names}, so that moving code within a file changes nothing.
  *
  * @param figures the steady, cold and whole-run totals, and which metrics were measured
  * @param coverage how many classes were not counted
@@ -61,8 +63,9 @@ public record Recorded(
     private static final List<DefaultLimit> UNSTATED_LIMITS = DefaultLimit.parseAll(LegacyBaselines.DEFAULT_LIMITS);
 
     public Recorded {
-        methods = Collections.unmodifiableSortedMap(new TreeMap<>(methods));
-        types = Collections.unmodifiableSortedMap(new TreeMap<>(types));
+        OwnCode own = OwnCode.of(fingerprint);
+        methods = Collections.unmodifiableSortedMap(PackageSummary.stableMethods(methods, own));
+        types = Collections.unmodifiableSortedMap(PackageSummary.stableTypes(types, own));
         defaultLimits = defaultLimits.stream().sorted(DefaultLimit.ORDER).toList();
     }
 
@@ -184,25 +187,35 @@ public record Recorded(
 
     /** Later methods, added up by package wherever this entry is, so that the two can be compared key by key. */
     public SortedMap<MethodKey, Counts> methodsLikeThese(Map<MethodKey, Counts> later) {
-        return PackageSummary.methodsLike(methods, later);
+        return new PackageSummary(this).methodsLike(later);
     }
 
     /** Later types, added up by package wherever this entry is. */
     public SortedMap<String, Allocation> typesLikeThese(Map<String, Allocation> later) {
-        return PackageSummary.typesLike(types, later);
+        return new PackageSummary(this).typesLike(later);
     }
 
-    /** What a method cost, without a time that has other prices; empty when only its package is known. */
+    /** Later methods, of which the program's own have the names that they would have in this entry. */
+    public SortedMap<MethodKey, Counts> methodsNamedLikeThese(Map<MethodKey, Counts> later) {
+        return PackageSummary.stableMethods(later, OwnCode.of(fingerprint));
+    }
+
+    /** The same for types. */
+    public SortedMap<String, Allocation> typesNamedLikeThese(Map<String, Allocation> later) {
+        return PackageSummary.stableTypes(later, OwnCode.of(fingerprint));
+    }
+
+    /** What a method cost, without a time that has other prices; empty when only a sum that includes it is known. */
     public Optional<Counts> method(MethodKey method) {
-        return PackageSummary.keyIn(methods, method).equals(method)
+        return new PackageSummary(this).keyOf(method).equals(method)
                 ? Optional.of(methods.getOrDefault(method, Counts.ZERO))
                         .map(counts -> hasTimeByMethod() ? counts : TimeEstimate.removedFrom(counts))
                 : Optional.empty();
     }
 
-    /** What was allocated of a type; empty when only its package is known, or no type at all. */
+    /** What was allocated of a type; empty when only a sum that includes it is known, or no type at all. */
     public Optional<Allocation> type(String type) {
-        return !types.isEmpty() && PackageSummary.keyIn(types, type).equals(type)
+        return !types.isEmpty() && new PackageSummary(this).keyOf(type).equals(type)
                 ? Optional.of(types.getOrDefault(type, Allocation.ZERO))
                 : Optional.empty();
     }
@@ -216,7 +229,7 @@ public record Recorded(
 
     /** Whether the method belongs to the measured program, and not to a library or the JDK. */
     public boolean isOwn(MethodKey method) {
-        return !PackageSummary.isPackage(method) && new PackageSummary(fingerprint).isOwn(method.className());
+        return OwnCode.of(fingerprint).declares(method);
     }
 
     /** Whether the other entry's methods and types add up to those of this one. */

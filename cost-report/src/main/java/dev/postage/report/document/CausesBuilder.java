@@ -1,6 +1,7 @@
 package dev.postage.report.document;
 
 import dev.postage.report.baseline.Recorded;
+import dev.postage.report.cost.Cost;
 import dev.postage.report.cost.Exactness;
 import dev.postage.report.cost.MetricId;
 import dev.postage.report.cost.RaceDetector;
@@ -23,10 +24,17 @@ final class CausesBuilder {
 
     private final Judged judged;
     private final Optional<Recorded> before;
+    private final Map<MethodKey, Counts> methods;
+    private final Map<String, Allocation> types;
 
     CausesBuilder(Judged judged) {
         this.judged = judged;
         this.before = judged.comparable();
+        Cost cost = judged.cost();
+        this.methods = before.map(recorded -> recorded.methodsNamedLikeThese(cost.methods()))
+                .orElse(cost.methods());
+        this.types = before.map(recorded -> recorded.typesNamedLikeThese(cost.types()))
+                .orElse(cost.types());
     }
 
     Causes causes() {
@@ -44,7 +52,7 @@ final class CausesBuilder {
     private Stream<Causes.MethodCost> top(MetricId metric) {
         Comparator<Map.Entry<MethodKey, Counts>> byCost =
                 Comparator.comparingLong(entry -> metric.of(entry.getValue()));
-        return judged.cost().methods().entrySet().stream()
+        return methods.entrySet().stream()
                 .filter(entry -> metric.of(entry.getValue()) > 0)
                 .sorted(byCost.reversed())
                 .limit(metric.type().isBuiltIn() ? TOP_BUILT_IN : TOP_METHODS)
@@ -55,7 +63,7 @@ final class CausesBuilder {
     private List<Causes.TypeCost> types() {
         Comparator<Map.Entry<String, Allocation>> bySize =
                 Comparator.comparingLong(entry -> entry.getValue().bytes());
-        return judged.cost().types().entrySet().stream()
+        return types.entrySet().stream()
                 .sorted(bySize.reversed())
                 .limit(TOP_TYPES)
                 .map(entry -> new Causes.TypeCost(

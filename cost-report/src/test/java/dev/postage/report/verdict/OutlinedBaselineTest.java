@@ -88,6 +88,65 @@ final class OutlinedBaselineTest {
                 .containsExactly("com.rabbitmq.client.impl.Frame");
     }
 
+    @Test
+    void ownMethodsStayOutOfTheSumOfALibraryWithTheSameParentPackage() throws Exception {
+        baselines().write(BaselineFile.of("main", List.of(cost("raw", commons("org.apache.commons.csv")))));
+        forgetDetails();
+
+        assertThat(judged(commons("org.apache.commons.csv")).changed(10)).isEmpty();
+        SampleProgram more = commons("org.apache.commons.csv")
+                .method("org.apache.commons.csv.Lexer", "trim", "()V", counts(0, 0, 0), counts(7, 1, 24));
+        assertThat(judged(more).grown())
+                .extracting(growth -> growth.method().name())
+                .containsExactly("trim");
+    }
+
+    /** Earlier releases took a whole organisation for the program. */
+    @Test
+    void libraryMethodsThatABaselineListsByNameAreComparedByName() throws Exception {
+        baselines().write(BaselineFile.of("main", List.of(cost("raw", commons("org.apache.commons")))));
+        forgetDetails();
+
+        Judged same = judged(commons("org.apache.commons.csv"));
+        assertThat(same.verdict()).isEqualTo(new Verdict.Pass());
+        assertThat(same.changed(10)).isEmpty();
+    }
+
+    private static SampleProgram commons(String own) {
+        return consumer(10, 1, 16)
+                .fingerprint("program.packages", own)
+                .method("org.apache.commons.csv.Lexer", "next", "()V", counts(0, 0, 0), counts(30, 0, 0))
+                .method("org.apache.commons.io.Reader", "read", "()V", counts(0, 0, 0), counts(20, 0, 0));
+    }
+
+    @Test
+    void renumberedLambdasAndAnonymousClassesChangeNeitherTheFileNorTheReport() throws Exception {
+        baselines().write(BaselineFile.of("main", List.of(cost("raw", numbered(1, 2)))));
+        String saved = Files.readString(folder.resolve("main.txt"));
+
+        assertThat(judged(numbered(2, 1)).changed(10)).isEmpty();
+        baselines().write(BaselineFile.of("main", List.of(cost("raw", numbered(2, 1)))));
+        assertThat(folder.resolve("main.txt")).hasContent(saved);
+        assertThat(saved).contains("Tariff lambda$fee$N ()V 7 0 0", "Tariff$N run ()V 30 0 0");
+    }
+
+    @Test
+    void numberedNamesInAnOlderFileShowNoGrowth() throws Exception {
+        baselines().write(BaselineFile.of("main", List.of(cost("raw", numbered(1, 2)))));
+        forgetDetails();
+        Path file = folder.resolve("main.txt");
+        Files.writeString(file, Files.readString(file).replace("$N", "$1"));
+
+        assertThat(judged(numbered(2, 1)).changed(10)).isEmpty();
+    }
+
+    private static SampleProgram numbered(int first, int second) {
+        return program(10)
+                .method("dev.postage.Tariff", "lambda$fee$" + first, "()V", counts(0, 0, 0), counts(7, 0, 0))
+                .method("dev.postage.Tariff$" + first, "run", "()V", counts(0, 0, 0), counts(10, 0, 0))
+                .method("dev.postage.Tariff$" + second, "run", "()V", counts(0, 0, 0), counts(20, 0, 0));
+    }
+
     /** Such as from an earlier commit. */
     @Test
     void detailsOfAnotherFileAreNotUsed() throws Exception {
