@@ -2,6 +2,7 @@ package dev.postage.report.cost;
 
 import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.MethodKey;
+import dev.postage.report.runs.OwnCode;
 import dev.postage.report.runs.Run;
 import dev.postage.report.runs.RunSet;
 import dev.postage.report.runs.Tally;
@@ -27,7 +28,7 @@ final class CostCalculator {
         requireAlike(measurements);
         this.measurements = List.copyOf(measurements);
         this.steady = measurements.stream().map(RunSet::steady).toList();
-        this.owners = owners;
+        this.owners = owners.with(OwnCode.of(measurements.get(0).fingerprint()));
         this.builtIn = new BuiltInCosts(this.measurements);
         this.time = new TimeCosts(this.measurements);
     }

@@ -2,19 +2,22 @@ package dev.postage.report.cost;
 
 import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.MethodKey;
+import dev.postage.report.runs.OwnCode;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * Attributes each class to an owner, such as the application, a library or the JDK, by the longest matching prefix of
  * its name. The work of a JDK class belongs to the JDK, whoever called it.
  *
  * @param prefixes class name prefixes by owner, in the order in which owners are reported
+ * @param own classes that belong to the {@linkplain #APPLICATION application} whatever their prefix
  */
-public record Owners(Map<String, List<String>> prefixes) {
+public record Owners(Map<String, List<String>> prefixes, Optional<OwnCode> own) {
 
     /** The owner of every class that no prefix fits. */
     public static final String APPLICATION = "application";
@@ -32,6 +35,11 @@ public record Owners(Map<String, List<String>> prefixes) {
         prefixes = Collections.unmodifiableMap(copy);
     }
 
+    /** Rules that go by prefixes alone. */
+    public Owners(Map<String, List<String>> prefixes) {
+        this(prefixes, Optional.empty());
+    }
+
     /** The rules used when a configuration has none. */
     public static Owners standard() {
         LinkedHashMap<String, List<String>> rules = new LinkedHashMap<>();
@@ -43,8 +51,16 @@ public record Owners(Map<String, List<String>> prefixes) {
         return new Owners(rules);
     }
 
+    /** The standard rules with a program's own code as the application. Rules that a user wrote stay as they are. */
+    public Owners with(OwnCode code) {
+        return prefixes.equals(standard().prefixes) ? new Owners(prefixes, Optional.of(code)) : this;
+    }
+
     /** The owner of a class, {@link #APPLICATION} when no prefix fits. */
     public String ownerOf(String className) {
+        if (own.isPresent() && own.get().contains(className)) {
+            return APPLICATION;
+        }
         String owner = APPLICATION;
         int longest = -1;
         for (Map.Entry<String, List<String>> rule : prefixes.entrySet()) {

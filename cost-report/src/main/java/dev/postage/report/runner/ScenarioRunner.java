@@ -139,7 +139,13 @@ public final class ScenarioRunner {
         try {
             Run run = RunFile.read(files.counts(), deliveries, plan.threads(), plan.hasDeliveryPoint());
             return RunConditions.addTo(
-                    run, shared.jvm(), plan, program, shared.jdk(plan.clock()), shared.classPathDigest(program));
+                    run,
+                    shared.jvm(),
+                    plan,
+                    program,
+                    shared.jdk(plan.clock()),
+                    shared.classPathDigest(program),
+                    shared.ownPackages(plan));
         } catch (NoSuchFileException e) {
             throw new LaunchException(
                     name + " ended with exit code 0 but the agent wrote no counts: "

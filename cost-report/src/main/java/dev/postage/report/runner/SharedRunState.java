@@ -9,6 +9,7 @@ import dev.postage.report.launch.Clock;
 import dev.postage.report.launch.LaunchException;
 import dev.postage.report.launch.Program;
 import dev.postage.report.launch.ScenarioPlan;
+import dev.postage.report.owncode.OwnPackages;
 import dev.postage.report.runner.date.DatePolicy;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -22,6 +23,7 @@ public final class SharedRunState {
     private final Cleanup cleanup;
     private final Map<Clock, PatchedJdk> patched = new EnumMap<>(Clock.class);
     private final ClassPathDigest digests = new ClassPathDigest();
+    private final OwnPackages ownPackages = new OwnPackages();
     private final DatePolicy dates = new DatePolicy();
 
     /** @param folder for the patched classes of the JDK */
@@ -51,6 +53,10 @@ public final class SharedRunState {
 
     String classPathDigest(Program program) throws IOException {
         return digests.remembered(ClassPath.of(program.words(), program.directory()));
+    }
+
+    String ownPackages(ScenarioPlan plan) {
+        return ownPackages.of(plan);
     }
 
     synchronized PatchedJdk jdk(Clock clock) throws LaunchException, InterruptedException {

@@ -43,10 +43,17 @@ public final class RunConditions {
      * @param plan with the program's placeholders
      * @param filled the program as it ran
      * @param base the patched classes, whose folder has a different name each time
+     * @param ownPackages the value for {@link Fingerprint#PACKAGES}
      * @throws IOException if standard input cannot be read, or if intrinsics may have replaced counted methods
      */
     public static Run addTo(
-            Run run, ChildJvm jvm, ScenarioPlan plan, Program filled, PatchedJdk base, String classPathDigest)
+            Run run,
+            ChildJvm jvm,
+            ScenarioPlan plan,
+            Program filled,
+            PatchedJdk base,
+            String classPathDigest,
+            String ownPackages)
             throws IOException {
         List<String> intrinsics = JvmCommands.intrinsics(jvm);
         TreeMap<String, String> entries =
@@ -56,7 +63,7 @@ public final class RunConditions {
                     + " show: put JIT flags on the command line, not in a file");
         }
         entries.put(Fingerprint.PROGRAM + "classPath", classPathDigest);
-        entries.put(Fingerprint.PACKAGES, OwnPackages.of(plan));
+        entries.put(Fingerprint.PACKAGES, ownPackages);
         entries.putAll(InputConditions.of(plan.program()));
         // counting fewer threads or classes lowers the numbers without being an improvement
         entries.put(

@@ -1,0 +1,126 @@
+package dev.postage.report.owncode;
+
+import dev.postage.report.owncode.CodeSource.Artifact;
+import dev.postage.report.owncode.CodeSource.Kind;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.jar.Attributes;
+import java.util.stream.Stream;
+import java.util.zip.ZipFile;
+
+/** Reads folders and jars, and follows them to the further jars that their manifests or launchers load. */
+final class CodeSources {
+    /** The folders in which Spring Boot's jars and wars have {@code classes} and {@code lib}. */
+    private static final List<String> FAT_JAR_ROOTS = List.of("BOOT-INF/", "WEB-INF/");
+
+    /** Beside the jar that starts a Quarkus application. */
+    private static final String QUARKUS_INDEX = "quarkus/quarkus-application.dat";
+
+    private final Set<Path> seen = new HashSet<>();
+    private final List<CodeSource> sources = new ArrayList<>();
+
+    private CodeSources() {}
+
+    /** @param locations absolute paths, which need not exist */
+    static List<CodeSource> read(List<Path> locations) {
+        CodeSources all = new CodeSources();
+        locations.forEach(all::add);
+        return all.sources;
+    }
+
+    private void add(Path location) {
+        if (!seen.add(location)) {
+            return;
+        }
+        if (Files.isDirectory(location)) {
+            addFolder(location);
+        } else if (Files.isRegularFile(location)) {
+            addJar(location);
+            manifestClassPath(location).forEach(this::add);
+            addQuarkus(location);
+        }
+    }
+
+    private void addFolder(Path folder) {
+        Path unpacked = folder.resolve(FAT_JAR_ROOTS.get(0));
+        if (Files.isDirectory(unpacked)) {
+            add(unpacked.resolve("classes"));
+            Folders.jars(unpacked.resolve("lib")).forEach(this::add);
+        } else {
+            sources.add(new CodeSource(folder, Kind.APPLICATION, Folders.classes(folder), List.of()));
+        }
+    }
+
+    private void addJar(Path file) {
+        try (ZipFile zip = new ZipFile(file.toFile())) {
+            Jar jar = Jar.of(zip);
+            Optional<String> root =
+                    FAT_JAR_ROOTS.stream().filter(jar::hasFolder).findFirst();
+            if (root.isPresent()) {
+                addFatJar(file, jar, root.get());
+            } else {
+                sources.add(new CodeSource(file, Kind.JAR, jar.classes(""), jar.artifacts()));
+            }
+        } catch (IOException e) {
+            // the JVM finds no classes there either
+        }
+    }
+
+    private void addFatJar(Path file, Jar jar, String root) throws IOException {
+        List<Artifact> artifacts = jar.artifacts();
+        sources.add(new CodeSource(file, Kind.APPLICATION, jar.classes(root + "classes/"), artifacts));
+        sources.add(new CodeSource(file, Kind.NESTED, jar.classes(""), List.of()));
+        String layer = applicationLayer(jar, root);
+        for (String name : jar.entries()) {
+            if (name.startsWith(root + "lib") && name.endsWith(".jar")) {
+                Jar nested = Jar.of(jar.reader().read(name));
+                Kind kind = layer.contains('"' + name + '"') ? Kind.APPLICATION : Kind.NESTED;
+                sources.add(new CodeSource(file, kind, nested.classes(""), nested.artifacts(artifacts)));
+            }
+        }
+    }
+
+    /** The lines of Spring Boot's layer index that list the application's files, among them the jars of its modules. */
+    private static String applicationLayer(Jar jar, String root) throws IOException {
+        String index = root + "layers.idx";
+        String text = jar.entries().contains(index) ? new String(jar.reader().read(index), StandardCharsets.UTF_8) : "";
+        return Stream.of(text.split("(?m)^- "))
+                .filter(layer -> layer.startsWith("\"application\""))
+                .findFirst()
+                .orElse("");
+    }
+
+    private void addQuarkus(Path jar) {
+        if (Files.exists(jar.resolveSibling(QUARKUS_INDEX))) {
+            for (Path application : Folders.jars(jar.resolveSibling("app"))) {
+                Jar.read(application, Kind.APPLICATION).ifPresent(sources::add);
+            }
+            Folders.jars(jar.resolveSibling("lib/main")).forEach(this::add);
+        }
+    }
+
+    private static Stream<Path> manifestClassPath(Path jar) {
+        return Stream.ofNullable(Jar.manifestOf(jar).getValue(Attributes.Name.CLASS_PATH))
+                .flatMap(urls -> Stream.of(urls.trim().split("\\s+")))
+                .flatMap(url -> file(jar, url).stream());
+    }
+
+    private static Optional<Path> file(Path jar, String url) {
+        try {
+            URI target = jar.toUri().resolve(url);
+            return url.isEmpty() || !"file".equals(target.getScheme())
+                    ? Optional.empty()
+                    : Optional.of(Path.of(target).normalize());
+        } catch (IllegalArgumentException e) {
+            return Optional.empty();
+        }
+    }
+}

@@ -1,0 +1,27 @@
+package dev.postage.report.owncode;
+
+import dev.postage.report.launch.ScenarioPlan;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Lists the packages of a program's own code for its fingerprint. Each class path is read only once. Thread-safe. */
+public final class OwnPackages {
+    private final Map<Key, String> known = new HashMap<>();
+
+    private record Key(List<Path> locations, EntryPoints entryPoints, Path directory) {}
+
+    /** The prefixes that {@code OwnCode} reads, sorted and separated by spaces; empty if all own classes are in no package. */
+    public synchronized String of(ScenarioPlan plan) {
+        LaunchLine line = LaunchLine.of(plan.program());
+        Key key = new Key(
+                line.locations(), EntryPoints.of(plan, line), plan.program().directory());
+        return known.computeIfAbsent(key, OwnPackages::find);
+    }
+
+    private static String find(Key key) {
+        ClassOrigins origins = new ClassOrigins(CodeSources.read(key.locations()), key.entryPoints(), key.directory());
+        return String.join(" ", Prefixes.covering(origins.own(), origins.libraries()));
+    }
+}
