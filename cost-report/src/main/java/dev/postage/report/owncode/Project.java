@@ -21,7 +21,7 @@ final class Project {
     private static final String POM = "pom.xml";
     private static final List<String> GRADLE_SETTINGS = List.of("settings.gradle", "settings.gradle.kts");
     private static final List<String> BUILD_FILES = List.of(POM, "build.gradle", "build.gradle.kts");
-    private static final Set<String> NO_MODULES = Set.of("src", "target", "build", "buildSrc", "node_modules");
+    private static final Set<String> GENERATED = Set.of("target", "build", "node_modules");
 
     /** How far below the root of a build its modules are looked for. */
     private static final int MODULE_DEPTH = 4;
@@ -75,7 +75,7 @@ final class Project {
     }
 
     /** The top folder of the build that a path is in. */
-    private static Optional<Path> root(Path place) {
+    static Optional<Path> root(Path place) {
         return ancestors(place)
                 .filter(folder -> hasAny(folder, BUILD_FILES) || hasAny(folder, GRADLE_SETTINGS))
                 .findFirst()
@@ -102,11 +102,17 @@ final class Project {
         Stream<Path> below = depth == 0
                 ? Stream.empty()
                 : Folders.children(folder).stream()
-                        .filter(child -> !NO_MODULES.contains(Folders.name(child))
+                        .filter(child -> !isGenerated(child)
+                                && !child.endsWith("src")
                                 && !Folders.name(child).startsWith("."))
                         .filter(Files::isDirectory)
                         .flatMap(child -> modules(child, depth - 1));
         return Stream.concat(Stream.of(folder), below);
+    }
+
+    /** Whether a folder has the name of one that build tools fill. */
+    static boolean isGenerated(Path folder) {
+        return GENERATED.contains(Folders.name(folder));
     }
 
     /** The module whose output folder holds a path. */
@@ -130,7 +136,7 @@ final class Project {
     }
 
     /** The path itself, and then the folders above it. */
-    private static Stream<Path> ancestors(Path path) {
+    static Stream<Path> ancestors(Path path) {
         return Stream.iterate(path, each -> each != null, Path::getParent);
     }
 }
