@@ -8,7 +8,7 @@ import java.util.Set;
  * The classes of one folder or jar.
  *
  * @param path the folder or file; of a nested jar, the file that contains it
- * @param classes binary names
+ * @param classes binary names; nested classes may be missing, because they go with their top-level class
  * @param artifacts the Maven artifacts that it says it contains
  */
 record CodeSource(Path path, Kind kind, Set<String> classes, List<Artifact> artifacts) {

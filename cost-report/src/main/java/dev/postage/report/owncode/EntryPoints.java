@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The classes that a scenario names.
+ * The top-level classes that a scenario names.
  *
  * @param main the main class, or the class of a test with {@code @MessageCost}; empty if only a framework's launcher is known
  * @param handlers the classes of its delivery points and counted methods, which may belong to a library
@@ -22,7 +22,9 @@ record EntryPoints(Optional<String> main, List<String> handlers) {
     static EntryPoints of(ScenarioPlan plan, LaunchLine line) {
         Optional<String> main = plan.isTest()
                 ? Optional.of(classOf(plan.name()))
-                : line.mainClass().filter(name -> LAUNCHERS.stream().noneMatch(name::startsWith));
+                : line.mainClass()
+                        .map(Prefixes::topLevel)
+                        .filter(name -> LAUNCHERS.stream().noneMatch(name::startsWith));
         List<String> handlers = Stream.concat(plan.deliveryPoints().stream(), plan.inside().stream())
                 .filter(method -> !method.startsWith("@"))
                 .map(EntryPoints::classOf)
@@ -47,6 +49,6 @@ record EntryPoints(Optional<String> main, List<String> handlers) {
     }
 
     private static String classOf(String method) {
-        return method.replaceFirst("(?s)#.*", "");
+        return Prefixes.topLevel(method.replaceFirst("(?s)#.*", ""));
     }
 }

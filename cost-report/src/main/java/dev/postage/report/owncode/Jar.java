@@ -84,12 +84,15 @@ record Jar(List<String> entries, Reader reader) {
         return entries.stream().anyMatch(entry -> entry.startsWith(classes) && entry.endsWith(CLASS));
     }
 
-    /** The binary names of the classes below a folder, which is empty or ends with a slash. */
+    /** The binary names of the top-level classes below a folder, which is empty or ends with a slash. */
     Set<String> classes(String folder) {
         Set<String> classes = new HashSet<>();
         for (String entry : entries) {
             // a hyphen marks META-INF, BOOT-INF, module-info and package-info
-            if (entry.endsWith(CLASS) && entry.startsWith(folder) && entry.indexOf('-', folder.length()) < 0) {
+            if (entry.endsWith(CLASS)
+                    && entry.startsWith(folder)
+                    && entry.indexOf('-', folder.length()) < 0
+                    && entry.indexOf('$') < 0) {
                 classes.add(entry.substring(folder.length(), entry.length() - CLASS.length())
                         .replace('/', '.'));
             }

@@ -6,9 +6,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Lists the packages of a program's own code for its fingerprint. Each class path is read only once. Thread-safe. */
+/** Lists the packages of a program's own code for its fingerprint. Thread-safe. */
 public final class OwnPackages {
     private final Map<Key, String> known = new HashMap<>();
+
+    /** The last class path that was read. The scenarios of a command mostly share one, while each release of a library has its own. */
+    private final Map<List<Path>, List<CodeSource>> latest = new HashMap<>();
 
     private record Key(List<Path> locations, EntryPoints entryPoints, Path directory) {}
 
@@ -17,11 +20,13 @@ public final class OwnPackages {
         LaunchLine line = LaunchLine.of(plan.program());
         Key key = new Key(
                 line.locations(), EntryPoints.of(plan, line), plan.program().directory());
-        return known.computeIfAbsent(key, OwnPackages::find);
+        return known.computeIfAbsent(key, this::find);
     }
 
-    private static String find(Key key) {
-        ClassOrigins origins = new ClassOrigins(CodeSources.read(key.locations()), key.entryPoints(), key.directory());
+    private String find(Key key) {
+        latest.keySet().retainAll(List.of(key.locations()));
+        List<CodeSource> sources = latest.computeIfAbsent(key.locations(), CodeSources::read);
+        ClassOrigins origins = new ClassOrigins(sources, key.entryPoints(), key.directory());
         return String.join(" ", Prefixes.covering(origins.own(), origins.libraries()));
     }
 }

@@ -54,6 +54,12 @@ final class Prefixes {
         return name.substring(0, Math.max(0, name.lastIndexOf('.')));
     }
 
+    /** The class itself, or the outermost one around it. */
+    static String topLevel(String className) {
+        int nested = className.indexOf('$', className.lastIndexOf('.') + 2);
+        return nested < 0 ? className : className.substring(0, nested);
+    }
+
     private static void addWithParents(String packageName, Set<String> packages) {
         String name = packageName;
         while (!name.isEmpty() && packages.add(name)) {
@@ -67,7 +73,6 @@ final class Prefixes {
                 return className.substring(0, end);
             }
         }
-        int nested = className.indexOf('$', className.lastIndexOf('.') + 2);
-        return nested < 0 ? className : className.substring(0, nested);
+        return topLevel(className);
     }
 }

@@ -46,9 +46,9 @@ final class Project {
 
     /** Whether one of the modules has compiled a class with this binary name. */
     boolean hasCompiled(String className) {
-        String file = className.substring(className.lastIndexOf('.') + 1) + ".class";
         for (Path folder : foldersOf(Prefixes.packageOf(className))) {
-            if (existing(folder, file).isPresent()) {
+            if (existing(folder, className.substring(className.lastIndexOf('.') + 1) + ".class")
+                    .isPresent()) {
                 return true;
             }
         }

@@ -38,6 +38,7 @@ public final class SharedRunState {
         try {
             jdk(plan.clock());
             classPathDigest(plan.program());
+            ownPackages(plan);
         } catch (LaunchException | IOException e) {
             // the run tries again, and reports the failure with the scenario's name
         }
