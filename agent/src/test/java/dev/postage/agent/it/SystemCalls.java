@@ -41,8 +41,12 @@ final class SystemCalls {
     private static final Pattern DESCRIPTOR = Pattern.compile("\\d+<([^>]*)>");
     private static final Pattern PACKET = Pattern.compile("msg_len=(\\d+)");
 
-    /** The JVM itself reads its limits and the like from here, at any time. */
-    private static final Pattern OF_THE_JVM = Pattern.compile("[<\"]/(proc|sys)/");
+    /**
+     * What the JVM reads by itself, at any time: its limits, and the classes of the JDK and the agent. A race can make a case
+     * load a class that its warm-up did not need.
+     */
+    private static final Pattern OF_THE_JVM =
+            Pattern.compile("[<\"]/(proc|sys)/|/lib/modules>|/java\\.base/|/postage-agent\\.jar>");
 
     private final Map<String, Map<String, Long>> byCase = new LinkedHashMap<>();
     private Map<String, Long> current = new TreeMap<>();
