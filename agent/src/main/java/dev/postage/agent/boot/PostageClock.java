@@ -136,8 +136,8 @@ public final class PostageClock {
         add(LOOK);
         state.looks++;
         long behind = real() - WORK.now;
-        if (behind < state.behind) {
-            // a pause has reduced the lag
+        if (behind < state.behind || state.looks == LOOKS) {
+            // a pause has reduced the lag, or busy-waiting begins, whose deadline the time before must not bring closer
             state.behind = behind;
         }
         if (behind < -AHEAD) {

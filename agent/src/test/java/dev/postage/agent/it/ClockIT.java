@@ -57,7 +57,7 @@ class ClockIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"woken", "loop"})
+    @ValueSource(strings = {"woken", "loop", "late-loop"})
     void aDeadlineComesWhenItIsDue(String way) throws IOException {
         assertThat(times(way).elsewhere()).isBetween(195 * MILLISECOND, 5_000 * MILLISECOND);
     }

@@ -31,6 +31,9 @@ public final class ClockProgram {
             System.out.println("date " + Instant.now());
             return;
         }
+        if (way.equals("late-loop")) {
+            pass(150);
+        }
         // The other thread goes first: real time that passes after this thread's first reading counts toward a
         // deadline.
         long began = elsewhere();
@@ -63,7 +66,7 @@ public final class ClockProgram {
             }
             case "queue" -> new ArrayBlockingQueue<String>(1).poll(30, TimeUnit.MILLISECONDS);
             case "woken" -> wokenEarly();
-            case "loop" -> {
+            case "loop", "late-loop" -> {
                 long deadline = System.nanoTime() + 200_000_000;
                 while (System.nanoTime() < deadline) {
                     Thread.onSpinWait();
@@ -116,12 +119,17 @@ public final class ClockProgram {
         other.join();
     }
 
-    /** The time that a thread sees which handles no delivery. Nothing unparks the one that asks: its next wait would end at once. */
-    private static long elsewhere() throws InterruptedException {
+    /**
+     * The time that a thread sees which handles no delivery. The one that asks does not wait for it, because a short wait is only
+     * added to the clock later, when it would bring a deadline closer.
+     */
+    private static long elsewhere() {
         long[] time = new long[1];
         Thread other = new Thread(() -> time[0] = System.nanoTime());
         other.start();
-        other.join();
+        while (other.isAlive()) {
+            Thread.onSpinWait();
+        }
         return time[0];
     }
 }
