@@ -25,6 +25,7 @@ import dev.postage.agent.instrument.ClassFilter;
 import dev.postage.agent.instrument.ClassInstrumenter;
 import dev.postage.agent.instrument.CountingUnit;
 import dev.postage.agent.instrument.DeliveryPoints;
+import dev.postage.agent.instrument.LineClasses;
 import dev.postage.agent.instrument.OversizedMethods;
 import dev.postage.agent.instrument.Probe;
 import dev.postage.agent.instrument.TestMethods;
@@ -60,6 +61,7 @@ final class AgentInstaller {
             throws ReflectiveOperationException, IOException {
         PostageTree.on = options.tree();
         PostagePathTracker.startsAtPoints = options.apart();
+        PostageTree.warmUp = options.warmUp();
         PostageTasks.follows = options.follows();
         PostageInside.on = !options.inside().isEmpty();
         PostageClock.on = options.timed();
@@ -96,7 +98,8 @@ final class AgentInstaller {
                 coverage,
                 options.metrics(),
                 libraries,
-                oversized);
+                oversized,
+                new LineClasses(options.lines()));
         ExitWriter exit = new ExitWriter(
                 instrumentation,
                 options.out(),

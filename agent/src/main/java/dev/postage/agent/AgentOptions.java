@@ -34,6 +34,8 @@ import java.util.regex.Pattern;
  * @param contacts where the program's contacts with the outside world are logged; empty if nobody will read them
  * @param metrics what is counted in addition to instructions, objects and bytes
  * @param retained whether to measure the live memory after the last planned delivery, or at exit if none is planned
+ * @param lines the packages and classes whose call paths are split by source line; {@code -} is the unnamed package
+ * @param warmUp how many deliveries end before call paths are told apart; 0 to do so from the start
  */
 record AgentOptions(
         Path out,
@@ -55,7 +57,9 @@ record AgentOptions(
         boolean realDate,
         Optional<Path> contacts,
         List<ExtraMetric> metrics,
-        boolean retained) {
+        boolean retained,
+        List<String> lines,
+        long warmUp) {
 
     /**
      * Reads the text after {@code -javaagent:jar=}.

@@ -14,6 +14,7 @@ import dev.postage.agent.instrument.ClassMetrics;
 import dev.postage.agent.instrument.ExtraMetric;
 import dev.postage.agent.instrument.InstrumentationException;
 import dev.postage.agent.instrument.InstrumentedClass;
+import dev.postage.agent.instrument.LineClasses;
 import dev.postage.agent.instrument.OversizedMethods;
 import dev.postage.agent.library.LibraryCheck;
 import dev.postage.agent.sites.SiteRegistry;
@@ -47,6 +48,7 @@ final class CountingTransformer implements ClassFileTransformer {
     private final List<ExtraMetric> metrics;
     private final LibraryCheck libraries;
     private final OversizedMethods oversized;
+    private final LineClasses lines;
 
     CountingTransformer(
             ClassFilter filter,
@@ -57,7 +59,8 @@ final class CountingTransformer implements ClassFileTransformer {
             CoverageLog coverage,
             List<ExtraMetric> metrics,
             LibraryCheck libraries,
-            OversizedMethods oversized) {
+            OversizedMethods oversized,
+            LineClasses lines) {
         this.filter = filter;
         this.patcher = patcher;
         this.instrumenter = instrumenter;
@@ -67,6 +70,7 @@ final class CountingTransformer implements ClassFileTransformer {
         this.metrics = metrics;
         this.libraries = libraries;
         this.oversized = oversized;
+        this.lines = lines;
     }
 
     @Override
@@ -107,6 +111,7 @@ final class CountingTransformer implements ClassFileTransformer {
             Class.forName(cache, false, null);
         }
         ClassInstrumenter.initializeRarelyUsed();
+        lines.prepare();
         try (InputStream in = CountingTransformer.class.getResourceAsStream("CountingTransformer.class")) {
             if (in == null) {
                 throw new IOException("CountingTransformer.class is missing from the agent's jar");
@@ -164,10 +169,11 @@ final class CountingTransformer implements ClassFileTransformer {
 
     private InstrumentedClass fromCacheOrInstrument(String className, byte[] classFile) {
         ClassMetrics extra = ClassMetrics.of(metrics, className, classFile);
-        byte[] key = extra.cacheKey(classFile);
+        boolean byLine = lines.contains(className);
+        byte[] key = byLine ? LineClasses.cacheKey(extra.cacheKey(classFile)) : extra.cacheKey(classFile);
         InstrumentedClass instrumented = cache.find(key).orElse(null);
         if (instrumented == null) {
-            instrumented = instrumenter.instrument(patcher.patch(className, classFile), extra);
+            instrumented = instrumenter.instrument(patcher.patch(className, classFile), extra, byLine);
             cache.put(key, instrumented);
         }
         extra.instrumented(instrumented.sites());

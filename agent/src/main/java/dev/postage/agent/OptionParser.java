@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
 /** Splits the text of the {@link AgentOptions} into keys and values, and collects them. */
 final class OptionParser {
     private static final String VALID =
-            "valid keys are out (required), delivery, test, apart, inside, follow, expect, metrics, retained, threads, exclude, pin, unit, tree, woven, jdk, clock, date and contacts";
+            "valid keys are out (required), delivery, test, apart, inside, follow, expect, metrics, retained, threads, exclude, pin, unit, tree, lines, warmup, woven, jdk, clock, date and contacts";
 
     private Optional<Path> out = Optional.empty();
     private final List<DeliveryPoint> deliveries = new ArrayList<>();
@@ -34,6 +34,8 @@ final class OptionParser {
     private Optional<Boolean> apart = Optional.empty();
     private final List<DeliveryPoint> tests = new ArrayList<>();
     private final List<String> metrics = new ArrayList<>();
+    private final List<String> lines = new ArrayList<>();
+    private long warmUp;
 
     private OptionParser() {}
 
@@ -78,13 +80,15 @@ final class OptionParser {
             case "apart" -> apart = Optional.of(OptionValues.choice(key, value, "on", "off"));
             case "inside" -> inside.add(OptionValues.inside(value));
             case "follow" -> follows = OptionValues.choice(key, value, "on", "off");
-            case "expect" -> expected = OptionValues.number(value);
+            case "expect" -> expected = OptionValues.number(key, value);
             case "metrics" -> metrics.add(value);
             case "retained" -> retained = OptionValues.choice(key, value, "on", "off");
             case "threads" -> threads.add(OptionValues.glob(value));
             case "exclude" -> excluded.add(OptionValues.glob(value));
             case "pin" -> pinned = OptionValues.choice(key, value, "on", "off");
             case "tree" -> tree(value);
+            case "lines" -> lines.add(value);
+            case "warmup" -> warmUp = OptionValues.number(key, value);
             case "unit" -> unit = Optional.of(OptionValues.unit(value));
             case "woven" -> cacheFile = Optional.of(OptionValues.path(key, value));
             case "clock" -> timed = OptionValues.choice(key, value, "work", "real");
@@ -107,6 +111,9 @@ final class OptionParser {
         if (out.isEmpty()) {
             throw new IllegalArgumentException("option out is missing: name the counts file with out=FILE; " + VALID);
         }
+        if (!tree && (!lines.isEmpty() || warmUp > 0)) {
+            throw new IllegalArgumentException("the options lines and warmup apply to call paths: add tree=on");
+        }
         return new AgentOptions(
                 out.get(),
                 List.copyOf(deliveries),
@@ -128,6 +135,8 @@ final class OptionParser {
                 realDate,
                 contacts,
                 ExtraMetrics.of(metrics),
-                retained);
+                retained,
+                List.copyOf(lines),
+                warmUp);
     }
 }

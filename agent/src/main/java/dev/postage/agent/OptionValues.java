@@ -40,7 +40,7 @@ final class OptionValues {
         return method;
     }
 
-    static long number(String value) {
+    static long number(String key, String value) {
         try {
             long number = Long.parseLong(value);
             if (number > 0) {
@@ -50,7 +50,7 @@ final class OptionValues {
             // reported below
         }
         throw new IllegalArgumentException(
-                "option expect=" + value + " is invalid: give the planned number of deliveries, 1 or more");
+                "option " + key + "=" + value + " is invalid: give the planned number of deliveries, 1 or more");
     }
 
     /** Returns true for the first of two allowed values, and false for the second. */

@@ -147,7 +147,7 @@ public final class PostageDeliveries {
                 if (PostageClock.on) {
                     first();
                 }
-                PostagePathBudget.deliveriesBegin();
+                PostagePathBudget.delivered(0);
                 mark(1, 1);
             }
         }
@@ -169,6 +169,7 @@ public final class PostageDeliveries {
     private static void end() {
         synchronized (LOCK) {
             long delivery = ++deliveries;
+            PostagePathBudget.delivered(delivery);
             if (delivery == 1 && PostageClock.on) {
                 PostageClock.firstDelivered();
             }

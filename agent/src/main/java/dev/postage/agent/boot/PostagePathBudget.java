@@ -8,7 +8,7 @@ final class PostagePathBudget {
     /** Added at the first delivery, so that the startup of a large program can't use up what deliveries need. */
     private static final int EXTRA_FOR_DELIVERIES = 200_000;
 
-    /** Whether the first delivery has begun. */
+    /** Whether the first delivery after any warm-up has begun. */
     static boolean delivering;
 
     private static int used;
@@ -21,14 +21,19 @@ final class PostagePathBudget {
         change(-used);
     }
 
-    /** Called when the first delivery begins. */
-    static void deliveriesBegin() {
-        limit = MAX_PATHS + EXTRA_FOR_DELIVERIES;
-        delivering = true;
+    /** Called when the first delivery begins, with 0, and when a delivery has ended, with its number. */
+    static void delivered(long deliveries) {
+        if (deliveries == PostageTree.warmUp) {
+            limit = MAX_PATHS + EXTRA_FOR_DELIVERIES;
+            delivering = true;
+        }
     }
 
     /** Takes paths from the budget, or returns them if the number is negative. Returns false if too few are left. */
     static boolean change(int paths) {
+        if (paths > 0 && PostageTree.warmUp > 0 && !delivering) {
+            return false;
+        }
         Thread self = Thread.currentThread();
         try {
             PostageLock.TABLES.acquire();

@@ -34,6 +34,22 @@ public final class PostagePaths {
         return callee.counts;
     }
 
+    /**
+     * Moves the current thread from one site of a method that is split by line to another. This also ends any callees that an
+     * exception has unwound.
+     *
+     * @param counts those of the site that is left
+     * @return the counters of the other site
+     */
+    @DontInline
+    public static long[] move(long[] counts, int classNumber, int site, int slots) {
+        if (counts[0] == 0) {
+            return counts;
+        }
+        leave(counts);
+        return enter(classNumber, site, slots);
+    }
+
     private static long[] discarded(int slots) {
         long[] counts = discarded;
         if (slots >= counts.length) {

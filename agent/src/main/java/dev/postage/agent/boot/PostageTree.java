@@ -13,6 +13,12 @@ public final class PostageTree {
     /** Whether threads count by call path; to be set before anything is counted. */
     public static boolean on;
 
+    /**
+     * How many deliveries end before calls get paths of their own; to be set before anything is counted. Until then, everything
+     * is counted in the overflow paths.
+     */
+    public static long warmUp;
+
     /** Size of a {@link PostageTreeNode} in bytes, without its counters. */
     public static long nodeBytes;
 

@@ -16,6 +16,7 @@ final class CallPathEmitter {
     private final MethodPlan plan;
     private final int slots;
     private boolean caught;
+    private boolean moved;
 
     /** @param metricSlots how many slots the method may need for requested metrics */
     CallPathEmitter(MethodVisitor mv, MethodPlan plan, int metricSlots) {
@@ -31,6 +32,39 @@ final class CallPathEmitter {
         CounterCalls.push(mv, slots); // class, method, slots
         CounterCalls.call(mv, CounterCalls.PATHS, "enter", "(III)[J"); // counters
         mv.visitVarInsn(Opcodes.ASTORE, plan.pageLocal()); // (empty)
+    }
+
+    /**
+     * Stack: unchanged. Continues on a sibling path with counters of its own.
+     *
+     * @param descriptor takes the place of the method's descriptor in the name of that path
+     */
+    void move(String descriptor, InstructionCounter count) {
+        end();
+        count.flushAndRestart();
+        caught = false;
+        moved = true;
+        plan.sites().method(plan.name(), descriptor, plan.facts().mix);
+        mv.visitVarInsn(Opcodes.ALOAD, plan.pageLocal()); // counters
+        mv.visitLdcInsn(CounterCalls.CLASS_NUMBER); // counters, class
+        CounterCalls.push(mv, plan.sites().methodStart()); // counters, class, method
+        CounterCalls.push(mv, slots); // counters, class, method, slots
+        CounterCalls.call(mv, CounterCalls.PATHS, "move", "([JIII)[J"); // counters
+        mv.visitVarInsn(Opcodes.ASTORE, plan.pageLocal()); // (empty)
+    }
+
+    /** Stack: unchanged. A site counts its call at once, because the callee may be the last delivery, after which paths end. */
+    void beforeCall(InstructionCounter count) {
+        if (moved) {
+            count.flushAndRestart();
+        }
+    }
+
+    /** Stack: unchanged. Any site of a split method may have thrown, so what follows needs counters of its own. */
+    void catchAllBegins(InstructionCounter count) {
+        if (moved) {
+            move(plan.descriptor(), count);
+        }
     }
 
     /** Stack: unchanged; the method ends. */

@@ -96,6 +96,7 @@ final class CatchAllHandler {
         if (plan.framed()) {
             frames.emitHandler(mv, thisUninitialised);
         }
+        paths.catchAllBegins(count);
         metrics.onExit(true);
         lambdaTests.methodThrows();
         count.flush();

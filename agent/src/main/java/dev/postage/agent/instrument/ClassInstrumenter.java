@@ -69,10 +69,16 @@ public final class ClassInstrumenter {
 
     /** Instruments a class that also counts extra metrics. */
     public InstrumentedClass instrument(byte[] classFile, ClassMetrics metrics) {
+        return instrument(classFile, metrics, false);
+    }
+
+    /** Instruments a class, and splits its methods by source line if asked to. That takes counting by call path. */
+    public InstrumentedClass instrument(byte[] classFile, ClassMetrics metrics, boolean byLine) {
         ClassFileHeader.require(classFile);
         try {
             OffsetReader reader = new OffsetReader(classFile);
-            return instrument(reader, timed ? ClockCalls.of(reader.getClassName()) : ClockCalls.REAL, metrics);
+            ClockCalls clock = timed ? ClockCalls.of(reader.getClassName()) : ClockCalls.REAL;
+            return instrument(reader, clock, metrics, byLine ? Optional.of(LineScanner.of(reader)) : Optional.empty());
         } catch (ClassTooLargeException e) {
             throw new InstrumentationException(
                     "instrumenting it would exceed the limit of 65535 constants per class", e);
@@ -83,25 +89,30 @@ public final class ClassInstrumenter {
         }
     }
 
-    private InstrumentedClass instrument(OffsetReader reader, ClockCalls clock, ClassMetrics metrics) {
-        SizeFallback fallback = new SizeFallback();
+    private InstrumentedClass instrument(
+            OffsetReader reader, ClockCalls clock, ClassMetrics metrics, Optional<LineScanner> lines) {
+        SizeFallback fallback = new SizeFallback(lines.isPresent());
         Optional<InstrumentedClass> instrumented = Optional.empty();
         while (instrumented.isEmpty()) {
-            instrumented = attempt(reader, clock, metrics, fallback);
+            instrumented = attempt(reader, clock, metrics, lines, fallback);
         }
         return instrumented.get();
     }
 
     /** Returns empty if the result was too large, and the fallback has given something up. */
     private Optional<InstrumentedClass> attempt(
-            OffsetReader reader, ClockCalls clock, ClassMetrics metrics, SizeFallback fallback) {
+            OffsetReader reader,
+            ClockCalls clock,
+            ClassMetrics metrics,
+            Optional<LineScanner> lines,
+            SizeFallback fallback) {
         ClassScanner scan = new ClassScanner(deliveries, unit, byPath, clock, reader, emitters(reader));
         // reading frames is slow, and only version 50 leaves it open whether there are any
         boolean look = reader.readUnsignedShort(VERSION) == Opcodes.V1_6;
         reader.accept(scan, ClassReader.SKIP_DEBUG | (look ? 0 : ClassReader.SKIP_FRAMES));
         ClassWriter writer = new ClassWriter(reader, 0);
         int numberOffset = scan.facts().isEmpty() ? -1 : numberOffset(reader, writer);
-        reader.accept(new Rewriting(tracked(writer), scan, metrics, fallback, timed), ClassReader.EXPAND_FRAMES);
+        reader.accept(new Rewriting(tracked(writer), scan, metrics, lines, fallback, timed), ClassReader.EXPAND_FRAMES);
         ClassSites sites =
                 scan.context().sites().build(scan.context().className().replace('/', '.'));
         InstrumentedClass.Extent extent =
@@ -201,15 +212,22 @@ public final class ClassInstrumenter {
     private static final class Rewriting extends ClassVisitor {
         private final ClassScanner scan;
         private final ClassMetrics metrics;
+        private final Optional<LineScanner> lines;
         private final SizeFallback fallback;
         private final boolean timed;
         private int bodies;
 
         private Rewriting(
-                ClassVisitor next, ClassScanner scan, ClassMetrics metrics, SizeFallback fallback, boolean timed) {
+                ClassVisitor next,
+                ClassScanner scan,
+                ClassMetrics metrics,
+                Optional<LineScanner> lines,
+                SizeFallback fallback,
+                boolean timed) {
             super(Opcodes.ASM9, next);
             this.scan = scan;
             this.metrics = metrics;
+            this.lines = lines;
             this.fallback = fallback;
             this.timed = timed;
         }
@@ -240,7 +258,7 @@ public final class ClassInstrumenter {
                 MethodPlan plan = new MethodPlan(scan.context(), facts, access, name, descriptor, false);
                 MetricEmitter[] probes = fallback.probes(name, descriptor) ? scan.probes() : new MetricEmitter[0];
                 return MainLocalsVisitor.around(
-                        new CountingMethodVisitor(written, plan, metrics, probes), written, plan);
+                        byLine(new CountingMethodVisitor(written, plan, metrics, probes), plan), written, plan);
             }
             if (body == Intrinsics.Body.MUTED) {
                 return new MutingMethodVisitor(next, CounterCalls.COUNTERS);
@@ -252,6 +270,13 @@ public final class ClassInstrumenter {
                             ClassMetrics.NONE,
                             new MetricEmitter[0])
                     : next;
+        }
+
+        private MethodVisitor byLine(CountingMethodVisitor counting, MethodPlan plan) {
+            Optional<LineDigests> found = fallback.splits(plan.name(), plan.descriptor())
+                    ? lines.orElseThrow().linesOf(plan.name(), plan.descriptor())
+                    : Optional.empty();
+            return found.isPresent() ? new LineSplitter(counting, found.get(), plan.facts()) : counting;
         }
     }
 }

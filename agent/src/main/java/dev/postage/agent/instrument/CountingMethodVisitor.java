@@ -1,5 +1,6 @@
 package dev.postage.agent.instrument;
 
+import dev.postage.agent.counts.SourceSite;
 import net.bytebuddy.jar.asm.AnnotationVisitor;
 import net.bytebuddy.jar.asm.Handle;
 import net.bytebuddy.jar.asm.Label;
@@ -58,6 +59,16 @@ final class CountingMethodVisitor extends MethodVisitor {
         }
         metrics.onEntry();
         catchAll.begin();
+    }
+
+    /** Counts the code from here on as a site within a source line. Only valid when counting by call path. */
+    void continueAt(SourceSite site) {
+        paths.move(site.appendTo(plan.descriptor()), count);
+    }
+
+    /** Counts the code from here on as that of the whole method. Only valid when counting by call path. */
+    void continueAsWhole() {
+        paths.move(plan.descriptor(), count);
     }
 
     // ---- counting
@@ -206,6 +217,7 @@ final class CountingMethodVisitor extends MethodVisitor {
         boolean initialises = superCall.initialised(opcode, owner, name);
         count(1 + UninstrumentedCallee.instructions(opcode, owner, name, descriptor));
         settle();
+        paths.beforeCall(count);
         lambdaTests.before(owner, name);
         MetricEmitter.Call measured = new MetricEmitter.Call(opcode, owner, name, descriptor, initialises);
         metrics.beforeCall(measured);

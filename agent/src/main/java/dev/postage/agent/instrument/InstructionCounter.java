@@ -59,6 +59,18 @@ final class InstructionCounter {
         zero();
     }
 
+    /** Adds everything that was executed so far to the thread's counters, which are about to be exchanged. */
+    void flushAndRestart() {
+        settle();
+        if (plan.local()) {
+            flush();
+            zero();
+        } else if (!plan.direct()) {
+            CounterCalls.add(mv, plan.pageLocal(), plan.slot(), total - flushed);
+        }
+        flushed = total;
+    }
+
     /** Updates the thread's counters before a return. A method without branches adds a constant. */
     void flushAtReturn() {
         if (plan.direct() || plan.objectsOnly()) {

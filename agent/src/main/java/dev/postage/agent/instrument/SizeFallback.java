@@ -8,13 +8,25 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Decides what to give up when an instrumented class exceeds a limit of the class file format. A method first loses the
- * code of the probes, and only then its instruction and allocation counts. Methods are named with their descriptors.
+ * Decides what to give up when an instrumented class exceeds a limit of the class file format. A method first loses its
+ * source lines, then the code of the probes, and only then its instruction and allocation counts. Methods are named with their descriptors.
  */
 final class SizeFallback {
     private final List<String> unprobed = new ArrayList<>();
     private final List<String> tooLarge = new ArrayList<>();
     private final List<InstrumentedClass.Gap> gaps = new ArrayList<>();
+    private final List<String> unsplit = new ArrayList<>();
+    private boolean splits;
+
+    /** @param splits whether the class is to be counted by source line */
+    SizeFallback(boolean splits) {
+        this.splits = splits;
+    }
+
+    /** Whether the method is counted by source line. */
+    boolean splits(String name, String descriptor) {
+        return splits && !unsplit.contains(name + descriptor);
+    }
 
     /** Whether the method gets the code of the probes. */
     boolean probes(String name, String descriptor) {
@@ -41,7 +53,9 @@ final class SizeFallback {
         if (tooLarge.contains(method)) {
             return false;
         }
-        if (!dropProbes(method, sites)) {
+        if (splits && !unsplit.contains(method)) {
+            unsplit.add(method);
+        } else if (!dropProbes(method, sites)) {
             giveUp(method);
         }
         return true;
@@ -49,6 +63,10 @@ final class SizeFallback {
 
     /** Like {@link #shrinkMethod}, for a class with too many constants. */
     boolean shrinkClass(ClassSites sites) {
+        if (splits) {
+            splits = false;
+            return true;
+        }
         boolean shrunk = false;
         for (MethodSite method : sites.methods()) {
             shrunk |= dropProbes(method.name() + method.descriptor(), sites);

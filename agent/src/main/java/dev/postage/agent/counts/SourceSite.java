@@ -1,0 +1,41 @@
+package dev.postage.agent.counts;
+
+import java.util.Optional;
+
+/**
+ * A stretch of code within one source line. If the agent splits a class by line, each stretch of a method is counted like a
+ * method of its own, whose descriptor is followed by these fields. A call is a stretch by itself.
+ *
+ * @param file the name of the source file, without a folder
+ * @param line from 1
+ * @param digest of the line's bytecode in this method; it stays the same when the line moves
+ * @param callee what a call invokes, as {@code package.Class#method} or one of the constants here; empty for other code
+ */
+public record SourceSite(String file, int line, String digest, String callee) {
+    /** The callee of the instruction that concatenates strings. */
+    public static final String CONCATENATION = "concat";
+
+    /** The callee of the instruction that creates a lambda or a method reference. */
+    public static final String LAMBDA = "lambda";
+
+    /** No name in a class file that a compiler writes contains it. */
+    private static final String SEPARATOR = "\u0001";
+
+    private static final int FIELDS = 5;
+
+    /** The descriptor under which this stretch of a method is counted. */
+    public String appendTo(String descriptor) {
+        return descriptor + SEPARATOR + file + SEPARATOR + line + SEPARATOR + digest + SEPARATOR + callee;
+    }
+
+    /** Reads what {@link #appendTo} wrote; empty for the descriptor of a whole method. */
+    public static Optional<SourceSite> in(String descriptor) {
+        if (!descriptor.contains(SEPARATOR)) {
+            return Optional.empty();
+        }
+        String[] fields = descriptor.split(SEPARATOR, -1);
+        return fields.length == FIELDS && fields[2].matches("[0-9]{1,9}")
+                ? Optional.of(new SourceSite(fields[1], Integer.parseInt(fields[2]), fields[3], fields[4]))
+                : Optional.empty();
+    }
+}

@@ -1,0 +1,46 @@
+package dev.postage.agent.instrument;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+final class InlinedLinesTest {
+    private static final String SOURCE_MAP = """
+            SMAP
+            Reading.kt
+            Kotlin
+            *S Kotlin
+            *F
+            + 1 Reading.kt
+            com/acme/ReadingKt
+            + 2 _Collections.kt
+            kotlin/collections/CollectionsKt___CollectionsKt
+            *L
+            1#1,30:1
+            1557#2:31
+            1628#2,3:32
+            *S KotlinDebug
+            *F
+            + 1 Reading.kt
+            com/acme/ReadingKt
+            *L
+            12#1:31
+            14#1:32,3
+            *E
+            """;
+
+    @Test
+    void mapsInlinedLinesToTheirCall() {
+        InlinedLines lines = new InlinedLines(SOURCE_MAP);
+
+        assertThat(IntStream.rangeClosed(30, 35).map(lines::sourceLine)).containsExactly(30, 12, 14, 14, 14, 35);
+    }
+
+    @Test
+    void ignoresWhatItDoesNotUnderstand() {
+        assertThat(new InlinedLines("*S KotlinDebug\n*L\nx:y,\n:").sourceLine(7))
+                .isEqualTo(7);
+        assertThat(new InlinedLines("SMAP\nindex.jsp\n*L\n1:7\n").sourceLine(7)).isEqualTo(7);
+    }
+}
