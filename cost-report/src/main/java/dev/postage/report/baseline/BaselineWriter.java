@@ -33,6 +33,8 @@ import java.util.stream.Stream;
  *   method CLASS NAME DESCRIPTOR COUNTS
  *   package NAME COUNTS
  *   type NAME OBJECTS BYTES
+ *   code METHOD DIGEST=INSTRUCTIONS ...
+ *   call METHOD DIGEST ACTION COUNTS
  *   place NAME DIGEST ...
  *   metrics NAME ...
  *   limits LIMIT ...
@@ -41,8 +43,8 @@ import java.util.stream.Stream;
  *   metrics|limits|condition ...
  * </pre>
  *
- * <p>{@link Columns} describes COUNTS, {@link MetricLines} the steady cost in built-in metrics, and {@link WorkLine} the
- * estimate of time. Numbers are per message, except that {@code cold} and {@code run} are whole runs
+ * <p>{@link Columns} describes COUNTS, {@link MetricLines} the steady cost in built-in metrics, {@link WorkLine} the
+ * estimate of time, and {@link SourceLineFormat} the lines of the program. Numbers are per message, except that {@code cold} and {@code run} are whole runs
  * and {@code uncounted} counts classes; these three lines are omitted if they hold only zeros. {@code lowest} and {@code
  * highest} are present if several JVMs measured the cost. Each scenario has the metrics, limits and conditions below
  * {@code all scenarios} in addition to its own.
@@ -90,6 +92,7 @@ final class BaselineWriter {
                         escape(type),
                         PerMessageFormat.format(allocated.blocks(), messages),
                         PerMessageFormat.format(allocated.bytes(), messages)));
+        SourceLineFormat.format(entry.lines(), columns(entry), messages).forEach(this::line);
         optionalLine("place", places(entry));
         optionalLine("metrics", without(columns(entry).names(), sharedMetrics));
         List<String> limits = without(limits(entry), sharedLimits);

@@ -58,7 +58,8 @@ final class EntryReader {
                 types(),
                 spread(steady, builtIn, work),
                 limits,
-                work.prices());
+                work.prices(),
+                SourceLineFormat.read(own, columns, messages));
     }
 
     private Spread spread(Counts steady, MetricLines builtIn, WorkLine work) {

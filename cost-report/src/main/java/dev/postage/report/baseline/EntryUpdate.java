@@ -9,6 +9,7 @@ import dev.postage.report.runs.MethodKey;
 import dev.postage.report.runs.Observations;
 import dev.postage.report.runs.OwnCode;
 import dev.postage.report.runs.TimeEstimate;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -63,7 +64,20 @@ record EntryUpdate(Recorded earlier, Recorded now) {
                 detailed.types(),
                 same ? earlier.spread() : now.spread(),
                 now.defaultLimits(),
-                detailed.prices());
+                detailed.prices(),
+                same && sameLines(detailed.prices()) ? earlier.lines() : now.lines());
+    }
+
+    /** An edit that costs nothing still changes the lines, or a later failure would be blamed on it. */
+    private boolean sameLines(String prices) {
+        return earlier.prices().equals(prices)
+                && (now.lines().isEmpty() || code(earlier).equals(code(now)));
+    }
+
+    private static List<String> code(Recorded entry) {
+        return entry.lines().stream()
+                .map(line -> line.method() + " " + line.digest())
+                .toList();
     }
 
     /** Whether an entry of a fingerprint describes the program or the agent's release, which no comparison depends on. */

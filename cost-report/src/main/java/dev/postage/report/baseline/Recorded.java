@@ -9,6 +9,7 @@ import dev.postage.report.cost.Measure;
 import dev.postage.report.cost.MetricId;
 import dev.postage.report.cost.MetricType;
 import dev.postage.report.cost.Spread;
+import dev.postage.report.lines.RecordedLine;
 import dev.postage.report.runs.Allocation;
 import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.Coverage;
@@ -44,6 +45,7 @@ import java.util.stream.Stream;
  * @param defaultLimits the limits on growth that apply unless the user sets others; at most one for each metric
  * @param prices the {@linkplain TimeEstimate#pricesId() table} that priced the time of the methods. The time in the figures and
  *     the spread always has this release's prices
+ * @param lines the source lines of the program's own code; empty if they were not measured
  */
 public record Recorded(
         Figures figures,
@@ -53,7 +55,8 @@ public record Recorded(
         SortedMap<String, Allocation> types,
         Spread spread,
         List<DefaultLimit> defaultLimits,
-        String prices) {
+        String prices,
+        List<RecordedLine> lines) {
     /**
      * The estimate of time has clearly moved if the lower value is this many percent below the higher one. It rests on a guess of
      * each method's instruction mix, so a few percent mean nothing.
@@ -67,6 +70,7 @@ public record Recorded(
         methods = Collections.unmodifiableSortedMap(PackageSummary.stableMethods(methods, own));
         types = Collections.unmodifiableSortedMap(PackageSummary.stableTypes(types, own));
         defaultLimits = defaultLimits.stream().sorted(DefaultLimit.ORDER).toList();
+        lines = lines.stream().sorted(RecordedLine.ORDER).toList();
     }
 
     /** An entry whose methods have this release's prices. */
@@ -78,7 +82,7 @@ public record Recorded(
             SortedMap<String, Allocation> types,
             Spread spread,
             List<DefaultLimit> defaultLimits) {
-        this(figures, coverage, fingerprint, methods, types, spread, defaultLimits, TimeEstimate.pricesId());
+        this(figures, coverage, fingerprint, methods, types, spread, defaultLimits, TimeEstimate.pricesId(), List.of());
     }
 
     /** An entry with the default limits of baselines that state none: 5 % more instructions, and no more objects. */
@@ -126,7 +130,9 @@ public record Recorded(
                 cost.methods(),
                 cost.types(),
                 spread,
-                DefaultLimit.current(cost.metrics()));
+                DefaultLimit.current(cost.metrics()),
+                TimeEstimate.pricesId(),
+                cost.lines().recorded());
     }
 
     /** Whether the scenario was declared to vary and measured several times, so that its spread is known. */
@@ -245,12 +251,13 @@ public record Recorded(
 
     /** This entry with other methods and types. */
     public Recorded with(SortedMap<MethodKey, Counts> otherMethods, SortedMap<String, Allocation> otherTypes) {
-        return new Recorded(figures, coverage, fingerprint, otherMethods, otherTypes, spread, defaultLimits, prices);
+        return new Recorded(
+                figures, coverage, fingerprint, otherMethods, otherTypes, spread, defaultLimits, prices, lines);
     }
 
     /** This entry with other conditions. */
     public Recorded with(Fingerprint other) {
-        return new Recorded(figures, coverage, other, methods, types, spread, defaultLimits, prices);
+        return new Recorded(figures, coverage, other, methods, types, spread, defaultLimits, prices, lines);
     }
 
     /**

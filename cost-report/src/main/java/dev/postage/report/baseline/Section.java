@@ -25,7 +25,7 @@ final class Section {
 
     /** The kinds of lines that may repeat, with the number of fields that tell them apart. */
     private static final Map<String, Integer> NAMED =
-            Map.of("method", 3, "package", 1, "type", 1, "condition", 1, "metric", 1, "item", 1);
+            Map.of("method", 3, "package", 1, "type", 1, "condition", 1, "metric", 1, "item", 1, "code", 1, "call", 3);
 
     private final Line heading;
     private final Map<String, List<Line>> byKind = new HashMap<>();

@@ -99,6 +99,9 @@ final class ReportCommand implements Callable<Integer> {
             throws ConfigurationException, LaunchException, IOException, InterruptedException {
         PositionalArguments typed = PositionalArguments.of(spec.commandLine(), measuring);
         List<String> words = new ArrayList<>(typed.names());
+        if (words.stream().noneMatch(word -> word.matches("--(no-)?lines(=.*)?"))) {
+            words.add(0, "--lines");
+        }
         if (typed.program().isEmpty()) {
             BenchCodeCommand scenarios = parsed("bench-code", words).getCommand();
             return scenarios.written(EXAMPLE).document();

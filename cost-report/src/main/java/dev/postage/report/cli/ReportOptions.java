@@ -4,6 +4,7 @@ import dev.postage.report.baseline.BaselineFile;
 import dev.postage.report.baseline.Baselines;
 import dev.postage.report.console.UsageException;
 import dev.postage.report.cost.MetricId;
+import dev.postage.report.measure.LineRun;
 import dev.postage.report.output.DocumentWriter;
 import dev.postage.report.output.ReportWriter;
 import dev.postage.report.session.Gate;
@@ -101,6 +102,14 @@ final class ReportOptions {
                     + " 3N messages too, to see that the last N cost what N cost before.")
     private boolean prove;
 
+    @Option(
+            names = "--lines",
+            negatable = true,
+            description =
+                    "Charge the cost to the source lines of your own code, in one or two further runs. By default this"
+                            + " happens when a limit is broken, when a baseline is saved, and for the page of 'postage report'.")
+    private Optional<Boolean> lines = Optional.empty();
+
     @Mixin
     private TimedOption timed = new TimedOption();
 
@@ -135,7 +144,15 @@ final class ReportOptions {
                 prove,
                 ratchet,
                 timed.isSet(),
+                lineRun(saved.isPresent()),
                 writer);
+    }
+
+    private LineRun lineRun(boolean saves) {
+        if (lines.isPresent()) {
+            return lines.get() ? LineRun.ALWAYS : LineRun.NEVER;
+        }
+        return saves ? LineRun.ALWAYS : LineRun.AFTER_FAILURE;
     }
 
     private int measurements() {

@@ -29,6 +29,7 @@ import java.util.function.Function;
  * @param otherWindow the cost of the same runs over other messages, where that is a different number: over the middle
  *     half of the largest run instead of its second half, or the reverse
  * @param uncountedCalls JDK methods that the counted code calls, but whose bytecode the JVM never runs
+ * @param lines the steady cost by source line, if that was measured
  */
 public record Cost(
         Scenario scenario,
@@ -43,7 +44,8 @@ public record Cost(
         List<Figures> repeats,
         Spread spread,
         Optional<Cost> otherWindow,
-        List<String> uncountedCalls) {
+        List<String> uncountedCalls,
+        LineCosts lines) {
 
     public Cost {
         repeats = List.copyOf(repeats);
@@ -76,7 +78,8 @@ public record Cost(
                 repeats,
                 spread,
                 Optional.empty(),
-                List.of());
+                List.of(),
+                LineCosts.NONE);
     }
 
     /** A cost without a spread. */
@@ -128,19 +131,24 @@ public record Cost(
         }
         List<Exactness.Suspect> more =
                 new NativeNondeterminismSources(called).of(differing.methods(), methods.keySet());
-        return with(differing.suspecting(more), otherWindow, uncountedCalls);
+        return with(differing.suspecting(more), otherWindow, uncountedCalls, lines);
     }
 
     Cost withOtherWindow(Cost other) {
-        return with(exactness, Optional.of(other), uncountedCalls);
+        return with(exactness, Optional.of(other), uncountedCalls, lines);
     }
 
     /** The same cost, known to leave out the bytecode of these JDK methods. */
     public Cost withUncountedCalls(List<String> calls) {
-        return with(exactness, otherWindow.map(other -> other.withUncountedCalls(calls)), calls);
+        return with(exactness, otherWindow.map(other -> other.withUncountedCalls(calls)), calls, lines);
     }
 
-    private Cost with(Exactness exact, Optional<Cost> window, List<String> calls) {
+    /** The same cost, explained by source line. */
+    public Cost withLines(LineCosts byLine) {
+        return with(exactness, otherWindow.map(other -> other.withLines(byLine)), uncountedCalls, byLine);
+    }
+
+    private Cost with(Exactness exact, Optional<Cost> window, List<String> calls, LineCosts byLine) {
         return new Cost(
                 scenario,
                 figures,
@@ -154,7 +162,8 @@ public record Cost(
                 repeats,
                 spread,
                 window,
-                calls);
+                calls,
+                byLine);
     }
 
     /** The lowest that was measured. */

@@ -55,7 +55,8 @@ final class RetainedCosts {
                 new Spread(
                         plus(spread.lowest(), range.lowest()), plus(spread.highest(), range.highest()), spread.jvms()),
                 cost.otherWindow().map(this::addedTo),
-                cost.uncountedCalls());
+                cost.uncountedCalls(),
+                cost.lines());
     }
 
     private Figures addedTo(Figures figures, List<Counts> retained) {

@@ -76,7 +76,8 @@ final class DocumentBuilder {
                 cost.runs().upper().coverage(),
                 CommonFingerprint.without(fingerprint(judged), common),
                 Optional.of(Fresh.of(judged)),
-                MetricDetails.of(judged));
+                MetricDetails.of(judged),
+                SourceLines.of(judged));
     }
 
     private Costs costs() {

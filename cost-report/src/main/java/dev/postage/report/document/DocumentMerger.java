@@ -78,7 +78,8 @@ final class DocumentMerger {
                 measured.coverage(),
                 CommonFingerprint.without(fingerprint(report, measured), common),
                 measured.fresh(),
-                measured.metricDetails());
+                measured.metricDetails(),
+                measured.sourceLines());
     }
 
     private static Map<String, String> fingerprint(ReportDocument report, Measured measured) {

@@ -29,6 +29,7 @@ import dev.postage.report.cost.MethodChange;
 import dev.postage.report.cost.MethodSpread;
 import dev.postage.report.cost.MetricId;
 import dev.postage.report.cost.RunCosts;
+import dev.postage.report.lines.LineCost;
 import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.Coverage;
 import dev.postage.report.runs.Items;
@@ -65,6 +66,7 @@ final class JsonMixIns {
             Map.entry(Allowance.class, AllowanceShape.class),
             Map.entry(MethodKey.class, MethodShape.class),
             Map.entry(MethodGrowth.class, GrowthShape.class),
+            Map.entry(LineCost.class, LineCostShape.class),
             Map.entry(MethodSpread.class, SpreadShape.class),
             Map.entry(MethodChange.class, ChangeShape.class),
             Map.entry(Exactness.Suspect.class, SuspectShape.class),
@@ -105,6 +107,15 @@ final class JsonMixIns {
         SHAPES.forEach(module::setMixInAnnotation);
         WORDS.forEach(words -> module.setMixInAnnotation(words, Words.class));
     }
+
+    private record LineCostShape(
+            String className,
+            String method,
+            String file,
+            int line,
+            String description,
+            Counts counts,
+            @JsonInclude(Include.NON_ABSENT) Optional<LineCost> mostlyAt) {}
 
     /** {@code NOT_EXACT} is {@code not-exact}. */
     @EnumNaming(KebabCaseStrategy.class)

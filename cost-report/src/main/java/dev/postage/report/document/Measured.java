@@ -9,6 +9,7 @@ import dev.postage.report.cost.Metric;
 import dev.postage.report.cost.MetricId;
 import dev.postage.report.document.Judgement.Word;
 import dev.postage.report.runs.Coverage;
+import dev.postage.report.verdict.Culprits;
 import dev.postage.report.verdict.MethodGrowth;
 import java.util.List;
 import java.util.Map;
@@ -29,6 +30,7 @@ import java.util.stream.Stream;
  * @param fingerprint entries that not all scenarios share, by name
  * @param fresh details that explain the result; empty in JSON that an earlier release wrote
  * @param metricDetails the items of the metrics, how the metrics moved, and which are missing
+ * @param sourceLines the cost by source line, if that was measured
  */
 public record Measured(
         String name,
@@ -44,7 +46,8 @@ public record Measured(
         @JsonProperty("details") @JsonInclude(Include.NON_ABSENT)
         Optional<Fresh> fresh,
 
-        @JsonUnwrapped MetricDetails metricDetails)
+        @JsonUnwrapped MetricDetails metricDetails,
+        @JsonInclude(Include.NON_ABSENT) Optional<SourceLines> sourceLines)
         implements ReportDocument.Entry {
     private static final int MOST_GROWN = 5;
 
@@ -60,7 +63,19 @@ public record Measured(
             Coverage coverage,
             Map<String, String> fingerprint,
             Optional<Fresh> fresh) {
-        this(name, loop, group, costs, certainty, judgement, causes, coverage, fingerprint, fresh, MetricDetails.NONE);
+        this(
+                name,
+                loop,
+                group,
+                costs,
+                certainty,
+                judgement,
+                causes,
+                coverage,
+                fingerprint,
+                fresh,
+                MetricDetails.NONE,
+                Optional.empty());
     }
 
     /** A copy in which the baseline has this name. */
@@ -76,7 +91,8 @@ public record Measured(
                 coverage,
                 fingerprint,
                 fresh,
-                metricDetails);
+                metricDetails,
+                sourceLines);
     }
 
     /** Whether it is a test with {@code @MessageCost}, which is named {@code Class#method}. Advice for it names no command line. */
@@ -126,6 +142,11 @@ public record Measured(
         List<Costs.RunTotals> runs = costs.runs();
         int end = certainty.proof().linearity().isPresent() ? Math.max(2, runs.size() - 1) : runs.size();
         return runs.subList(end - 2, end);
+    }
+
+    /** After a breach, the source lines behind it. */
+    public Culprits culprits() {
+        return sourceLines.map(SourceLines::culprits).orElse(Culprits.NONE);
     }
 
     /** The methods that grew most since the baseline; after a breach, in the metrics of the broken limits. */

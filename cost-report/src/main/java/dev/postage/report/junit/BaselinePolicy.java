@@ -38,7 +38,7 @@ public record BaselinePolicy(AnnotatedTest test, TestMode mode, TestBaselines ba
          *
          * @param settings JVM options for assertions and locale
          * @param judge gives the verdict, which also decides whether numbers that vary get more JVMs
-         * @param confirm whether a second JVM has to confirm the cost
+         * @param confirm whether the cost is to be saved, so that a second JVM has to confirm it and its source lines are needed
          * @throws LaunchException if nothing can be measured; a test that fails is a result
          */
         ScenarioResult measure(List<String> settings, Function<Cost, Judged> judge, boolean confirm)

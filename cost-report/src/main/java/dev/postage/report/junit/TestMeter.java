@@ -8,6 +8,7 @@ import dev.postage.report.launch.Mode;
 import dev.postage.report.launch.Program;
 import dev.postage.report.launch.ScenarioPlan;
 import dev.postage.report.measure.Engine;
+import dev.postage.report.measure.LineRun;
 import dev.postage.report.measure.Listener;
 import dev.postage.report.measure.Request;
 import dev.postage.report.measure.RunSeries;
@@ -55,7 +56,11 @@ public final class TestMeter implements BaselinePolicy.Meter, Listener {
         JavaHome home = JavaHome.choose(Optional.of(Path.of(System.getProperty("java.home"))), environment);
         Setting setting =
                 new Setting(Setting.jvm(home, Mode.quickest(home), environment), TIME_LIMIT, Optional.empty());
-        Request request = Request.unjudged(planWith(settings), confirm ? series.withConfirmation() : series);
+        Request request = Request.unjudged(
+                planWith(settings),
+                confirm
+                        ? series.withConfirmation().withLines(LineRun.ALWAYS)
+                        : series.withLines(LineRun.AFTER_FAILURE));
         Engine engine = cleanup.hold(() -> new Engine(setting), Engine::close).value();
         return engine.report(request, (cost, noLimits) -> judge.apply(cost), this)
                 .results()

@@ -3,6 +3,8 @@ package dev.postage.report.measure;
 import dev.postage.report.baseline.RecordedTree;
 import dev.postage.report.classpath.ClassPath;
 import dev.postage.report.cost.Cost;
+import dev.postage.report.cost.LineCosts;
+import dev.postage.report.cost.Owners;
 import dev.postage.report.hints.MethodNameHint;
 import dev.postage.report.launch.Cleanup;
 import dev.postage.report.launch.LaunchException;
@@ -12,8 +14,10 @@ import dev.postage.report.runner.ScenarioRunner;
 import dev.postage.report.verdict.Judged;
 import dev.postage.report.verdict.Limit;
 import dev.postage.report.verdict.Report;
+import dev.postage.report.verdict.ScenarioResult;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.function.BiFunction;
 
@@ -63,11 +67,43 @@ public final class Engine implements AutoCloseable {
             }
             Scheduler schedule =
                     new Scheduler(request, judge, listener, result -> closed ? result : finished.add(result));
-            Report report = new Report(schedule.results(workers), request.ratchet());
+            List<ScenarioResult> results = withLines(request, schedule.results(workers), listener);
+            Report report = new Report(results, request.ratchet());
             requireOpen();
             return report;
         } catch (InterruptedException e) {
             throw finished.interrupted(e);
+        }
+    }
+
+    /** These runs wait until all scenarios are judged, so that they cannot disturb one. */
+    private List<ScenarioResult> withLines(Request request, List<ScenarioResult> results, Listener listener)
+            throws InterruptedException {
+        List<WorkerPool.Job<Engine, ScenarioResult>> jobs = new ArrayList<>();
+        for (ScenarioResult result : results) {
+            ScenarioPlan plan = request.plans().get(jobs.size());
+            jobs.add(engine -> result instanceof Judged judged
+                            && request.series().lines().isFor(judged)
+                    ? judged.withLines(lines(
+                            plan, judged.cost(), LineMeasurement.ownCode(judged.cost()), request.owners(), listener))
+                    : result);
+        }
+        return new WorkerPool<>(Collections.nCopies(request.independent() ? request.workers() : 1, this)).all(jobs);
+    }
+
+    /**
+     * Charges a cost to source lines, in one or two further runs. If they fail, the result says why.
+     *
+     * @param plan the scenario that the cost was measured with
+     * @param classes the packages and classes whose lines are charged
+     */
+    public LineCosts lines(ScenarioPlan plan, Cost cost, List<String> classes, Owners owners, Listener listener)
+            throws InterruptedException {
+        try (Cleanup.Held<Cleanup> call = cleanup.hold(Cleanup::new, Cleanup::close)) {
+            ScenarioRunner runner = runners.byPath(plan, new TreeShape(false, false, false), call.value());
+            return new LineMeasurement(new NotifyingRunner(runner, plan, listener), owners).of(cost, classes);
+        } catch (LaunchException e) {
+            return LineCosts.failed(e.getMessage());
         }
     }
 

@@ -6,6 +6,7 @@ import dev.postage.report.runner.ScenarioRunner;
 import dev.postage.report.runner.ScenarioRunner.Start;
 import dev.postage.report.runs.Run;
 import dev.postage.report.strategy.RunStrategy.Next;
+import java.util.List;
 
 /** Runs one scenario and notifies a listener when each run begins and ends. */
 record NotifyingRunner(ScenarioRunner runner, ScenarioPlan plan, Listener listener) {
@@ -28,6 +29,18 @@ record NotifyingRunner(ScenarioRunner runner, ScenarioPlan plan, Listener listen
         long deliveries = next.deliveries();
         listener.runBegins(plan.name(), deliveries);
         Run run = runner.run(plan, deliveries, next.start(), next.liveMemory());
+        listener.runEnds(plan.name(), deliveries);
+        return run;
+    }
+
+    /**
+     * Runs it once, {@linkplain ScenarioRunner#runByLine by source line}.
+     *
+     * @throws LaunchException if the run fails
+     */
+    Run runByLine(long deliveries, List<String> classes, long warmUp) throws LaunchException, InterruptedException {
+        listener.runBegins(plan.name(), deliveries);
+        Run run = runner.runByLine(plan, deliveries, classes, warmUp);
         listener.runEnds(plan.name(), deliveries);
         return run;
     }

@@ -14,9 +14,16 @@ import java.util.List;
  * @param confirmed whether the result must not rest on one JVM, or on one measurement of varying numbers, as for a
  *     baseline
  * @param retained whether JVMs are added if the runs do not yield retained memory, even if no verdict depends on it
+ * @param lines when the cost is also measured by source line
  */
 public record RunSeries(
-        List<Long> deliveries, boolean prove, int measurements, boolean oneJvm, boolean confirmed, boolean retained) {
+        List<Long> deliveries,
+        boolean prove,
+        int measurements,
+        boolean oneJvm,
+        boolean confirmed,
+        boolean retained,
+        LineRun lines) {
 
     public RunSeries {
         deliveries = List.copyOf(deliveries);
@@ -28,7 +35,7 @@ public record RunSeries(
 
     /** A series that may rest on a single JVM or measurement. */
     public RunSeries(List<Long> deliveries, boolean prove, int measurements, boolean oneJvm) {
-        this(deliveries, prove, measurements, oneJvm, false, false);
+        this(deliveries, prove, measurements, oneJvm, false, false, LineRun.NEVER);
     }
 
     /** A series in which each run has a JVM of its own. */
@@ -47,12 +54,17 @@ public record RunSeries(
 
     /** The same series with enough JVMs to show whether their counts agree, and how far apart they are if not. */
     public RunSeries withConfirmation() {
-        return new RunSeries(deliveries, prove, measurements, oneJvm, true, retained);
+        return new RunSeries(deliveries, prove, measurements, oneJvm, true, retained, lines);
     }
 
     /** The same series with the JVMs that it takes to measure these metrics. */
     public RunSeries measuring(List<MetricId> metrics) {
         boolean asked = metrics.stream().anyMatch(metric -> metric.type().isRetained());
-        return new RunSeries(deliveries, prove, measurements, oneJvm, confirmed, retained || asked);
+        return new RunSeries(deliveries, prove, measurements, oneJvm, confirmed, retained || asked, lines);
+    }
+
+    /** The same series with another rule for measuring by source line. */
+    public RunSeries withLines(LineRun when) {
+        return new RunSeries(deliveries, prove, measurements, oneJvm, confirmed, retained, when);
     }
 }

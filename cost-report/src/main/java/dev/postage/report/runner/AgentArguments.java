@@ -21,9 +21,9 @@ record AgentArguments(AgentOptions agent, ScenarioPlan plan, AgentFiles files, P
      *
      * @param deliveries how many are planned
      * @param realDate whether the program is known to need the real date
-     * @param liveMemory whether to measure what the program keeps alive
+     * @param further options that only this run has
      */
-    String flag(long deliveries, boolean realDate, boolean liveMemory) {
+    String flag(long deliveries, boolean realDate, List<String> further) {
         List<String> options = new ArrayList<>();
         options.add("out=" + files.counts());
         plan.deliveryPoints().forEach(point -> options.add("delivery=" + point));
@@ -36,9 +36,7 @@ record AgentArguments(AgentOptions agent, ScenarioPlan plan, AgentFiles files, P
         }
         plan.excluded().forEach(pattern -> options.add("exclude=" + pattern));
         plan.metrics().forEach(label -> options.add("metrics=" + label));
-        if (liveMemory) {
-            options.add("retained=on");
-        }
+        options.addAll(further);
         // Postage owns this JVM, so it may fix the seeds that come from the clock and from addresses
         options.add("pin=on");
         if (jdk.hasWorkClock(plan.program())) {

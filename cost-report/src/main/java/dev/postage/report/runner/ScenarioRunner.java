@@ -23,6 +23,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Runs a scenario in a fresh JVM with the agent, and reads the counts. Each thread needs its own runner. */
 public final class ScenarioRunner {
@@ -82,8 +83,27 @@ public final class ScenarioRunner {
      */
     public Run run(ScenarioPlan plan, long deliveries, Start start, boolean liveMemory)
             throws LaunchException, InterruptedException {
+        return run(plan, deliveries, start, liveMemory ? List.of("retained=on") : List.of());
+    }
+
+    /**
+     * Runs a scenario once with some of its classes split by source line. The runner must count by call path.
+     *
+     * @param classes packages and classes; {@code -} stands for the unnamed package
+     * @param warmUp how many deliveries end before call paths are told apart; 0 to do so from the start
+     * @throws LaunchException as {@link #run(ScenarioPlan, long, Start, boolean)}
+     */
+    public Run runByLine(ScenarioPlan plan, long deliveries, List<String> classes, long warmUp)
+            throws LaunchException, InterruptedException {
+        Stream<String> lines = classes.stream().map(name -> "lines=" + name);
+        Stream<String> skipped = warmUp > 0 ? Stream.of("warmup=" + warmUp) : Stream.empty();
+        return run(plan, deliveries, Start.FRESH, Stream.concat(lines, skipped).toList());
+    }
+
+    private Run run(ScenarioPlan plan, long deliveries, Start start, List<String> options)
+            throws LaunchException, InterruptedException {
         if (start == Start.REUSE) {
-            return run(plan, deliveries, liveMemory);
+            return run(plan, deliveries, options);
         }
         files.deleteInstrumented();
         ProgramClassCache cache = new ProgramClassCache(shared.jvm(), plan, files.instrumented());
@@ -91,31 +111,31 @@ public final class ScenarioRunner {
             cache.restore();
             restored = Optional.of(plan);
         }
-        Run run = run(plan, deliveries, liveMemory);
+        Run run = run(plan, deliveries, options);
         cache.store();
         return run;
     }
 
-    private Run run(ScenarioPlan plan, long deliveries, boolean liveMemory)
+    private Run run(ScenarioPlan plan, long deliveries, List<String> options)
             throws LaunchException, InterruptedException {
         return launcher.withProgram(plan, deliveries, program -> {
             Optional<Run> run = Optional.empty();
             // at most twice: the second attempt has the real date from its start
             while (run.isEmpty()) {
-                run = attempt(plan, program, deliveries, liveMemory);
+                run = attempt(plan, program, deliveries, options);
             }
             return run.get();
         });
     }
 
     /** Empty if the program had the fixed date and turned out to need the real one. */
-    private Optional<Run> attempt(ScenarioPlan plan, Program program, long deliveries, boolean liveMemory)
+    private Optional<Run> attempt(ScenarioPlan plan, Program program, long deliveries, List<String> options)
             throws LaunchException, InterruptedException {
         ChildJvm jvm = shared.jvm();
         PatchedJdk jdk = shared.jdk(plan.clock());
         boolean fixable = jdk.hasWorkClock(program);
         boolean real = !fixable || shared.dates().startsReal(plan, program, jvm.environment());
-        String agent = new AgentArguments(jvm.agent(), plan, files, jdk).flag(deliveries, real, liveMemory);
+        String agent = new AgentArguments(jvm.agent(), plan, files, jdk).flag(deliveries, real, options);
         try {
             ProcessResult result =
                     launcher.run(JvmCommands.measured(jvm, plan, program, jdk.options(program), agent), copy);

@@ -120,6 +120,18 @@ public record CallTree(List<Call> calls) {
         return builder.build();
     }
 
+    /** This tree without the paths that begin with a method. */
+    public CallTree without(MethodKey root) {
+        boolean[] dropped = new boolean[calls.size()];
+        List<Call> emptied = new ArrayList<>();
+        for (int i = 0; i < dropped.length; i++) {
+            Call call = calls.get(i);
+            dropped[i] = call.caller() < 0 ? call.method().equals(root) : dropped[call.caller()];
+            emptied.add(dropped[i] ? new Call(call.caller(), call.method(), Counts.ZERO) : call);
+        }
+        return new CallTree(emptied).withoutZeros();
+    }
+
     /** Whether paths end with the types that their methods allocate; trees of older files have methods alone. */
     public boolean hasTypes() {
         return calls.stream().anyMatch(call -> call.method().namesType());

@@ -12,6 +12,7 @@ import dev.postage.report.launch.LaunchException;
 import dev.postage.report.launch.ScenarioPlan;
 import dev.postage.report.measure.Broker;
 import dev.postage.report.measure.Engine;
+import dev.postage.report.measure.LineRun;
 import dev.postage.report.measure.PlannedScenario;
 import dev.postage.report.measure.Request;
 import dev.postage.report.measure.RunSeries;
@@ -39,6 +40,7 @@ import java.util.Optional;
  * @param prove whether to prove that the numbers are exact and linear
  * @param ratchet whether an improvement has its own exit code
  * @param timed whether the scenarios are also timed, uncounted
+ * @param lines when they are also measured by source line
  */
 public record Gate(
         Session session,
@@ -49,6 +51,7 @@ public record Gate(
         boolean prove,
         boolean ratchet,
         boolean timed,
+        LineRun lines,
         ReportWriter writer) {
 
     /**
@@ -127,7 +130,7 @@ public record Gate(
     }
 
     private RunSeries series(List<Long> deliveries) {
-        RunSeries series = new RunSeries(deliveries, prove, measurements);
+        RunSeries series = new RunSeries(deliveries, prove, measurements).withLines(lines);
         return writer.baseline().isPresent() || judge().needsSpread() ? series.withConfirmation() : series;
     }
 

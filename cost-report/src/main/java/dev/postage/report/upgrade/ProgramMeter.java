@@ -1,5 +1,7 @@
 package dev.postage.report.upgrade;
 
+import dev.postage.report.cost.Cost;
+import dev.postage.report.cost.LineCosts;
 import dev.postage.report.launch.LaunchException;
 import dev.postage.report.launch.ScenarioPlan;
 import dev.postage.report.verdict.Judged;
@@ -18,6 +20,14 @@ public interface ProgramMeter {
      * @throws LaunchException when nothing can be measured; a program that fails is a result
      */
     ScenarioResult measure(ScenarioPlan plan, PrintStream printed) throws LaunchException, InterruptedException;
+
+    /**
+     * Charges a cost to source lines.
+     *
+     * @param classes the packages and classes whose lines are charged
+     * @throws LaunchException if the JVM cannot be measured; a program that fails is a result
+     */
+    LineCosts lines(ScenarioPlan plan, Cost cost, List<String> classes) throws LaunchException, InterruptedException;
 
     /** Explains why the numbers of a result must not be compared, and which options help. */
     List<String> obstacles(Judged result);

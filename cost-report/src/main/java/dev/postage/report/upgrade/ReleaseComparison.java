@@ -1,10 +1,12 @@
 package dev.postage.report.upgrade;
 
 import dev.postage.report.baseline.BaselineFile;
+import dev.postage.report.cost.Cost;
 import dev.postage.report.document.ReportDocument;
 import dev.postage.report.document.Upgrade;
 import dev.postage.report.launch.LaunchException;
 import dev.postage.report.releases.Version;
+import dev.postage.report.verdict.Culprits;
 import dev.postage.report.verdict.Judge;
 import dev.postage.report.verdict.Judged;
 import dev.postage.report.verdict.Report;
@@ -36,8 +38,11 @@ public record ReleaseComparison(MeasuredRelease before, MeasuredRelease after, R
         releases.jars(after);
         MeasuredRelease old = releases.release(before);
         MeasuredRelease present = releases.release(after);
-        Judge judge = new Judge(Optional.of(BaselineFile.of(before, List.of(old.cost()))), limits);
-        Judged judged = judge.judge(present.cost(), List.of());
+        Judged judged = judged(before, old.cost(), present.cost(), limits);
+        if (Culprits.mayExplain(judged)) {
+            List<String> changed = ChangedPackages.between(old.jars(), present.jars());
+            judged = judged(before, releases.byLine(old, changed), releases.byLine(present, changed), limits);
+        }
         JarChanges changes = new JarChanges(old.jars(), present.jars());
         List<String> notes = new ArrayList<>(changes.notes());
         variants(new Version(releases.version(before)), new Version(releases.version(after)))
@@ -52,6 +57,10 @@ public record ReleaseComparison(MeasuredRelease before, MeasuredRelease after, R
                 old,
                 present,
                 ReportDocument.of(new Report(List.of(judged), false)).of(upgrade));
+    }
+
+    private static Judged judged(String name, Cost before, Cost after, List<ScopedLimit> limits) {
+        return new Judge(Optional.of(BaselineFile.of(name, List.of(before))), limits).judge(after, List.of());
     }
 
     private static Optional<String> variants(Version before, Version after) {

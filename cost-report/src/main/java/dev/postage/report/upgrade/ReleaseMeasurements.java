@@ -1,5 +1,6 @@
 package dev.postage.report.upgrade;
 
+import dev.postage.report.cost.Cost;
 import dev.postage.report.launch.Cleanup;
 import dev.postage.report.launch.LaunchException;
 import dev.postage.report.launch.ScenarioPlan;
@@ -97,6 +98,16 @@ public final class ReleaseMeasurements {
             measured.put(version, measure(version));
         }
         return measured.get(version);
+    }
+
+    /**
+     * The cost of a release, charged to the source lines of some packages.
+     *
+     * @throws LaunchException if the release cannot be prepared
+     */
+    Cost byLine(MeasuredRelease release, List<String> packages) throws LaunchException, InterruptedException {
+        prepare(release.version());
+        return release.cost().withLines(meter.lines(release.plan(), release.cost(), packages));
     }
 
     private MeasuredRelease measure(String version) throws LaunchException, InterruptedException {

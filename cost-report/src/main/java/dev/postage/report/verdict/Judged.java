@@ -3,6 +3,7 @@ package dev.postage.report.verdict;
 import dev.postage.report.baseline.Baseline;
 import dev.postage.report.baseline.Recorded;
 import dev.postage.report.cost.Cost;
+import dev.postage.report.cost.LineCosts;
 import dev.postage.report.runs.OwnCode;
 import java.util.List;
 import java.util.Optional;
@@ -34,6 +35,11 @@ public record Judged(
     @Override
     public String scenario() {
         return cost.scenario().name();
+    }
+
+    /** The same result, with its cost explained by source line. */
+    public Judged withLines(LineCosts lines) {
+        return new Judged(cost.withLines(lines), baseline, build, checks, replaced, verdict);
     }
 
     /** What the baseline recorded, where the cost may be compared with it. */

@@ -38,7 +38,7 @@ final class AgentArgumentsTest {
         Program program = plan.program().filled(Map.of("{n}", "1000"));
         PatchedJdk jdk = new PatchedJdk(Path.of("/base"), Clock.REAL);
         String flag = new AgentArguments(agent, plan, new AgentFiles(Path.of("/out"), Path.of("/woven")), jdk)
-                .flag(1_000, true, false);
+                .flag(1_000, true, List.of());
         Command command = JvmCommands.measured(jvm, plan, program, jdk.options(program), flag);
         List<String> lines = new ArrayList<>(command.words());
         command.environment().forEach((name, value) -> lines.add(name + "=" + value));

@@ -8,6 +8,7 @@ import dev.postage.report.launch.Program;
 import dev.postage.report.launch.ScenarioPlan;
 import dev.postage.report.process.Command;
 import java.nio.file.Path;
+import java.util.List;
 
 /** Builds the command of a counted run for tests that start the JVM themselves. */
 public final class MeasuredCommands {
@@ -18,7 +19,7 @@ public final class MeasuredCommands {
             throws LaunchException {
         AgentFiles files = new AgentFiles(counts, counts.resolveSibling("woven"));
         files.deleteInstrumented();
-        String agent = new AgentArguments(jvm.agent(), plan, files, jdk).flag(1, false, false);
+        String agent = new AgentArguments(jvm.agent(), plan, files, jdk).flag(1, false, List.of());
         return JvmCommands.measured(jvm, plan, program, jdk.options(program), agent);
     }
 }

@@ -63,7 +63,7 @@ final class BreakdownSection {
 
     private Content details(List<Text> flameLinks) {
         Causes causes = measured.causes();
-        content.items(flameLinks).add(TimeTables.all(measured));
+        content.items(flameLinks).add(LineSections.costliest(measured)).add(TimeTables.all(measured));
         addMethods(
                 "Your own methods that grew",
                 measured.judgement().grownOwnMethods().stream().map(BreakdownSection::item));

@@ -4,6 +4,7 @@ import dev.postage.report.cost.Amount;
 import dev.postage.report.cost.MetricId;
 import dev.postage.report.document.Measured;
 import dev.postage.report.document.ReportDocument;
+import dev.postage.report.document.SourceLines;
 import dev.postage.report.render.layout.Block;
 import dev.postage.report.render.layout.Content;
 import dev.postage.report.render.layout.Prominence;
@@ -47,7 +48,21 @@ final class OwnerSection {
         Content content = new Content();
         groups.forEach((group, members) -> {
             Content charts = new Content();
-            addChart(charts, "Steady, per message", members, measured -> steady(measured, metric));
+            addChart(
+                    charts,
+                    "Steady, per message",
+                    members,
+                    measured -> steady(measured, metric, measured.costs().owners()));
+            addChart(
+                    charts,
+                    "Steady, with the JDK's work charged to its callers",
+                    members,
+                    measured -> steady(
+                            measured,
+                            metric,
+                            measured.sourceLines()
+                                    .map(SourceLines::ownersByCaller)
+                                    .orElse(Map.of())));
             if (metric.type().coversWholeRuns()) {
                 addChart(charts, "Cold, start and first message", members, measured -> cold(measured, metric));
             }
@@ -67,13 +82,13 @@ final class OwnerSection {
         }
     }
 
-    private static Block.Bar steady(Measured measured, MetricId metric) {
+    private static Block.Bar steady(Measured measured, MetricId metric, Map<String, Counts> owners) {
         return new Block.Bar(
                 measured.name(),
                 MetricWords.value(
                         metric, MetricWords.scaled(metric, measured.steady().of(metric))),
                 segments(
-                        measured.costs().owners(),
+                        owners,
                         counts -> MetricWords.scaled(metric, new Amount(metric.of(counts), measured.messages())),
                         amount -> MetricWords.value(metric, amount)));
     }

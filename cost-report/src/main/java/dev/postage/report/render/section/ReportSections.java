@@ -37,6 +37,7 @@ public final class ReportSections {
     private static List<Section> scenarios(
             ReportDocument report, Function<String, List<Text>> flameLinks, boolean verbose) {
         List<Section> sections = new ArrayList<>(List.of(
+                LineSections.culprits(report),
                 UpgradeSections.jars(report),
                 ComparisonSection.of(report),
                 CostSection.of(report, verbose),

@@ -11,6 +11,7 @@ import dev.postage.report.document.Measured;
 import dev.postage.report.document.ReportDocument;
 import dev.postage.report.render.layout.Content;
 import dev.postage.report.render.section.ItemTables;
+import dev.postage.report.render.section.LineSections;
 import dev.postage.report.render.section.MethodTables;
 import dev.postage.report.render.section.UnjudgedSections;
 import dev.postage.report.render.text.BaselineNotes;
@@ -123,11 +124,15 @@ public final class TestOutput {
     private static TerminalWriter write(ReportDocument report, List<String> notes) {
         Content content = new Content();
         for (Measured measured : report.measured()) {
+            // build tools repeat the first line in their summary, so it should say what is wrong
+            boolean linesFirst = measured.culprits().compared();
+            content.add(linesFirst ? LineSections.culprits(measured) : new Content());
             // the test's own limit and a default limit may allow the same value
             measured.judgement().limits(Outcome.BROKEN).stream()
                     .map(TestOutput::breach)
                     .distinct()
                     .forEach(content::paragraph);
+            content.add(linesFirst ? new Content() : LineSections.culprits(measured));
             content.paragraph(costLine(measured.name(), measured.metrics(), measured.steady()::of) + " ("
                     + ExactnessFormatter.word(measured) + ")");
             content.indented(details(measured));

@@ -132,7 +132,7 @@ public final class MetricWords {
     }
 
     /** The singular drops the s of the first plural noun: {@code 1 byte received}, but {@code 1 ms}. */
-    private static String counted(String number, String plural) {
+    static String counted(String number, String plural) {
         return number + " " + (number.equals("1") ? plural.replaceFirst("(?<=\\w\\w)s\\b", "") : plural);
     }
 }

@@ -2,9 +2,13 @@ package dev.postage.report.upgrade.run;
 
 import dev.postage.report.config.Configuration;
 import dev.postage.report.config.ConfiguredScenario;
+import dev.postage.report.cost.Cost;
+import dev.postage.report.cost.LineCosts;
+import dev.postage.report.cost.Owners;
 import dev.postage.report.launch.LaunchException;
 import dev.postage.report.launch.ScenarioPlan;
 import dev.postage.report.measure.Engine;
+import dev.postage.report.measure.LineRun;
 import dev.postage.report.measure.PlannedScenario;
 import dev.postage.report.measure.Request;
 import dev.postage.report.measure.RunSeries;
@@ -48,10 +52,22 @@ record UpgradeMeter(Session session, RunSeries series, boolean timed) implements
     }
 
     @Override
+    public LineCosts lines(ScenarioPlan plan, Cost cost, List<String> classes)
+            throws LaunchException, InterruptedException {
+        try (Engine engine = session.engine();
+                ConsoleProgress progress = session.progress()) {
+            progress.begins(plan.hasDeliveryPoint() ? 1 : 2);
+            return engine.lines(plan, cost, classes, Owners.standard(), progress);
+        }
+    }
+
+    @Override
     public Report measure(Configuration configuration, List<ConfiguredScenario> scenarios)
             throws LaunchException, InterruptedException {
         ScenarioSelection selection = new ScenarioSelection(configuration, scenarios);
-        RunSeries configured = new RunSeries(Requests.deliveries(configuration.messages()), false, 1);
+        RunSeries configured = new RunSeries(Requests.deliveries(configuration.messages()), false, 1)
+                // which scenario will fail is only known when the first commit is gone
+                .withLines(LineRun.ALWAYS);
         Request request =
                 selection.request(this::withoutLimits, configured, Optional.empty(), Judge.withoutBaseline(), false);
         try (Engine engine = engine(selection)) {

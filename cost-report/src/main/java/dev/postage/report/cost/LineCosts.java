@@ -1,0 +1,63 @@
+package dev.postage.report.cost;
+
+import dev.postage.report.lines.LineCollector;
+import dev.postage.report.lines.MeasuredLine;
+import dev.postage.report.lines.RecordedLine;
+import dev.postage.report.runs.CallTree;
+import dev.postage.report.runs.Counts;
+import dev.postage.report.runs.MethodKey;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The steady cost by the code that asked for it, from a further run that counts by call path. Its numbers explain a verdict,
+ * and never decide one.
+ *
+ * @param lines the lines of the program's own code that messages execute
+ * @param owners the cost by owner, with the work of the JDK charged to its callers; empty if it was not measured
+ * @param problem why the run failed
+ */
+public record LineCosts(List<MeasuredLine> lines, Map<String, Counts> owners, Optional<String> problem) {
+    /** The run was not made. */
+    public static final LineCosts NONE = new LineCosts(List.of(), Map.of(), Optional.empty());
+
+    public LineCosts {
+        lines = List.copyOf(lines);
+    }
+
+    /** The lines of a steady cost that was counted with the agent's option {@code lines}. */
+    public static LineCosts of(CallTree tree, Owners owners) {
+        return new LineCosts(LineCollector.linesOf(tree), owners.split(byCaller(tree)), Optional.empty());
+    }
+
+    /** The run failed for this reason. */
+    public static LineCosts failed(String problem) {
+        return new LineCosts(List.of(), Map.of(), Optional.of(problem));
+    }
+
+    /** Charges each path to its last method outside the JDK, if it has one. */
+    private static Map<MethodKey, Counts> byCaller(CallTree tree) {
+        Owners standard = Owners.standard();
+        Map<String, Boolean> inJdk = new HashMap<>();
+        Map<MethodKey, Counts> sums = new HashMap<>();
+        List<MethodKey> payers = new ArrayList<>();
+        for (CallTree.Call call : tree.calls()) {
+            boolean forCaller = call.method().namesType()
+                    || inJdk.computeIfAbsent(
+                            call.method().className(),
+                            name -> standard.ownerOf(name).equals(Owners.JDK));
+            MethodKey payer = forCaller && call.caller() >= 0 ? payers.get(call.caller()) : call.method();
+            payers.add(payer);
+            sums.merge(payer, call.self(), Counts::plus);
+        }
+        return sums;
+    }
+
+    /** The lines as a baseline keeps them. */
+    public List<RecordedLine> recorded() {
+        return lines.stream().map(MeasuredLine::recorded).toList();
+    }
+}

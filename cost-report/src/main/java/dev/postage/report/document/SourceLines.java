@@ -1,0 +1,64 @@
+package dev.postage.report.document;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonInclude.Include;
+import dev.postage.report.cost.Cost;
+import dev.postage.report.cost.LineCosts;
+import dev.postage.report.cost.Metric;
+import dev.postage.report.lines.LineCost;
+import dev.postage.report.runs.Counts;
+import dev.postage.report.verdict.Culprits;
+import dev.postage.report.verdict.Judged;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The cost of a scenario by the code that asked for it. All counts are totals over the messages of the steady cost.
+ *
+ * @param culprits the lines behind a broken limit
+ * @param costliest the lines that cost most in each metric
+ * @param ownersByCaller the cost by owner, with the work of the JDK charged to its callers
+ * @param oldBaseline whether the scenario is compared with a baseline that has no lines
+ * @param problem why the lines could not be measured
+ */
+public record SourceLines(
+        Culprits culprits,
+        List<LineCost> costliest,
+        Map<String, Counts> ownersByCaller,
+        boolean oldBaseline,
+        @JsonInclude(Include.NON_ABSENT) Optional<String> problem) {
+    private static final int MOST_BY_INSTRUCTIONS = 10;
+    private static final int MOST_BY_OTHER_METRIC = 3;
+
+    /** Empty unless the lines were measured, or that was tried. */
+    static Optional<SourceLines> of(Judged judged) {
+        LineCosts lines = judged.cost().lines();
+        return lines.equals(LineCosts.NONE)
+                ? Optional.empty()
+                : Optional.of(new SourceLines(
+                        Culprits.of(judged),
+                        costliest(judged.cost()),
+                        lines.owners(),
+                        judged.comparable()
+                                .filter(before -> before.lines().isEmpty())
+                                .isPresent(),
+                        lines.problem()));
+    }
+
+    private static List<LineCost> costliest(Cost cost) {
+        List<LineCost> all = cost.lines().lines().stream()
+                // an allocation takes few instructions, and should still describe its line
+                .map(line -> line.cost(counts -> counts.instructions() + counts.bytes()))
+                .toList();
+        return cost.metrics().stream()
+                .flatMap(metric -> all.stream()
+                        .filter(line -> metric.of(line.counts()) > 0)
+                        .sorted(Comparator.comparingLong(line -> -metric.of(line.counts())))
+                        .limit(metric == Metric.INSTRUCTIONS ? MOST_BY_INSTRUCTIONS : MOST_BY_OTHER_METRIC))
+                .distinct()
+                .sorted(Comparator.comparingLong(line -> -line.counts().instructions()))
+                .toList();
+    }
+}

@@ -1,0 +1,49 @@
+package dev.postage.report.lines;
+
+import dev.postage.agent.counts.SourceSite;
+import dev.postage.report.runs.SourceNames;
+
+/** Names what a line does at one of its sites, in a form that is short enough for baselines, and describes it to people. */
+public final class Actions {
+    /** The line's own instructions. */
+    static final String NONE = "";
+
+    /** Entering a monitor is the only thing besides calls and allocations that counts in a further metric. */
+    static final String MONITOR = "synchronized";
+
+    private static final String NEW = "new:";
+    private static final String CONSTRUCTOR = "#<init>";
+
+    private Actions() {}
+
+    /** The action of allocating a type, which includes calling its constructor. */
+    public static String allocation(String type) {
+        return NEW + shortName(type);
+    }
+
+    static String of(SourceSite site) {
+        String callee = site.callee();
+        if (callee.endsWith(CONSTRUCTOR)) {
+            return allocation(callee.substring(0, callee.length() - CONSTRUCTOR.length()));
+        }
+        return shortName(callee).replace('#', '.');
+    }
+
+    static String shortName(String className) {
+        return SourceNames.stable(className.substring(className.lastIndexOf('.') + 1));
+    }
+
+    /** Words that can follow the name of a line, such as {@code calls String.matches}; empty for {@link #NONE}. */
+    static String describe(String action) {
+        if (action.startsWith(NEW)) {
+            return "allocates " + action.substring(NEW.length()).replaceFirst("\\$N$", "'s anonymous class");
+        }
+        return switch (action) {
+            case NONE -> "";
+            case MONITOR -> "enters a synchronized block";
+            case SourceSite.CONCATENATION -> "concatenates strings";
+            case SourceSite.LAMBDA -> "creates a lambda";
+            default -> "calls " + action;
+        };
+    }
+}

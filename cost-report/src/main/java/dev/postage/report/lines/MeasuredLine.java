@@ -1,0 +1,56 @@
+package dev.postage.report.lines;
+
+import dev.postage.report.runs.Counts;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.ToDoubleFunction;
+
+/**
+ * A source line of the program's own code that messages execute.
+ *
+ * @param place where the line is; its counts are those of the line's own instructions, with their estimated time
+ * @param recorded what a baseline keeps of it
+ * @param callees the own methods that it calls, directly or through libraries, by {@linkplain RecordedLine#method() name}
+ */
+public record MeasuredLine(LineCost place, RecordedLine recorded, Map<String, Call> callees) {
+    /**
+     * The calls of one own method.
+     *
+     * @param action through which the line reaches it
+     * @param instructions of the method and everything that it calls
+     */
+    public record Call(String action, long instructions) {}
+
+    public MeasuredLine {
+        callees = Map.copyOf(callees);
+    }
+
+    /** The whole cost of the line, described by the part that weighs most. */
+    public LineCost cost(ToDoubleFunction<Counts> weight) {
+        return since(new RecordedLine(recorded.method(), recorded.digest(), 0, new TreeMap<>()), weight);
+    }
+
+    /** How much more the line costs than an earlier one, described by the part whose growth weighs most. */
+    LineCost since(RecordedLine before, ToDoubleFunction<Counts> weight) {
+        Counts own = ownGrowth(before);
+        String heaviest = Actions.NONE;
+        Counts most = own;
+        for (String action : recorded.actions().keySet()) {
+            Counts more = recorded.action(action).minus(before.action(action));
+            if (weight.applyAsDouble(more) > weight.applyAsDouble(most)) {
+                heaviest = action;
+                most = more;
+            }
+        }
+        Counts actions = recorded.total().minus(before.total()).minus(new Counts(own.instructions(), 0, 0));
+        return place.with(Actions.describe(heaviest), own.plus(actions), Optional.empty());
+    }
+
+    /** A baseline has no time for a line's own instructions, so each is taken to have cost what it does now. */
+    private Counts ownGrowth(RecordedLine before) {
+        long now = recorded.instructions();
+        long more = now - before.instructions();
+        return place.counts().map(value -> value == now ? more : Math.round((double) value * more / now));
+    }
+}

@@ -1,0 +1,36 @@
+package dev.postage.report.lines;
+
+import dev.postage.report.runs.Counts;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * The cost of a source line as a baseline keeps it. It has no line number, so moving the line changes nothing. All counts are
+ * totals over the messages of the steady cost.
+ *
+ * @param method such as {@code Tariff.fee}: without package, parameters, and the numbers of lambdas and anonymous classes
+ * @param digest of the line's bytecode; lines with the same code have the same digest
+ * @param instructions that the line itself executes
+ * @param actions by {@linkplain Actions action}, what the line allocates and what the JDK and libraries do for it
+ */
+public record RecordedLine(String method, String digest, long instructions, SortedMap<String, Counts> actions) {
+    /** An order that does not depend on the positions of the lines. */
+    public static final Comparator<RecordedLine> ORDER = Comparator.comparing(RecordedLine::method)
+            .thenComparing(RecordedLine::digest)
+            .thenComparing(RecordedLine::total, Counts.BY_COST);
+
+    public RecordedLine {
+        actions = Collections.unmodifiableSortedMap(new TreeMap<>(actions));
+    }
+
+    /** The line's instructions and all of its actions. Other lines that it calls are not included. */
+    public Counts total() {
+        return actions.values().stream().reduce(new Counts(instructions, 0, 0), Counts::plus);
+    }
+
+    Counts action(String action) {
+        return actions.getOrDefault(action, Counts.ZERO);
+    }
+}

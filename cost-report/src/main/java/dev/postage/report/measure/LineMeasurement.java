@@ -1,0 +1,66 @@
+package dev.postage.report.measure;
+
+import dev.postage.report.cost.Cost;
+import dev.postage.report.cost.LineCosts;
+import dev.postage.report.cost.Owners;
+import dev.postage.report.launch.LaunchException;
+import dev.postage.report.runs.CallPaths;
+import dev.postage.report.runs.CallTree;
+import dev.postage.report.runs.OwnCode;
+import dev.postage.report.runs.Run;
+import dev.postage.report.runs.TimeEstimate;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * Measures a steady cost again, by source line. With a delivery point that takes one JVM, whose earlier messages are a warm-up.
+ * Without one it takes the difference of two.
+ *
+ * @param runs counts by call path
+ * @param owners who pays for which class
+ */
+record LineMeasurement(NotifyingRunner runs, Owners owners) {
+    private static final String UNNAMED_PACKAGE = "-";
+
+    /** The packages and classes of the program's own code. */
+    static List<String> ownCode(Cost cost) {
+        return Stream.concat(
+                        Stream.of(UNNAMED_PACKAGE),
+                        OwnCode.of(cost.runs().fingerprint()).prefixes().stream()
+                                .sorted())
+                .toList();
+    }
+
+    /**
+     * A run that fails is a result, because the verdict stands without the lines.
+     *
+     * @param classes the packages and classes whose lines are charged
+     */
+    LineCosts of(Cost cost, List<String> classes) throws InterruptedException {
+        try {
+            CallTree tree = runs.runner().withOneDate(runs.plan(), () -> tree(cost, classes));
+            return LineCosts.of(tree, owners.with(OwnCode.of(cost.runs().fingerprint())));
+        } catch (LaunchException e) {
+            runs.listener().warning("The source lines could not be measured: " + e.getMessage());
+            return LineCosts.failed(e.getMessage());
+        }
+    }
+
+    private CallTree tree(Cost cost, List<String> classes) throws LaunchException, InterruptedException {
+        long larger = cost.runs().upper().n();
+        long smaller = larger - cost.figures().messages();
+        if (runs.plan().hasDeliveryPoint()) {
+            Run run = runs.runByLine(larger, classes, smaller);
+            return priced(run, run.paths().measured(false).without(CallPaths.LIMIT_REACHED));
+        }
+        CallTree fewer = runs.runByLine(smaller, classes, 0).paths().measured(false);
+        Run run = runs.runByLine(larger, classes, 0);
+        return priced(run, run.paths().measured(false).minus(fewer));
+    }
+
+    private static CallTree priced(Run run, CallTree tree) {
+        return run.work().isKnown()
+                ? run.work().priced(tree)
+                : tree.map((method, counts) -> TimeEstimate.withoutWork(counts));
+    }
+}

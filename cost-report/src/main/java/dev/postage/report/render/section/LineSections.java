@@ -1,0 +1,101 @@
+package dev.postage.report.render.section;
+
+import dev.postage.report.cost.Amount;
+import dev.postage.report.cost.MetricId;
+import dev.postage.report.document.Judgement;
+import dev.postage.report.document.Measured;
+import dev.postage.report.document.ReportDocument;
+import dev.postage.report.document.SourceLines;
+import dev.postage.report.lines.LineCost;
+import dev.postage.report.render.layout.Cell;
+import dev.postage.report.render.layout.Content;
+import dev.postage.report.render.layout.Prominence;
+import dev.postage.report.render.layout.Section;
+import dev.postage.report.render.layout.Table;
+import dev.postage.report.render.layout.Text;
+import dev.postage.report.render.layout.Tone;
+import dev.postage.report.render.text.LineFormatter;
+import dev.postage.report.render.text.MetricFormatter;
+import dev.postage.report.render.text.MetricWords;
+import dev.postage.report.verdict.Culprits;
+import java.util.List;
+
+/** The source lines behind broken limits, and those that cost most. */
+public final class LineSections {
+    private static final String INCOMPLETE =
+            "Most of the growth belongs to no line: it is in library code that these lines"
+                    + " do not call, for example on another thread.";
+    private static final String NO_LINES_IN_BASELINE =
+            "The baseline has no source lines. Renew it, and later failures will show the lines that grew.";
+
+    private LineSections() {}
+
+    /** Opens the report of a failure. */
+    static Section culprits(ReportDocument report) {
+        Content content = new Content();
+        for (Measured measured : report.measured()) {
+            Content lines = culprits(measured);
+            if (report.scenarios().size() == 1) {
+                content.add(lines);
+            } else if (!lines.isEmpty()) {
+                content.subsection(measured.name(), lines);
+            }
+        }
+        return content.toSection("Where to look, per message", Tone.BAD, Prominence.LEAD);
+    }
+
+    /** The lines behind one scenario's broken limits; empty if it has none. */
+    public static Content culprits(Measured measured) {
+        Culprits culprits = measured.culprits();
+        Content lines = new Content()
+                .items(culprits.lines().stream()
+                        .map(line -> text(measured, line))
+                        .toList());
+        Content content = culprits.compared() ? lines : new Content().labelled("Your most expensive lines:", lines);
+        if (culprits.incomplete()) {
+            content.paragraph(INCOMPLETE);
+        }
+        if (!culprits.lines().isEmpty() && measured.sourceLines().orElseThrow().oldBaseline()) {
+            content.paragraph(NO_LINES_IN_BASELINE);
+        }
+        if (measured.verdict() == Judgement.Word.BREACH) {
+            measured.sourceLines()
+                    .flatMap(SourceLines::problem)
+                    .ifPresent(problem -> content.paragraph("The run that finds the source lines failed: " + problem));
+        }
+        return content;
+    }
+
+    private static Text text(Measured measured, LineCost line) {
+        Text text = Text.code(line.position()).then(LineFormatter.afterPosition(measured, line));
+        return line.mostlyAt()
+                .map(other -> text.then(", mostly where ")
+                        .then(Text.code(other.position()))
+                        .then(other.description().isEmpty() ? " runs" : LineFormatter.description(other)))
+                .orElse(text);
+    }
+
+    /** A table of the most expensive lines; empty unless they were measured. */
+    static Content costliest(Measured measured) {
+        List<LineCost> lines =
+                measured.sourceLines().map(SourceLines::costliest).orElse(List.of());
+        List<MetricId> columns = MethodTables.columns(
+                MetricFormatter.primaryAnd(measured.metrics(), metric -> !MetricWords.isLowLevel(metric)),
+                lines,
+                LineCost::counts);
+        Table table = Table.light();
+        table.header().text("line").numbers(columns, MetricWords::scaledName);
+        for (LineCost line : lines) {
+            table.row()
+                    .add(Cell.text(Text.code(line.position()).then(LineFormatter.description(line))))
+                    .numbers(columns, metric -> value(metric, line, measured.messages()));
+        }
+        return new Content()
+                .labelled("Your most expensive lines, per message, with what the JDK and libraries do for them", table);
+    }
+
+    private static String value(MetricId metric, LineCost line, long messages) {
+        long total = metric.of(line.counts());
+        return total == 0 ? "0" : Cells.cost(metric, new Amount(total, messages));
+    }
+}
