@@ -1,6 +1,7 @@
 package dev.postage.agent.instrument;
 
 import dev.postage.agent.counts.SourceSite;
+import dev.postage.agent.library.InlinedLines;
 import java.util.HashMap;
 import java.util.Map;
 import net.bytebuddy.jar.asm.Handle;

@@ -1,5 +1,6 @@
 package dev.postage.agent.instrument;
 
+import dev.postage.agent.library.InlinedLines;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;

@@ -1,4 +1,4 @@
-package dev.postage.agent.instrument;
+package dev.postage.agent.library;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

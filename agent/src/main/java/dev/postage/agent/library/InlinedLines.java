@@ -1,4 +1,4 @@
-package dev.postage.agent.instrument;
+package dev.postage.agent.library;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -7,7 +7,7 @@ import java.util.List;
  * Maps the lines of inlined Kotlin functions, which the compiler numbers beyond the end of the file, to the line of their
  * call. The map is the stratum {@code KotlinDebug} of the class's source map (JSR 45).
  */
-final class InlinedLines {
+public final class InlinedLines {
     private static final String STRATUM = "*S KotlinDebug\n";
     private static final String LINES = "*L\n";
     private static final int MAX_DIGITS = 6;
@@ -15,8 +15,8 @@ final class InlinedLines {
     /** Each holds the first line in the class file, the number of lines, and the line of the call. */
     private final List<int[]> ranges = new ArrayList<>();
 
-    /** @param sourceMap the attribute {@code SourceDebugExtension}; anything that is not understood is ignored */
-    InlinedLines(String sourceMap) {
+    /** Reads the attribute {@code SourceDebugExtension}. Anything that is not understood is ignored. */
+    public InlinedLines(String sourceMap) {
         int stratum = sourceMap.indexOf(STRATUM);
         int section = stratum < 0 ? -1 : sourceMap.indexOf(LINES, stratum);
         int start = section < 0 ? sourceMap.length() : section + LINES.length();
@@ -56,7 +56,7 @@ final class InlinedLines {
     }
 
     /** The line of the source file that a line number of the class file stands for. */
-    int sourceLine(int line) {
+    public int sourceLine(int line) {
         for (int i = 0; i < ranges.size(); i++) {
             int[] range = ranges.get(i);
             if (line >= range[0] && line - range[0] < range[1]) {
