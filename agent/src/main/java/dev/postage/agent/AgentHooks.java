@@ -71,7 +71,7 @@ final class AgentHooks extends PostageHooks {
 
     @Override
     protected byte[] instrumentHidden(ClassLoader loader, Class<?> lookupClass, String name, byte[] bytes) {
-        byte[] instrumented = transformer.instrument(name.replace('.', '/'), Optional.ofNullable(loader), bytes, true);
+        byte[] instrumented = transformer.instrumentHidden(name.replace('.', '/'), Optional.ofNullable(loader), bytes);
         return instrumented == null ? bytes : instrumented;
     }
 
@@ -97,6 +97,15 @@ final class AgentHooks extends PostageHooks {
     protected void enters(PostageThread state, int classNumber, int method, Object self, PostageSuspendCall call) {
         try {
             points.enters(state, classNumber, method, self, call);
+        } catch (RuntimeException | Error e) {
+            coverage.failed(DELIVERY, "its cost could not be counted separately:  " + e);
+        }
+    }
+
+    @Override
+    protected void entersGenerated(PostageThread state, int classNumber, int method, Object self) {
+        try {
+            points.entersGenerated(state, classNumber, method, self);
         } catch (RuntimeException | Error e) {
             coverage.failed(DELIVERY, "its cost could not be counted separately:  " + e);
         }

@@ -11,6 +11,7 @@ import dev.postage.agent.boot.PostageThreads;
 import dev.postage.agent.boot.PostageTree;
 import dev.postage.agent.cache.InstrumentedClassCache;
 import dev.postage.agent.collect.AllocatedBytes;
+import dev.postage.agent.collect.ClassOrigins;
 import dev.postage.agent.collect.CoverageLog;
 import dev.postage.agent.collect.ExitWriter;
 import dev.postage.agent.collect.Fingerprint;
@@ -40,6 +41,7 @@ import java.lang.reflect.Method;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import jdk.internal.misc.VM;
 
 /**
@@ -76,7 +78,8 @@ final class AgentInstaller {
         SnapshotRecorder marks = new SnapshotRecorder(allocated, options.treeOfDeliveries());
         LiveMemoryRecorder memory = new LiveMemoryRecorder(
                 instrumentation, options.retained(), options.expected(), List.of(BootClasses.NAMES));
-        InvocationCosts points = new InvocationCosts(instrumentation, registry, coverage);
+        ClassOrigins origins = new ClassOrigins();
+        InvocationCosts points = new InvocationCosts(instrumentation, registry, coverage, origins);
         CountingUnit unit = CountingUnitDetector.of(options);
         ClassInstrumenter instrumenter = new ClassInstrumenter(
                 new DeliveryPoints(
@@ -99,7 +102,8 @@ final class AgentInstaller {
                 options.metrics(),
                 libraries,
                 oversized,
-                new LineClasses(options.lines()));
+                new LineClasses(options.lines()),
+                options.apart() ? Optional.of(origins) : Optional.empty());
         ExitWriter exit = new ExitWriter(
                 instrumentation,
                 options.out(),

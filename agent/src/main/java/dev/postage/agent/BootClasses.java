@@ -51,6 +51,7 @@ final class BootClasses {
         "PostageDirectMemory",
         "PostageAgentOverhead",
         "PostageDeliveries",
+        "PostageInvocations",
         "PostagePaths",
         "PostageType",
         "PostageTypes",
@@ -77,6 +78,7 @@ final class BootClasses {
     /** Instrumented code may first call these on any thread and at any stack depth, where initialising a class can fail. */
     private static final String[] INITIALIZED_EARLY = {
         "PostageCounters",
+        "PostageInvocations",
         "PostageAllocations",
         "PostageNatives",
         "PostageCopies",

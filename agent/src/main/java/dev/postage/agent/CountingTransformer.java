@@ -4,6 +4,7 @@ import dev.postage.agent.boot.PostagePages;
 import dev.postage.agent.boot.PostageThread;
 import dev.postage.agent.boot.PostageThreads;
 import dev.postage.agent.cache.InstrumentedClassCache;
+import dev.postage.agent.collect.ClassOrigins;
 import dev.postage.agent.collect.CoverageLog;
 import dev.postage.agent.determinism.ConstantPatcher;
 import dev.postage.agent.instrument.AgentLaunchVisitor;
@@ -49,7 +50,9 @@ final class CountingTransformer implements ClassFileTransformer {
     private final LibraryCheck libraries;
     private final OversizedMethods oversized;
     private final LineClasses lines;
+    private final Optional<ClassOrigins> origins;
 
+    /** @param origins empty unless tests are counted separately */
     CountingTransformer(
             ClassFilter filter,
             ConstantPatcher patcher,
@@ -60,7 +63,8 @@ final class CountingTransformer implements ClassFileTransformer {
             List<ExtraMetric> metrics,
             LibraryCheck libraries,
             OversizedMethods oversized,
-            LineClasses lines) {
+            LineClasses lines,
+            Optional<ClassOrigins> origins) {
         this.filter = filter;
         this.patcher = patcher;
         this.instrumenter = instrumenter;
@@ -71,6 +75,7 @@ final class CountingTransformer implements ClassFileTransformer {
         this.libraries = libraries;
         this.oversized = oversized;
         this.lines = lines;
+        this.origins = origins;
     }
 
     @Override
@@ -83,17 +88,18 @@ final class CountingTransformer implements ClassFileTransformer {
             byte[] classFile) {
         PostageThread state = PostageThreads.mute();
         try {
-            return instrument(className, Optional.ofNullable(loader), classFile);
+            return instrument(className, Optional.ofNullable(loader), domain, classFile);
         } finally {
             PostageThreads.unmute(state);
         }
     }
 
     /** The name is null if the class was defined without one. */
-    private byte[] instrument(String className, Optional<ClassLoader> loader, byte[] classFile) {
+    private byte[] instrument(
+            String className, Optional<ClassLoader> loader, ProtectionDomain domain, byte[] classFile) {
         try {
             String name = className == null ? ClassFileHeader.name(classFile) : className;
-            return instrument(name, loader, classFile, false);
+            return instrument(name, loader, domain, classFile, false);
         } catch (InstrumentationException e) {
             coverage.failed("(a class defined without a name)", e.getMessage());
             return null;
@@ -134,10 +140,14 @@ final class CountingTransformer implements ClassFileTransformer {
     }
 
     /** Returns the instrumented class, or null to leave it unchanged. */
-    byte[] instrument(String className, Optional<ClassLoader> loader, byte[] classFile, boolean hidden) {
-        if (hidden) {
-            coverage.hiddenSeen();
-        }
+    byte[] instrumentHidden(String className, Optional<ClassLoader> loader, byte[] classFile) {
+        coverage.hiddenSeen();
+        return instrument(className, loader, null, classFile, true);
+    }
+
+    /** @param domain null for hidden classes and those of the bootstrap loader */
+    private byte[] instrument(
+            String className, Optional<ClassLoader> loader, ProtectionDomain domain, byte[] classFile, boolean hidden) {
         Optional<String> excluded = filter.excluded(className);
         String name = className.replace('/', '.');
         if (excluded.isPresent()) {
@@ -154,6 +164,9 @@ final class CountingTransformer implements ClassFileTransformer {
             oversized.add(name, instrumented.gaps());
             libraries.inspect(className, classFile);
             int number = registry.add(instrumented.sites(), loader);
+            if (domain != null && origins.isPresent()) {
+                origins.get().add(number, className, domain);
+            }
             PostagePages.reserve(number, instrumented.extent().slots());
             coverage.counted(name, instrumented.extent().methods(), hidden, instrumented.tooLarge());
             return instrumented.withClassNumber(number);

@@ -85,6 +85,19 @@ public final class PostageDeliveries {
         }
     }
 
+    /** Called on entry to a method that is a test only if its receiver says so. */
+    public static void generatedTestBegins(Object self, int classNumber, int method) {
+        PostageThread state = PostageInside.here();
+        if (started && apart && state.owner == null) {
+            PostageThread muted = PostageThreads.mute();
+            try {
+                PostageThreads.hooks.entersGenerated(state, classNumber, method, self);
+            } finally {
+                PostageThreads.unmute(muted);
+            }
+        }
+    }
+
     /** The test that is about to begin has a different name in its source code. */
     public static void testNamed(int classNumber, int method, String name) {
         PostageThread muted = PostageThreads.mute();
@@ -98,6 +111,12 @@ public final class PostageDeliveries {
     /** Called when a test returns or throws. */
     public static void testEnds(boolean thrown) {
         PostageThread state = PostageInside.here();
+        PostageExecution test = state.primary().execution;
+        if (state.owner != null && test != null && test.overflowed) {
+            // the stack was too full for the call that should have ended the muting
+            state = state.owner;
+            PostageThreads.resume(state);
+        }
         if (state.owner == null) {
             leaves(state, thrown);
         }

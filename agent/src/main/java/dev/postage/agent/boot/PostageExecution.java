@@ -2,7 +2,7 @@ package dev.postage.agent.boot;
 
 /** A running invocation of a test or listener, with the state that its thread has to restore afterwards. */
 public final class PostageExecution {
-    /** Identifies the test or listener; opaque to this package. */
+    /** Identifies the test or listener; opaque to this package. Null for a call that turned out to be no test. */
     public final Object point;
 
     /** The enclosing invocation, or null. */
@@ -10,6 +10,24 @@ public final class PostageExecution {
 
     /** The thread's counters from before, by class and slot; null where they were not set aside. */
     public long[][] before;
+
+    /**
+     * The counters that the thread is not using: those of one-time work, or its own while it does such work. Null until it
+     * first does.
+     */
+    public long[][] spare;
+
+    /** How many methods that do one-time work are on the stack. */
+    public int oneTimeDepth;
+
+    /** The instructions, objects and bytes of one-time work in nested invocations; null if there was none. */
+    public long[] nestedOneTime;
+
+    /** Whether a {@code StackOverflowError} was thrown. */
+    public boolean overflowed;
+
+    /** The largest {@code int} argument of a test that the user has named; at least 0. */
+    public int largestArgument;
 
     /** The thread's totals on entry, when counting by call path; otherwise null. Opaque to this package. */
     public Object counted;

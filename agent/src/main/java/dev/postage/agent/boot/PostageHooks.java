@@ -33,6 +33,9 @@ public abstract class PostageHooks {
     protected abstract void enters(
             PostageThread state, int classNumber, int method, Object self, PostageSuspendCall call);
 
+    /** The thread enters a method that is a test only if its receiver says so. It leaves it like a test either way. */
+    protected abstract void entersGenerated(PostageThread state, int classNumber, int method, Object self);
+
     /** The test method at this slot of the class's page has this name in its source code. */
     protected abstract void named(int classNumber, int method, String name);
 

@@ -20,6 +20,7 @@ public final class PostageLoaders {
         PostageThreads.class,
         PostageThread.class,
         PostageDeliveries.class,
+        PostageInvocations.class,
         PostageInside.class,
         PostageTasks.class,
         PostageHandoffs.class,

@@ -89,6 +89,26 @@ public final class PostagePages {
         }
     }
 
+    /** Exchanges the current thread's counters with the spare ones of an invocation. */
+    static void swap(PostageThread state, PostageExecution execution) {
+        if (execution.spare == null) {
+            state.agentBytes += PostageLayout.arrayBytes(slots.length, 1);
+            execution.spare = new long[slots.length][];
+        }
+        Thread self = Thread.currentThread();
+        try {
+            PostageLock.TABLES.acquire();
+            long[][] used = state.counts;
+            state.counts =
+                    execution.spare.length < slots.length ? widened(execution.spare, slots.length) : execution.spare;
+            execution.spare = used;
+        } finally {
+            if (PostageLock.TABLES.holder == self) {
+                PostageLock.TABLES.holder = null;
+            }
+        }
+    }
+
     /** Restores the counters that were set aside, and adds what the thread has counted since. */
     public static void putBack(PostageThread state, long[][] before) {
         long[][] more = exchange(state, before);

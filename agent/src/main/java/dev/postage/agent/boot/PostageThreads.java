@@ -110,6 +110,13 @@ public final class PostageThreads {
         install(state);
     }
 
+    /** Switches the current thread back to its primary counters, however often it was muted. */
+    static void resume(PostageThread primary) {
+        primary.scratch.silences = 0;
+        primary.scratch.silenced = false;
+        install(primary);
+    }
+
     private static void install(PostageThread state) {
         PostageThreadTable.place(state);
         last = state;

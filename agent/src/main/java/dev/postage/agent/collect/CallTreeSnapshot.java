@@ -61,7 +61,7 @@ final class CallTreeSnapshot {
     }
 
     /** Adds one node's counters, which start at {@code from[place]}, and returns the pages, enlarged if necessary. */
-    private static long[][] added(long[][] before, PostageTreeNode path, long[] from, int place) {
+    static long[][] added(long[][] before, PostageTreeNode path, long[] from, int place) {
         int slots = path.counts.length - 1;
         if (slots == 0) {
             return before;

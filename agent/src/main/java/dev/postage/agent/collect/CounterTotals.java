@@ -1,14 +1,12 @@
 package dev.postage.agent.collect;
 
+import dev.postage.agent.boot.PostageTree;
+import dev.postage.agent.boot.PostageTreeNode;
 import dev.postage.agent.sites.AllocationSite;
-import dev.postage.agent.sites.BuiltInMetric;
-import dev.postage.agent.sites.ClassSites;
-import dev.postage.agent.sites.MethodSite;
 import dev.postage.agent.sites.MetricSite;
 import dev.postage.agent.sites.SiteRegistry;
 import java.lang.instrument.Instrumentation;
 import java.util.Arrays;
-import java.util.List;
 
 /**
  * Adds up a thread's counter pages to one total per metric, while the program is running. The layout of each class's
@@ -18,46 +16,25 @@ final class CounterTotals {
     /** Totals start with instructions, objects and bytes; the extra metrics follow. */
     static final int STANDARD = 3;
 
-    private static final long UNKNOWN = -1;
+    private static final String CLASS_GONE = "it allocated objects of a class that was unloaded before it ended";
 
     private final Instrumentation vm;
     private final SiteRegistry registry;
     private final CoverageLog coverage;
+    private final ClassOrigins origins;
     private ClassSlots[] known = new ClassSlots[1024];
 
-    CounterTotals(Instrumentation vm, SiteRegistry registry, CoverageLog coverage) {
+    /** Whether the pages that are being added up have objects of unknown size. */
+    private boolean sizeMissing;
+
+    CounterTotals(Instrumentation vm, SiteRegistry registry, CoverageLog coverage, ClassOrigins origins) {
         this.vm = vm;
         this.registry = registry;
         this.coverage = coverage;
-        // initialises both classes before the program starts
-        var unused = new InvocationCost(new long[0], new InvocationCost.Statement(0, "", 0, null));
-    }
-
-    /** The slots of one class by what they count, and the object size for each allocation site. */
-    private static final class ClassSlots {
-        private final int[] instructions;
-        private final AllocationSite[] allocations;
-        private final long[] sizes;
-        private final MetricSite[] metrics;
-
-        /** The text of the SQL statement that the page counts; null for the page of a class. */
-        private final String statement;
-
-        private ClassSlots(ClassSites sites) {
-            List<MethodSite> methods = sites.methods();
-            instructions = new int[methods.size()];
-            for (int i = 0; i < instructions.length; i++) {
-                instructions[i] = methods.get(i).slot();
-            }
-            allocations = sites.allocations().toArray(new AllocationSite[0]);
-            sizes = new long[allocations.length];
-            Arrays.fill(sizes, UNKNOWN);
-            metrics = sites.metrics().toArray(new MetricSite[0]);
-            boolean isStatement = metrics.length == 1
-                    && metrics[0].method() == MetricSite.ANY_METHOD
-                    && metrics[0].metric() == BuiltInMetric.SQL_STATEMENTS.number();
-            statement = isStatement ? metrics[0].item() : null;
-        }
+        this.origins = origins;
+        // initialises these classes before the program starts
+        var unused =
+                new InvocationCost(new long[0], new InvocationCost.Statement(0, "", 0, null), InvocationDetails.NONE);
     }
 
     /** How many totals a cost has. */
@@ -65,8 +42,37 @@ final class CounterTotals {
         return STANDARD + registry.metrics().size();
     }
 
-    /** The totals of the pages, which are indexed by class number and may be null. */
-    synchronized InvocationCost of(long[][] pages) {
+    /**
+     * The cost of an invocation. Pages are indexed by class number and may be null.
+     *
+     * @param own the pages of everything but one-time work
+     */
+    synchronized InvocationCost of(long[][] own, long[][] oneTime) {
+        sizeMissing = false;
+        InvocationCost once = totals(oneTime);
+        InvocationCost all = totals(own).plus(once);
+        return all.with(new InvocationDetails(once.totals, code(own), 0, sizeMissing ? CLASS_GONE : ""));
+    }
+
+    /** The cost of all paths of a tree, which its thread is not changing. */
+    synchronized InvocationCost of(PostageTree tree) {
+        long[][] own = {};
+        long[][] oneTime = {};
+        boolean[] belowOneTime = new boolean[tree.number];
+        for (int i = 0; i < belowOneTime.length; i++) {
+            PostageTreeNode node = tree.nodes[i];
+            belowOneTime[i] = (node.caller != null && belowOneTime[PostageTree.numberOf(node.caller)])
+                    || (node.counts.length > 1 && slots(node.classNumber).isOneTime(node.method));
+            if (belowOneTime[i]) {
+                oneTime = CallTreeSnapshot.added(oneTime, node, node.counts, 1);
+            } else {
+                own = CallTreeSnapshot.added(own, node, node.counts, 1);
+            }
+        }
+        return of(own, oneTime);
+    }
+
+    private InvocationCost totals(long[][] pages) {
         long[] sums = new long[width()];
         InvocationCost.Statement statements = null;
         for (int number = pages.length - 1; number >= 0; number--) {
@@ -79,23 +85,11 @@ final class CounterTotals {
                 }
             }
         }
-        return new InvocationCost(sums, statements);
-    }
-
-    private ClassSlots slots(int number) {
-        if (number >= known.length) {
-            known = Arrays.copyOf(known, number * 2);
-        }
-        if (known[number] == null) {
-            known[number] = new ClassSlots(registry.entry(number).sites());
-        }
-        return known[number];
+        return new InvocationCost(sums, statements, InvocationDetails.NONE);
     }
 
     private void add(ClassSlots slots, long[] page, int number, long[] sums) {
-        for (int slot : slots.instructions) {
-            sums[0] += page[slot];
-        }
+        sums[0] += instructions(slots, page);
         for (MetricSite site : slots.metrics) {
             if (site.method() != MetricSite.ANY_METHOD) {
                 sums[STANDARD + site.metric()] += page[site.slot()];
@@ -103,20 +97,77 @@ final class CounterTotals {
         }
         for (int i = 0; i < slots.allocations.length; i++) {
             AllocationSite site = slots.allocations[i];
-            long blocks = page[site.slot()];
             // what has no method is counted for those that made it too
-            if (blocks != 0 && site.method() != AllocationSite.ANY_METHOD) {
-                sums[1] += blocks;
-                sums[2] += site.measured() ? page[site.slot() + 1] : blocks * size(slots, i, number);
+            if (page[site.slot()] != 0 && site.method() != AllocationSite.ANY_METHOD) {
+                sums[1] += page[site.slot()];
+                sums[2] += bytes(slots, page, i, number);
             }
         }
     }
 
-    private long size(ClassSlots slots, int site, int number) {
-        if (slots.sizes[site] == UNKNOWN) {
-            String type = slots.allocations[site].type();
-            slots.sizes[site] = TypeSizes.now(vm, coverage, registry.entry(number), type);
+    private static long instructions(ClassSlots slots, long[] page) {
+        long sum = 0;
+        for (int slot : slots.instructions) {
+            sum += page[slot];
         }
-        return slots.sizes[site];
+        return sum;
+    }
+
+    private CodeUse code(long[][] pages) {
+        CodeUse.Builder methods = new CodeUse.Builder();
+        long[] libraries = {};
+        for (int number = 0; number < pages.length; number++) {
+            CodeLocation location = pages[number] == null ? null : slots(number).location;
+            if (location != null && location.own) {
+                addMethods(slots(number), pages[number], number, methods);
+            } else if (location != null) {
+                libraries =
+                        location.number < libraries.length ? libraries : Arrays.copyOf(libraries, location.number + 1);
+                libraries[location.number] += instructions(slots(number), pages[number]);
+            }
+        }
+        for (int library = 0; library < libraries.length; library++) {
+            methods.add(CodeUse.libraryKey(library), libraries[library], 0, 0);
+        }
+        return methods.build();
+    }
+
+    private void addMethods(ClassSlots slots, long[] page, int number, CodeUse.Builder methods) {
+        int site = 0;
+        for (int method = 0; method < slots.instructions.length; method++) {
+            long blocks = 0;
+            long bytes = 0;
+            for (; site < slots.allocations.length && slots.allocations[site].method() == method; site++) {
+                long made = page[slots.allocations[site].slot()];
+                blocks += made;
+                bytes += made == 0 ? 0 : bytes(slots, page, site, number);
+            }
+            methods.add(CodeUse.methodKey(number, method), page[slots.instructions[method]], blocks, bytes);
+        }
+    }
+
+    private ClassSlots slots(int number) {
+        if (number >= known.length) {
+            known = Arrays.copyOf(known, number * 2);
+        }
+        if (known[number] == null) {
+            known[number] = new ClassSlots(registry.entry(number).sites(), origins.of(number));
+        }
+        return known[number];
+    }
+
+    private long bytes(ClassSlots slots, long[] page, int site, int number) {
+        AllocationSite allocation = slots.allocations[site];
+        if (allocation.measured()) {
+            return page[allocation.slot() + 1];
+        }
+        if (slots.sizes[site] == ClassSlots.UNKNOWN) {
+            SiteRegistry.Entry entry = registry.entry(number);
+            slots.sizes[site] = TypeSizes.now(vm, coverage, entry, allocation.type());
+            sizeMissing |= slots.sizes[site] == 0
+                    && entry.hasLoader()
+                    && entry.loader().get() == null;
+        }
+        return page[allocation.slot()] * slots.sizes[site];
     }
 }

@@ -160,6 +160,7 @@ public final class ExitWriter implements Runnable {
             paths.addAll(copies);
         }
         List<PathCounts> byPath = paths.counts();
+        InvocationCosts.Result invocations = points.result();
         return new RawCounts(
                 fingerprint.read(),
                 PostageDeliveries.deliveries,
@@ -169,10 +170,11 @@ public final class ExitWriter implements Runnable {
                 snapshots,
                 byPath,
                 deliverers(copies.get(copies.size() - 1)),
-                points.counts(),
+                invocations.counts(),
                 metrics(uncounted),
                 live,
-                resolver.mixes);
+                resolver.mixes,
+                invocations.code());
     }
 
     /** Evaluated after the coverage, because checking a metric may load classes. */

@@ -12,6 +12,8 @@ final class InvocationCost {
     /** The SQL statements that were executed, sorted by class number; null if there is none. */
     final Statement statements;
 
+    final InvocationDetails details;
+
     /** An element of a linked list. */
     static final class Statement {
         final int number;
@@ -28,14 +30,19 @@ final class InvocationCost {
     }
 
     /** @param totals not copied */
-    InvocationCost(long[] totals, Statement statements) {
+    InvocationCost(long[] totals, Statement statements, InvocationDetails details) {
         this.totals = totals;
         this.statements = statements;
+        this.details = details;
     }
 
     /** @param width how many totals a cost has */
     static InvocationCost zero(int width) {
-        return new InvocationCost(new long[width], null);
+        return new InvocationCost(new long[width], null, InvocationDetails.NONE);
+    }
+
+    InvocationCost with(InvocationDetails other) {
+        return new InvocationCost(totals, statements, other);
     }
 
     InvocationCost plus(InvocationCost other) {
@@ -51,7 +58,7 @@ final class InvocationCost {
         for (int i = 0; i < sums.length; i++) {
             sums[i] += sign * other.totals[i];
         }
-        return new InvocationCost(sums, merged(statements, other.statements, sign));
+        return new InvocationCost(sums, merged(statements, other.statements, sign), details.plus(other.details, sign));
     }
 
     private static Statement merged(Statement one, Statement other, int sign) {

@@ -1,23 +1,17 @@
 package dev.postage.agent.collect;
 
 import dev.postage.agent.boot.PostageExecution;
+import dev.postage.agent.boot.PostageInvocations;
 import dev.postage.agent.boot.PostagePages;
 import dev.postage.agent.boot.PostageSuspendCall;
 import dev.postage.agent.boot.PostageThread;
-import dev.postage.agent.counts.MethodName;
+import dev.postage.agent.counts.CodeCounts;
 import dev.postage.agent.counts.PointCounts;
-import dev.postage.agent.library.LambdaTest;
-import dev.postage.agent.library.Libraries;
-import dev.postage.agent.sites.ClassSites;
-import dev.postage.agent.sites.MethodSite;
 import dev.postage.agent.sites.SiteRegistry;
 import java.lang.instrument.Instrumentation;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 
 /**
  * Measures the cost of each invocation of a test or delivery point. A thread that enters one gets empty counters; when
@@ -25,43 +19,58 @@ import java.util.TreeMap;
  * recursion is part of the outermost invocation. Thread-safe.
  */
 public final class InvocationCosts {
+    private static final String OVERFLOWED = "it overflowed the stack";
+    private static final long[][] NO_PAGES = {};
+
     private final SiteRegistry registry;
+    private final ClassOrigins origins;
     private final CounterTotals sums;
-    private final Map<Place, InvocationStatistics> places = new HashMap<>();
-
-    /** Source names that differ from JVM names, by place in the declaring class. */
-    private final Map<Place, String> sourceNames = new HashMap<>();
-
-    /** By name, in the order in which they are written. Several class loaders may define the same class. */
-    private final Map<String, InvocationStatistics> points = new TreeMap<>();
+    private final PointRegistry points;
 
     /** Runs of suspend functions that have their result while one of their slices is still running. */
     private final List<SuspendedInvocation> finishing = new ArrayList<>();
 
-    public InvocationCosts(Instrumentation vm, SiteRegistry registry, CoverageLog coverage) {
+    public InvocationCosts(Instrumentation vm, SiteRegistry registry, CoverageLog coverage, ClassOrigins origins) {
         this.registry = registry;
-        this.sums = new CounterTotals(vm, registry, coverage);
+        this.origins = origins;
+        this.sums = new CounterTotals(vm, registry, coverage, origins);
+        this.points = new PointRegistry(registry, sums.width());
     }
 
-    /**
-     * Identifies a test or delivery point.
-     *
-     * @param method its first slot in the page of its class
-     * @param className the class of the receiver; empty for the declaring class
-     */
-    private record Place(int classNumber, int method, String className) {}
-
     /** The test method at this slot of the class's page has this name in its source code. */
-    public synchronized void named(int classNumber, int method, String name) {
-        sourceNames.put(new Place(classNumber, method, ""), name);
+    public void named(int classNumber, int method, String name) {
+        points.named(classNumber, method, name);
     }
 
     /** The current thread enters a delivery point; {@code self} may be null, and {@code call} is unless it is a suspend function. */
     public void enters(PostageThread state, int classNumber, int method, Object self, PostageSuspendCall call) {
-        InvocationStatistics point = point(classNumber, method, self, call);
-        if (point == null) {
-            return;
+        InvocationStatistics point = points.point(classNumber, method, self, call);
+        if (point != null) {
+            CodeLocation location = origins.of(classNumber);
+            if (location != null && (self == null || self.getClass().getName().equals(point.declaringClass()))) {
+                // a program that is run from any jar; an inherited test may come from a library
+                location.own = true;
+            }
+            enters(state, point, call);
         }
+    }
+
+    /** The current thread enters a method that is a test only if its receiver says so. */
+    public void entersGenerated(PostageThread state, int classNumber, int method, Object self) {
+        InvocationStatistics point = null;
+        try {
+            point = points.generated(classNumber, method, self);
+        } finally {
+            if (point != null) {
+                enters(state, point, null);
+            } else if (state.execution != null) {
+                // the method will report its end, which must not end the enclosing invocation
+                state.execution = new PostageExecution(null, state.execution);
+            }
+        }
+    }
+
+    private void enters(PostageThread state, InvocationStatistics point, PostageSuspendCall call) {
         PostageExecution execution = new PostageExecution(point, state.execution);
         if (state.tree != null && state.execution == null) {
             state.paths.beginsPoint(execution);
@@ -75,7 +84,7 @@ public final class InvocationCosts {
             run(call, point).sliceBegins();
         }
         if (state.tree != null) {
-            execution.counted = counted(state);
+            execution.counted = sums.of(state.tree);
         } else {
             execution.before = PostagePages.setAside(state);
         }
@@ -105,20 +114,49 @@ public final class InvocationCosts {
             state.paths.endsPoint(execution);
         }
         if (execution.counted != null) {
-            InvocationCost cost = counted(state).minus((InvocationCost) execution.counted);
+            InvocationCost cost = sums.of(state.tree).minus((InvocationCost) execution.counted);
             state.execution = execution.around;
             add(execution, cost, thrown);
         } else if (execution.before != null) {
-            InvocationCost cost = sums.of(state.counts);
-            state.execution = execution.around;
-            PostagePages.putBack(state, execution.before);
-            add(execution, cost, thrown);
+            add(execution, collect(state, execution), thrown);
         } else {
             state.execution = execution.around;
         }
     }
 
-    private synchronized void add(PostageExecution execution, InvocationCost cost, boolean thrown) {
+    /** Reads the counters of an invocation that has ended, and adds them to those from before it. */
+    private InvocationCost collect(PostageThread state, PostageExecution execution) {
+        InvocationCost cost = sums.of(state.counts, execution.spare == null ? NO_PAGES : execution.spare);
+        if (execution.nestedOneTime != null) {
+            cost = cost.with(cost.details.plus(new InvocationDetails(execution.nestedOneTime, CodeUse.NONE, 0, ""), 1));
+        }
+        state.execution = execution.around;
+        if (execution.spare != null) {
+            PostagePages.putBack(state, execution.spare);
+        }
+        PostagePages.putBack(state, execution.before);
+        passOnOneTime(cost, PostageInvocations.counting(state));
+        return cost;
+    }
+
+    /** The enclosing invocation has just got these counts as its own, unless it is doing one-time work itself. */
+    private static void passOnOneTime(InvocationCost nested, PostageExecution around) {
+        if (around != null && around.oneTimeDepth == 0) {
+            around.nestedOneTime =
+                    around.nestedOneTime == null ? new long[CounterTotals.STANDARD] : around.nestedOneTime;
+            for (int i = 0; i < CounterTotals.STANDARD; i++) {
+                around.nestedOneTime[i] += nested.details.oneTime[i];
+            }
+        }
+    }
+
+    private synchronized void add(PostageExecution execution, InvocationCost counted, boolean thrown) {
+        InvocationDetails observed = new InvocationDetails(
+                InvocationDetails.NONE.oneTime,
+                CodeUse.NONE,
+                execution.largestArgument,
+                execution.overflowed ? OVERFLOWED : "");
+        InvocationCost cost = counted.with(counted.details.plus(observed, 1));
         if (execution.call == null) {
             ((InvocationStatistics) execution.point).add(cost, thrown);
         } else if (((SuspendedInvocation) execution.call.cost).sliceEnds(cost)) {
@@ -136,75 +174,27 @@ public final class InvocationCosts {
         }
     }
 
-    private InvocationCost counted(PostageThread state) {
-        return sums.of(CallTreeSnapshot.pages(state.tree));
+    /**
+     * The points that have completed at least once.
+     *
+     * @param counts sorted by name
+     * @param code empty if there is no point
+     */
+    record Result(List<PointCounts> counts, Optional<CodeCounts> code) {}
+
+    Result result() {
+        reportFinishing();
+        List<PointCounts> counts = new ArrayList<>();
+        CodeCountsBuilder code = new CodeCountsBuilder(registry, origins);
+        for (InvocationStatistics point : points.all()) {
+            point.addTo(counts, code);
+        }
+        return new Result(counts, counts.isEmpty() ? Optional.empty() : Optional.of(code.build()));
     }
 
-    /** Null for a lambda test that is counted as an annotated method instead. */
-    private InvocationStatistics point(int classNumber, int method, Object self, PostageSuspendCall call) {
-        if (classNumber != PostageSuspendCall.LAMBDA_TEST) {
-            return point(
-                    classNumber, method, self == null ? "" : self.getClass().getName());
-        }
-        if (call.cost instanceof SuspendedInvocation run) {
-            return run.point();
-        }
-        Optional<LambdaTest> test = Libraries.LAMBDA_TESTS.describe(self);
-        return test.isEmpty() ? null : lambdaTestPoint(test.get());
-    }
-
-    private synchronized InvocationStatistics lambdaTestPoint(LambdaTest test) {
-        String key = test.className() + "#lambda " + test.path();
-        if (!points.containsKey(key)) {
-            MethodName body = new MethodName(test.className(), test.method(), test.descriptor());
-            points.put(key, new InvocationStatistics(test.className(), body, test.path(), sums.width()));
-        }
-        return points.get(key);
-    }
-
-    private synchronized InvocationStatistics point(int classNumber, int method, String className) {
-        Place place = new Place(classNumber, method, className);
-        InvocationStatistics known = places.get(place);
-        if (known == null) {
-            MethodName name = name(place);
-            String type = className.isEmpty() ? name.className() : className;
-            String key = type + '#' + name.name() + name.descriptor();
-            known = points.get(key);
-            if (known == null) {
-                known = new InvocationStatistics(
-                        type,
-                        name,
-                        sourceNames.getOrDefault(new Place(classNumber, method, ""), name.name()),
-                        sums.width());
-                points.put(key, known);
-            }
-            places.put(place, known);
-        }
-        return known;
-    }
-
-    private MethodName name(Place place) {
-        ClassSites sites = registry.entry(place.classNumber()).sites();
-        for (MethodSite method : sites.methods()) {
-            if (method.slot() == place.method()) {
-                return new MethodName(sites.className(), method.name(), method.descriptor());
-            }
-        }
-        throw new IllegalStateException("no method at slot " + place.method() + " of " + sites.className());
-    }
-
-    /** The points that have completed at least once, sorted by name. */
-    synchronized List<PointCounts> counts() {
+    private synchronized void reportFinishing() {
         for (SuspendedInvocation run : finishing) {
             run.report();
         }
-        List<PointCounts> counts = new ArrayList<>();
-        for (InvocationStatistics point : points.values()) {
-            PointCounts found = point.counts();
-            if (found.runs() > 0) {
-                counts.add(found);
-            }
-        }
-        return counts;
     }
 }

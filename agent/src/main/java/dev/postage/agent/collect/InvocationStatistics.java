@@ -38,6 +38,11 @@ final class InvocationStatistics {
         return later.totals.length;
     }
 
+    /** The binary name of the class that declares the method. */
+    synchronized String declaringClass() {
+        return method.className();
+    }
+
     /** Sets the class of the lambda that is a Kotest test's body, which is known only once it runs. */
     synchronized void bodyIn(String lambdaClass) {
         method = new MethodName(lambdaClass, method.name(), method.descriptor());
@@ -67,7 +72,15 @@ final class InvocationStatistics {
         }
     }
 
-    synchronized PointCounts counts() {
+    /** Adds this point to both lists of the counts file, unless no run has ended. */
+    synchronized void addTo(List<PointCounts> counts, CodeCountsBuilder code) {
+        if (runs > 0) {
+            counts.add(counts());
+            code.add(first.details, later.details);
+        }
+    }
+
+    private PointCounts counts() {
         return new PointCounts(
                 className, method, runs, thrown, cost(first), cost(later), cost(lowest), cost(highest), sourceName);
     }

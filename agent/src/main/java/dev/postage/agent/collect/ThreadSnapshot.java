@@ -106,6 +106,9 @@ final class ThreadSnapshot {
             if (inside.before != null) {
                 add(inside.before, 0);
             }
+            if (inside.spare != null) {
+                add(inside.spare, 0);
+            }
         }
     }
 

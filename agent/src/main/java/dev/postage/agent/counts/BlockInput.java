@@ -83,6 +83,13 @@ final class BlockInput {
         return (int) (before + step);
     }
 
+    /** Reads a length, then that many bytes. */
+    byte[] bytes(String what) throws CountsFormatException {
+        int length = count("octets of " + what, 1);
+        position += length;
+        return Arrays.copyOfRange(octets, position - length, position);
+    }
+
     String text(String what) throws CountsFormatException {
         if (isShortAscii()) {
             int length = octets[position];

@@ -50,6 +50,14 @@ final class BlockOutput {
         varint((value << 1) ^ (value >> 63));
     }
 
+    /** Writes the length, then the bytes. */
+    void bytes(byte[] value) {
+        number(value.length);
+        ensure(value.length);
+        System.arraycopy(value, 0, octets, length, value.length);
+        length += value.length;
+    }
+
     void text(String value) {
         char[] units = value.toCharArray();
         int size = 0;

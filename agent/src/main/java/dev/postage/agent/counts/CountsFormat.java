@@ -42,6 +42,10 @@ package dev.postage.agent.counts;
  *   16    mixes        one number for each method of block 4, which comes before it: the bits of its {@link InstructionMix}
  *   17    point items  for each point of block 9: the items of its first run, then those of its later runs, each as a list of block 14;
  *                      comes after blocks 9 and 12, and is left out if no point has any
+ *   18    code         count, then count x (1 octet: whether of tests, length, class file); count, then count x unit; then for each
+ *                      point of block 9: instructions, blocks and bytes of one-time work in its first run and in its later runs,
+ *                      count, then count x (unit, instructions, blocks, bytes), largest argument, problem text.
+ *                      A unit is the octet 0 and the three texts of a method, or the octet 1, a jar's name text and its digest
  *
  *   thread             name text, instructions, blocks, bytes, VM bytes,
  *                      count, then count x (method step, instructions, blocks, bytes),
@@ -89,6 +93,7 @@ final class CountsFormat {
     static final int LIVE_MEMORY = 15;
     static final int MIXES = 16;
     static final int POINT_ITEMS = 17;
+    static final int CODE = 18;
 
     static final int MAGIC_LENGTH = 8;
     static final int VERSION_LENGTH = 2;

@@ -68,8 +68,16 @@ public final class CountsWriter {
         }
         deliverers(counts.deliverers());
         new PointWriter(file).write(counts.points(), metrics);
+        code(counts);
         liveMemory(counts);
         file.end();
+    }
+
+    private void code(RawCounts counts) throws IOException {
+        if (counts.code().isPresent()) {
+            CodeBlock.write(counts.code().get(), payload);
+            file.block(CountsFormat.CODE);
+        }
     }
 
     private void liveMemory(RawCounts counts) throws IOException {

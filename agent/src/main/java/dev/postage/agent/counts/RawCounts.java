@@ -20,6 +20,7 @@ import java.util.TreeMap;
  * @param metrics the extra metrics that were requested, in that order; {@link MetricCount#metric()} is an index into this list
  * @param live what the program kept alive; empty unless the agent measured it ({@code retained=on})
  * @param mixes the instruction mix of each of the {@code methods}; empty in files of older agents
+ * @param code the code that the {@code points} ran; empty if there is no point, and in files of older agents
  */
 public record RawCounts(
         SortedMap<String, String> fingerprint,
@@ -33,7 +34,8 @@ public record RawCounts(
         List<PointCounts> points,
         List<CountedMetric> metrics,
         Optional<LiveMemory> live,
-        List<InstructionMix> mixes) {
+        List<InstructionMix> mixes,
+        Optional<CodeCounts> code) {
 
     public RawCounts {
         fingerprint = java.util.Collections.unmodifiableSortedMap(new TreeMap<>(fingerprint));
@@ -45,6 +47,36 @@ public record RawCounts(
         points = List.copyOf(points);
         metrics = List.copyOf(metrics);
         mixes = List.copyOf(mixes);
+    }
+
+    /** Counts without the code that tests and listeners ran. */
+    public RawCounts(
+            SortedMap<String, String> fingerprint,
+            long deliveries,
+            Coverage coverage,
+            List<MethodName> methods,
+            List<String> types,
+            List<Snapshot> snapshots,
+            List<PathCounts> paths,
+            List<String> deliverers,
+            List<PointCounts> points,
+            List<CountedMetric> metrics,
+            Optional<LiveMemory> live,
+            List<InstructionMix> mixes) {
+        this(
+                fingerprint,
+                deliveries,
+                coverage,
+                methods,
+                types,
+                snapshots,
+                paths,
+                deliverers,
+                points,
+                metrics,
+                live,
+                mixes,
+                Optional.empty());
     }
 
     /** Counts without live memory and instruction mixes. */

@@ -20,6 +20,7 @@ final class RawCountsBuilder {
     private Optional<List<CountedMetric>> metrics = Optional.empty();
     private Optional<LiveMemory> live = Optional.empty();
     private Optional<List<InstructionMix>> mixes = Optional.empty();
+    private Optional<CodeCounts> code = Optional.empty();
 
     /** The type of the block to which extra counts would belong; {@code END} if there is none or it has them already. */
     private int extendable = CountsFormat.END;
@@ -48,6 +49,11 @@ final class RawCountsBuilder {
             case CountsFormat.ITEMS -> items(payload, start);
             case CountsFormat.LIVE_MEMORY -> live = once(live, LiveMemory.read(payload), start);
             case CountsFormat.MIXES -> mixes = once(mixes, mixes(payload, start), start);
+            case CountsFormat.CODE ->
+                code = once(
+                        code,
+                        CodeBlock.read(payload, present(points, "points", start).size()),
+                        start);
             default -> payload.slice(payload.remaining());
         }
         if (type == CountsFormat.SNAPSHOT || type == CountsFormat.PATHS || type == CountsFormat.POINTS) {
@@ -73,7 +79,8 @@ final class RawCountsBuilder {
                 points.orElse(List.of()),
                 metrics.orElse(List.of()),
                 live,
-                mixes.orElse(List.of()));
+                mixes.orElse(List.of()),
+                code);
     }
 
     private Snapshot snapshot(BlockInput payload, int start) throws CountsFormatException {

@@ -101,6 +101,9 @@ final class CatchAllHandler {
         lambdaTests.methodThrows();
         count.flush();
         paths.leave();
+        if (plan.findsTests()) {
+            InvocationCalls.unwinds(mv);
+        }
         plan.threadEnds(mv);
         plan.ends(mv, true);
         mv.visitInsn(Opcodes.ATHROW);

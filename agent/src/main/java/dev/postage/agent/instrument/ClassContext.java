@@ -1,5 +1,6 @@
 package dev.postage.agent.instrument;
 
+import dev.postage.agent.library.GeneratedTests;
 import dev.postage.agent.library.Libraries;
 import java.util.HashSet;
 import java.util.Map;
@@ -126,6 +127,16 @@ final class ClassContext {
     /** Whether the method is a test and tests are counted separately. */
     boolean tests(int access, String name, String descriptor, MethodFacts facts) {
         return deliveries.matchTest(this, access, name, descriptor, facts);
+    }
+
+    /** Whether the option {@code test} names the method itself, rather than one of its annotations. */
+    boolean isNamedTest(String name, String descriptor) {
+        return deliveries.namesTest(this, name, descriptor);
+    }
+
+    /** Whether the method may be the body of a test that is not an annotated method, and tests are counted separately. */
+    boolean mayRunGeneratedTest(int access, String name, String descriptor) {
+        return findsTests() && GeneratedTests.mayRun(className, superName, access, name, descriptor);
     }
 
     boolean findsTests() {

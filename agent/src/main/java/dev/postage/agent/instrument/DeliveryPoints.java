@@ -40,6 +40,10 @@ public final class DeliveryPoints {
         return tests.match(context, access, name, descriptor, facts);
     }
 
+    boolean namesTest(ClassContext context, String name, String descriptor) {
+        return tests.names(context, name, descriptor);
+    }
+
     boolean matchInside(ClassContext context, int access, String name, String descriptor, MethodFacts facts) {
         return matches(inside, context, access, name, descriptor, facts);
     }

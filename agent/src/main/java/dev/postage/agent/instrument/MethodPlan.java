@@ -1,6 +1,7 @@
 package dev.postage.agent.instrument;
 
 import dev.postage.agent.library.Libraries;
+import dev.postage.agent.sites.OneTimeMethods;
 import java.util.ArrayList;
 import java.util.List;
 import net.bytebuddy.jar.asm.MethodVisitor;
@@ -20,6 +21,8 @@ final class MethodPlan {
     private final boolean objectsOnly;
     private final boolean delivery;
     private final boolean test;
+    private final boolean generatedTest;
+    private final boolean oneTime;
     private final boolean inside;
     private final boolean task;
     private final boolean acceptsTasks;
@@ -37,6 +40,12 @@ final class MethodPlan {
         this.objectsOnly = objectsOnly;
         this.delivery = context.delivers(access, name, descriptor, facts);
         this.test = !delivery && context.tests(access, name, descriptor, facts);
+        this.generatedTest = !delivery && !test && context.mayRunGeneratedTest(access, name, descriptor);
+        // a call tree needs no callback, because its paths show what ran below such a method
+        this.oneTime = context.findsTests()
+                && !context.byPath()
+                && !objectsOnly
+                && OneTimeMethods.contains(context.className(), name, descriptor);
         this.inside = context.countsInside(access, name, descriptor, facts);
         this.task = TaskCalls.isTask(access, name, descriptor);
         this.acceptsTasks = (access & Opcodes.ACC_STATIC) == 0
@@ -135,6 +144,9 @@ final class MethodPlan {
 
     /** Emits the entry callbacks. They may switch the thread's counters, so they run before the page is fetched. */
     void begins(MethodVisitor mv) {
+        if (oneTime) {
+            InvocationCalls.oneTimeBegins(mv);
+        }
         if (coroutine) {
             CoroutineCalls.resumes(mv);
         } else if ((access & Opcodes.ACC_STATIC) == 0 && Libraries.COROUTINES.takesResult(name, descriptor)) {
@@ -167,6 +179,9 @@ final class MethodPlan {
         if (coroutine) {
             CoroutineCalls.pauses(mv);
         }
+        if (oneTime) {
+            InvocationCalls.oneTimeEnds(mv);
+        }
     }
 
     private boolean suspendingPoint() {
@@ -190,6 +205,11 @@ final class MethodPlan {
             // a constructor may not pass on what it has not initialised
             boolean objectless = (access & Opcodes.ACC_STATIC) != 0 || constructor();
             CounterCalls.testBegins(mv, objectless, sites().methodStart());
+            if (context.isNamedTest(name, descriptor)) {
+                InvocationCalls.arguments(mv, access, descriptor);
+            }
+        } else if (generatedTest) {
+            InvocationCalls.generatedTestBegins(mv, sites().methodStart());
         }
     }
 
@@ -198,14 +218,22 @@ final class MethodPlan {
             CoroutineCalls.callEnds(mv, thrown);
         } else if (delivery) {
             CounterCalls.deliveryEnds(mv, thrown);
-        } else if (test) {
+        } else if (test || generatedTest) {
             CounterCalls.testEnds(mv, thrown);
         }
     }
 
     /** Whether the method gets a {@link CatchAllHandler}. */
     boolean guarded() {
-        return (facts.throwing || delivery || test || inside || task || acceptsTasks || coroutine)
+        return (facts.throwing
+                        || delivery
+                        || test
+                        || generatedTest
+                        || oneTime
+                        || inside
+                        || task
+                        || acceptsTasks
+                        || coroutine)
                 && !direct()
                 && !objectsOnly;
     }

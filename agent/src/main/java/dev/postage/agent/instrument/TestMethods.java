@@ -24,6 +24,16 @@ public final class TestMethods {
         return wanted;
     }
 
+    /** Whether the user has named the method itself, rather than one of its annotations. */
+    boolean names(ClassContext context, String name, String descriptor) {
+        for (DeliveryPoint test : named) {
+            if (!test.isAnnotation() && test.names(name, descriptor) && context.is(test.internalName())) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     boolean match(ClassContext context, int access, String name, String descriptor, MethodFacts facts) {
         return wanted
                 && (Libraries.isTest(context.annotations(), facts.annotations, access, name, descriptor)

@@ -1,0 +1,87 @@
+package dev.postage.agent.collect;
+
+import dev.postage.agent.counts.CodeCounts;
+import java.net.URL;
+import java.security.CodeSource;
+import java.security.ProtectionDomain;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** Remembers the folder or jar from which each class was loaded, by class number. Thread-safe. */
+public final class ClassOrigins {
+    private final Map<String, CodeLocation> byPath = new HashMap<>();
+    private final List<CodeLocation> locations = new ArrayList<>();
+    private CodeLocation[] byClass = new CodeLocation[0];
+    private String[] names = new String[0];
+
+    /**
+     * Records a class, unless it is from the JDK or from no file.
+     *
+     * @param className internal name with slashes
+     */
+    public void add(int classNumber, String className, ProtectionDomain domain) {
+        CodeSource source = domain.getCodeSource();
+        URL url = source == null ? null : source.getLocation();
+        if (url != null && url.getProtocol().equals("file")) {
+            add(classNumber, className, url);
+        }
+    }
+
+    private synchronized void add(int classNumber, String className, URL url) {
+        CodeLocation location = byPath.get(url.getPath());
+        if (location == null) {
+            location = new CodeLocation(locations.size(), url);
+            locations.add(location);
+            byPath.put(url.getPath(), location);
+        }
+        if (classNumber >= byClass.length) {
+            byClass = Arrays.copyOf(byClass, 2 * classNumber + 1);
+            names = Arrays.copyOf(names, byClass.length);
+        }
+        byClass[classNumber] = location;
+        names[classNumber] = className;
+    }
+
+    /** Null if the class has none. */
+    synchronized CodeLocation of(int classNumber) {
+        return classNumber >= 0 && classNumber < byClass.length ? byClass[classNumber] : null;
+    }
+
+    synchronized CodeLocation numbered(int location) {
+        return locations.get(location);
+    }
+
+    /** Reads the project's own classes that have been loaded so far. */
+    List<CodeCounts.ClassFile> ownClassFiles() {
+        List<CodeCounts.ClassFile> files = new ArrayList<>();
+        // without the lock, because reading loads classes
+        for (CodeLocation location : locations()) {
+            if (location.own) {
+                boolean ofTests = location.holdsTests();
+                for (byte[] bytes : location.classFiles(topLevelClasses(location))) {
+                    files.add(new CodeCounts.ClassFile(ofTests, bytes));
+                }
+            }
+        }
+        return files;
+    }
+
+    private synchronized CodeLocation[] locations() {
+        return locations.toArray(new CodeLocation[0]);
+    }
+
+    private synchronized Set<String> topLevelClasses(CodeLocation location) {
+        Set<String> found = new HashSet<>();
+        for (int i = 0; i < byClass.length; i++) {
+            if (byClass[i] == location) {
+                found.add(CodeLocation.topLevel(names[i]));
+            }
+        }
+        return found;
+    }
+}

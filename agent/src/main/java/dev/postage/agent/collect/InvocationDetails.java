@@ -1,0 +1,38 @@
+package dev.postage.agent.collect;
+
+/** What is known about one or more invocations besides their totals. Immutable. */
+final class InvocationDetails {
+    static final InvocationDetails NONE = new InvocationDetails(new long[CounterTotals.STANDARD], CodeUse.NONE, 0, "");
+
+    /** The instructions, objects and bytes of one-time work, which the totals include. */
+    final long[] oneTime;
+
+    /** The code that ran, apart from one-time work. */
+    final CodeUse code;
+
+    final int largestArgument;
+
+    /** Why the counts cannot be trusted, as a clause; empty if they can. */
+    final String problem;
+
+    /** @param oneTime not copied; further elements are ignored */
+    InvocationDetails(long[] oneTime, CodeUse code, int largestArgument, String problem) {
+        this.oneTime = oneTime;
+        this.code = code;
+        this.largestArgument = largestArgument;
+        this.problem = problem;
+    }
+
+    /** @param sign 1 to add the other, -1 to subtract it */
+    InvocationDetails plus(InvocationDetails other, int sign) {
+        long[] sums = new long[CounterTotals.STANDARD];
+        for (int i = 0; i < sums.length; i++) {
+            sums[i] = oneTime[i] + sign * other.oneTime[i];
+        }
+        return new InvocationDetails(
+                sums,
+                code.plus(other.code, sign),
+                Math.max(largestArgument, other.largestArgument),
+                problem.isEmpty() ? other.problem : problem);
+    }
+}

@@ -1,0 +1,115 @@
+package dev.postage.agent.counts;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/** Writes and reads the block that holds {@link CodeCounts}. */
+final class CodeBlock {
+    private static final int METHOD = 0;
+    private static final int LIBRARY = 1;
+
+    private CodeBlock() {}
+
+    static void write(CodeCounts code, BlockOutput payload) {
+        payload.number(code.classFiles().size());
+        for (CodeCounts.ClassFile file : code.classFiles()) {
+            payload.octet(file.ofTests() ? 1 : 0);
+            payload.bytes(file.bytes());
+        }
+        payload.number(code.units().size());
+        for (CodeCounts.Unit unit : code.units()) {
+            write(unit, payload);
+        }
+        for (CodeCounts.Point point : code.points()) {
+            write(point, payload);
+        }
+    }
+
+    private static void write(CodeCounts.Unit unit, BlockOutput payload) {
+        if (unit instanceof CodeCounts.Method method) {
+            payload.octet(METHOD);
+            payload.text(method.name().className());
+            payload.text(method.name().name());
+            payload.text(method.name().descriptor());
+        } else if (unit instanceof CodeCounts.Library library) {
+            payload.octet(LIBRARY);
+            payload.text(library.fileName());
+            payload.number(library.digest());
+        }
+    }
+
+    private static void write(CodeCounts.Point point, BlockOutput payload) {
+        write(point.firstOneTime(), payload);
+        write(point.laterOneTime(), payload);
+        payload.number(point.uses().size());
+        for (CodeCounts.Use use : point.uses()) {
+            payload.number(use.unit());
+            payload.number(use.instructions());
+            payload.number(use.blocks());
+            payload.number(use.bytes());
+        }
+        payload.number(point.largestArgument());
+        payload.text(point.problem());
+    }
+
+    private static void write(PointCounts.Cost cost, BlockOutput payload) {
+        payload.number(cost.instructions());
+        payload.number(cost.blocks());
+        payload.number(cost.bytes());
+    }
+
+    /** @param points how many points the file has */
+    static CodeCounts read(BlockInput payload, int points) throws CountsFormatException {
+        List<CodeCounts.ClassFile> files = new ArrayList<>();
+        for (int left = payload.count("class files", 2); left > 0; left--) {
+            files.add(new CodeCounts.ClassFile(payload.octet("a kind of class") != 0, payload.bytes("a class file")));
+        }
+        List<CodeCounts.Unit> units = new ArrayList<>();
+        for (int left = payload.count("methods and libraries", 3); left > 0; left--) {
+            units.add(unit(payload));
+        }
+        List<CodeCounts.Point> details = new ArrayList<>();
+        for (int left = points; left > 0; left--) {
+            details.add(new CodeCounts.Point(
+                    cost(payload),
+                    cost(payload),
+                    uses(payload, units.size()),
+                    below(Integer.MAX_VALUE + 1L, payload, "an argument"),
+                    payload.text("a problem")));
+        }
+        return new CodeCounts(files, units, details);
+    }
+
+    private static CodeCounts.Unit unit(BlockInput payload) throws CountsFormatException {
+        return below(LIBRARY + 1, payload, "a kind of code") == METHOD
+                ? new CodeCounts.Method(new MethodName(
+                        payload.text("a class name"), payload.text("a method name"), payload.text("a descriptor")))
+                : new CodeCounts.Library(payload.text("the name of a jar"), payload.number("a digest"));
+    }
+
+    private static List<CodeCounts.Use> uses(BlockInput payload, int units) throws CountsFormatException {
+        List<CodeCounts.Use> uses = new ArrayList<>();
+        for (int left = payload.count("methods that a test ran", 4); left > 0; left--) {
+            uses.add(new CodeCounts.Use(
+                    below(units, payload, "a method"),
+                    payload.number("instructions"),
+                    payload.number("blocks"),
+                    payload.number("bytes")));
+        }
+        return uses;
+    }
+
+    private static PointCounts.Cost cost(BlockInput payload) throws CountsFormatException {
+        return new PointCounts.Cost(payload.number("instructions"), payload.number("blocks"), payload.number("bytes"));
+    }
+
+    private static int below(long limit, BlockInput payload, String what) throws CountsFormatException {
+        int start = payload.position();
+        long value = payload.number(what);
+        if (value >= limit) {
+            throw new CountsFormatException(
+                    start, what + " is " + value + " but must be below " + limit + ": the file is damaged");
+        }
+        return (int) value;
+    }
+}

@@ -1,0 +1,70 @@
+package dev.postage.agent.counts;
+
+import java.util.List;
+
+/**
+ * The code that the tests and listeners of one JVM ran, and which part of their cost was one-time work.
+ *
+ * @param classFiles the project's classes that were loaded, each with all classes nested in its top-level class
+ * @param units the project's methods and the libraries that a test or listener ran
+ * @param points one element for each of {@link RawCounts#points()}, in the same order
+ */
+public record CodeCounts(List<ClassFile> classFiles, List<Unit> units, List<Point> points) {
+
+    public CodeCounts {
+        classFiles = List.copyOf(classFiles);
+        units = List.copyOf(units);
+        points = List.copyOf(points);
+    }
+
+    /**
+     * A class file as it is stored, before any agent has changed it.
+     *
+     * @param ofTests whether it is from a folder or jar to which a build writes only tests
+     * @param bytes not copied
+     */
+    @SuppressWarnings("ArrayRecordComponent") // megabytes that are only passed on, and never compared
+    public record ClassFile(boolean ofTests, byte[] bytes) {}
+
+    /** A piece of code whose use is recorded. */
+    public sealed interface Unit {}
+
+    /** A method of the project. */
+    public record Method(MethodName name) implements Unit {}
+
+    /**
+     * A jar that the project did not build.
+     *
+     * @param fileName without folders
+     * @param digest of its class files, not negative; 0 if it could not be read
+     */
+    public record Library(String fileName, long digest) implements Unit {}
+
+    /**
+     * What a unit cost in all runs of one test, without its callees and without one-time work.
+     *
+     * @param unit an index of {@link #units()}
+     * @param blocks objects and arrays; this and {@code bytes} are 0 for a library
+     */
+    public record Use(int unit, long instructions, long blocks, long bytes) {}
+
+    /**
+     * The details of one test or listener.
+     *
+     * @param firstOneTime the one-time work in its first run, in the three standard metrics
+     * @param laterOneTime the same for all later runs together
+     * @param uses the units that it ran
+     * @param largestArgument the largest {@code int} that it was called with, if the option {@code test} names it; at least 0
+     * @param problem why its counts cannot be trusted, as a clause; empty if they can
+     */
+    public record Point(
+            PointCounts.Cost firstOneTime,
+            PointCounts.Cost laterOneTime,
+            List<Use> uses,
+            int largestArgument,
+            String problem) {
+        public Point {
+            uses = List.copyOf(uses);
+        }
+    }
+}

@@ -1,0 +1,85 @@
+package dev.postage.agent.library;
+
+import java.util.Optional;
+import net.bytebuddy.jar.asm.Opcodes;
+
+/**
+ * Recognises JUnit's tests that are objects rather than annotated methods: the dynamic tests of a {@code @TestFactory},
+ * and JUnit 3's test cases, which a suite may generate by the thousand. JUnit is not visible to the agent's class
+ * loader, so their names are read by reflection.
+ */
+public final class GeneratedTests {
+    private static final String DYNAMIC = "org.junit.jupiter.engine.descriptor.DynamicTestTestDescriptor";
+    private static final String DYNAMIC_INTERNAL = "org/junit/jupiter/engine/descriptor/DynamicTestTestDescriptor";
+    private static final String TEST_CASE = "junit.framework.TestCase";
+
+    private GeneratedTests() {}
+
+    /**
+     * The name under which a generated test is listed.
+     *
+     * @param className the binary name of the class that holds the test or its factory
+     */
+    public record Name(String className, String name) {}
+
+    /** Whether a method may be the body of a generated test. Only its receiver can tell for certain. */
+    public static boolean mayRun(String className, String superName, int access, String name, String descriptor) {
+        if ((access & (Opcodes.ACC_STATIC | Opcodes.ACC_BRIDGE)) != 0) {
+            return false;
+        }
+        if (descriptor.equals("()V")) {
+            return (access & Opcodes.ACC_PUBLIC) != 0
+                    && name.startsWith("test")
+                    && !"java/lang/Object".equals(superName);
+        }
+        // this lambda does nothing but call the test's Executable
+        return descriptor.equals("()Ljava/lang/Void;")
+                && name.startsWith("lambda$")
+                && className.equals(DYNAMIC_INTERNAL);
+    }
+
+    /**
+     * Names the test that a method is about to run; empty if this call is not a test.
+     *
+     * @throws IllegalStateException if JUnit lacks a getter
+     */
+    public static Optional<Name> name(Object receiver, String method) {
+        if (receiver.getClass().getName().equals(DYNAMIC)) {
+            return Optional.of(dynamic(receiver));
+        }
+        for (Class<?> type = receiver.getClass(); type != null; type = type.getSuperclass()) {
+            if (type.getName().equals(TEST_CASE)) {
+                // a generated case has its suite's name after the method's
+                String name = String.valueOf(call(type, receiver, "getName"));
+                return name.startsWith(method)
+                        ? Optional.of(new Name(receiver.getClass().getName(), name))
+                        : Optional.empty();
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** The factory's name, then those of the containers and the test, joined as in Kotest's test paths. */
+    private static Name dynamic(Object test) {
+        String path = "";
+        Object node = test;
+        while (node.getClass().getSimpleName().startsWith("Dynamic")) {
+            path = " -- " + get(node, "getDisplayName") + path;
+            node = ((Optional<?>) get(node, "getParent")).orElseThrow();
+        }
+        Object factory = ((Optional<?>) get(node, "getSource")).orElseThrow();
+        return new Name(String.valueOf(get(factory, "getClassName")), get(factory, "getMethodName") + path);
+    }
+
+    private static Object get(Object receiver, String getter) {
+        return call(receiver.getClass(), receiver, getter);
+    }
+
+    private static Object call(Class<?> type, Object receiver, String getter) {
+        try {
+            return type.getMethod(getter).invoke(receiver);
+        } catch (ReflectiveOperationException e) {
+            throw new IllegalStateException("this version of JUnit is not supported: " + e, e);
+        }
+    }
+}
