@@ -5,6 +5,7 @@ import dev.postage.agent.boot.PostageThread;
 import dev.postage.agent.boot.PostageThreads;
 import dev.postage.agent.counts.CountedMetric;
 import dev.postage.agent.counts.CountsWriter;
+import dev.postage.agent.counts.Coverage;
 import dev.postage.agent.counts.LiveMemory;
 import dev.postage.agent.counts.PathCounts;
 import dev.postage.agent.counts.RawCounts;
@@ -209,7 +210,7 @@ public final class ExitWriter implements Runnable {
         long times = StackOverflows.thrown(vm);
         if (times > 0) {
             coverage.failed(
-                    "(the stack of a thread)",
+                    Coverage.Uncounted.STACK,
                     "it was too small " + times
                             + " times, and counted code needs more of it than the program alone: give"
                             + " the JVM more with -Xss");

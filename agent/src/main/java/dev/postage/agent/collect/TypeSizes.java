@@ -1,6 +1,7 @@
 package dev.postage.agent.collect;
 
 import dev.postage.agent.boot.PostageLayout;
+import dev.postage.agent.counts.Coverage;
 import dev.postage.agent.sites.SiteRegistry;
 import java.lang.instrument.Instrumentation;
 import java.util.HashMap;
@@ -34,7 +35,7 @@ final class TypeSizes {
             found = seenBy(entry, type);
         }
         if (found == null) {
-            coverage.failed(type, "the size of its instances could not be read at exit: the class is gone");
+            coverage.failed(type, Coverage.Uncounted.CLASS_GONE);
             return 0;
         }
         Long size = sizes.get(found);

@@ -31,5 +31,17 @@ public record Coverage(
      * @param className binary name with dots; one method is named as {@code class#method(descriptor)}
      * @param reason one sentence
      */
-    public record Uncounted(String className, String reason) {}
+    public record Uncounted(String className, String reason) {
+        /** In place of a class, for stack overflows. */
+        public static final String STACK = "(the stack of a thread)";
+
+        /** The reason for a class that was unloaded before its size was known. */
+        public static final String CLASS_GONE =
+                "the size of its instances could not be read at exit: the class is gone";
+
+        /** Whether this affects the totals of the JVM, but only those tests that {@link CodeCounts.Point#problem} names. */
+        public boolean isTransient() {
+            return className.equals(STACK) || reason.equals(CLASS_GONE);
+        }
+    }
 }

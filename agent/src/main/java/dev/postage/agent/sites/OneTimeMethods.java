@@ -21,7 +21,7 @@ public final class OneTimeMethods {
 
     private OneTimeMethods() {}
 
-    /** @param className internal name with slashes */
+    /** Whether a method is one of them. The name of its class has slashes. */
     public static boolean contains(String className, String name, String descriptor) {
         if (name.equals("<clinit>") || (name.equals("loadClass") && isLoadClass(descriptor))) {
             return true;

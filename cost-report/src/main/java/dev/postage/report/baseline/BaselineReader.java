@@ -29,10 +29,13 @@ final class BaselineReader {
     private final Line last;
     private Section current = shared;
 
-    private BaselineReader(List<Line> file) {
+    /** @param readElsewhere is shown each line after the header, and says whether it has read it */
+    private BaselineReader(List<Line> file, Predicate<Line> readElsewhere) {
         List<Line> lines = LegacyBaselines.upgrade(file);
         columns = Header.read(lines, BaselineWriter.VERSION);
-        lines.subList(Header.LINES, lines.size()).forEach(this::add);
+        lines.subList(Header.LINES, lines.size()).stream()
+                .filter(readElsewhere.negate())
+                .forEach(this::add);
         converted = !file.contains(lines.get(0));
         last = file.get(file.size() - 1);
     }
@@ -58,12 +61,16 @@ final class BaselineReader {
 
     /** @param file its name in error messages */
     static SortedMap<String, Recorded> read(String file, String text) throws BaselineFormatException {
-        return parse(file, text, reader -> reader.entries(BaselineReader::isFromThisVersion));
+        return parse(file, text, line -> false, reader -> reader.entries(BaselineReader::isFromThisVersion));
     }
 
     /** Like {@link #read(Path)}, for the file of a {@link SuiteBaseline}. */
-    static SortedMap<String, Recorded> readSuite(Path file) throws IOException {
-        return parse(file.toString(), TextFile.read(file), reader -> reader.entries(conditions -> true));
+    static SavedSuite readSuite(String name, Path file) throws IOException {
+        SuiteLines more = new SuiteLines();
+        return more.suite(new BaselineFile(
+                name,
+                true,
+                parse(file.toString(), TextFile.read(file), more::read, reader -> reader.entries(conditions -> true))));
     }
 
     /** Whether the conditions were recorded by a release that writes the current version, judging by a scenario's own. */
@@ -77,14 +84,19 @@ final class BaselineReader {
      * @throws IOException if the file is damaged or cannot be read
      */
     static Fingerprint sharedConditions(Path file) throws IOException {
-        return parse(file.toString(), TextFile.read(file), reader -> EntryReader.fingerprint(reader.shared));
+        return parse(
+                file.toString(),
+                TextFile.read(file),
+                new SuiteLines()::read,
+                reader -> EntryReader.fingerprint(reader.shared));
     }
 
-    private static <T> T parse(String file, String text, Function<BaselineReader, T> part)
+    private static <T> T parse(
+            String file, String text, Predicate<Line> readElsewhere, Function<BaselineReader, T> part)
             throws BaselineFormatException {
         try {
             List<Line> lines = Line.split(text);
-            Supplier<T> reading = () -> part.apply(new BaselineReader(lines));
+            Supplier<T> reading = () -> part.apply(new BaselineReader(lines, readElsewhere));
             boolean unfinished = lines.size() > 1
                     && !text.substring(text.lastIndexOf('\n') + 1).isBlank();
             return unfinished ? withUnfinishedLine(lines.get(lines.size() - 1), reading) : reading.get();

@@ -13,6 +13,7 @@ import dev.postage.report.runs.MethodKey;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -75,6 +76,20 @@ final class BaselineWriter {
     static String text(SortedMap<String, Recorded> entries) {
         BaselineWriter writer = new BaselineWriter(entries.values());
         entries.forEach(writer::scenario);
+        writer.allScenarios();
+        return writer.text.toString();
+    }
+
+    /** The text of a suite's file, which also has the {@link SuiteLines}. */
+    static String text(SavedSuite suite) {
+        BaselineWriter writer = new BaselineWriter(suite.file().scenarios().values());
+        suite.file().scenarios().forEach((name, entry) -> {
+            writer.scenario(name, entry);
+            Optional.ofNullable(suite.details().get(name))
+                    .map(SuiteLines::format)
+                    .ifPresent(writer.text::append);
+        });
+        writer.text.append(SuiteLines.format(suite.code()));
         writer.allScenarios();
         return writer.text.toString();
     }

@@ -1,6 +1,8 @@
 package dev.postage.report.baseline;
 
+import dev.postage.report.code.SavedCode;
 import dev.postage.report.cost.Figures;
+import dev.postage.report.cost.Metric;
 import dev.postage.report.cost.MetricId;
 import dev.postage.report.cost.MetricType;
 import dev.postage.report.cost.Phase;
@@ -11,13 +13,16 @@ import dev.postage.report.cost.TestCost;
 import dev.postage.report.files.OutputFile;
 import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.Fingerprint;
+import dev.postage.report.runs.MethodKey;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
-import java.util.Objects;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -29,7 +34,7 @@ import java.util.TreeMap;
  * scenarios can have the same name.
  */
 public final class SuiteBaseline {
-    /** Which test pays for loading a class depends on the other tests, so first runs get at least this allowance. */
+    /** Which test pays for filling a cache depends on the other tests, so first runs get at least this allowance. */
     private static final BigDecimal FIRST_RUN_PERCENT = BigDecimal.valueOf(5);
 
     /**
@@ -46,6 +51,11 @@ public final class SuiteBaseline {
             MetricType.FILE_BYTES_WRITTEN);
 
     private static final long MANY_RUNS = 200;
+
+    /** A test's own cost can be so small that an added null check is more than 5 % of it. */
+    private static final BigDecimal INSTRUCTIONS_FLOOR = BigDecimal.valueOf(50);
+
+    private static final List<Phase> PHASES = List.of(Phase.COLD, Phase.STEADY);
 
     private final String name;
     private final Path file;
@@ -66,10 +76,8 @@ public final class SuiteBaseline {
      *
      * @throws IOException if it cannot be read or is damaged
      */
-    public Optional<BaselineFile> read() throws IOException {
-        return Files.exists(file)
-                ? Optional.of(new BaselineFile(name, true, BaselineReader.readSuite(file)))
-                : Optional.empty();
+    public Optional<SavedSuite> read() throws IOException {
+        return Files.exists(file) ? Optional.of(BaselineReader.readSuite(name, file)) : Optional.empty();
     }
 
     /**
@@ -98,30 +106,67 @@ public final class SuiteBaseline {
      * @throws IOException if the old file is damaged or the new one cannot be written; the old one is then unchanged
      */
     public void save(SuiteCost suite) throws IOException {
-        SortedMap<String, Recorded> entries = new TreeMap<>();
-        read().ifPresent(earlier -> entries.putAll(earlier.scenarios()));
+        Optional<SavedSuite> earlier = read();
+        SortedMap<String, Recorded> entries = notRun(earlier, suite);
         entries.values().removeIf(entry -> !entry.fingerprint().equals(suite.fingerprint()));
-        for (Phase phase : List.of(Phase.COLD, Phase.STEADY)) {
-
-            for (TestCost test : suite.tests()) {
-                String key = key(test.names().get(0), test, phase);
-                entries.remove(key);
-                if (test.available(phase) == phase) {
-                    RunCosts runs = test.runs(phase);
-                    entries.put(key, entry(runs, suite, currentDefaults(suite.metrics(), phase, runs.runs())));
-                }
-            }
-        }
+        Map<String, SavedSuite.Details> details =
+                new HashMap<>(earlier.map(SavedSuite::details).orElse(Map.of()));
+        details.keySet().retainAll(entries.keySet());
+        SavedCode code = details.isEmpty()
+                ? SavedCode.of(suite.code(), suite.methodCosts())
+                : earlier.orElseThrow().code().updatedBy(suite.code());
+        suite.tests().forEach(test -> add(test, suite, entries, details));
         Files.createDirectories(file.toAbsolutePath().getParent());
-        OutputFile.write(file, BaselineWriter.text(entries));
+        OutputFile.write(
+                file, BaselineWriter.text(new SavedSuite(new BaselineFile(name, true, entries), details, code)));
     }
 
-    /** The entry for a test's first runs ({@link Phase#COLD}) or later runs, under either of its names. */
-    public static Optional<Recorded> find(BaselineFile baseline, TestCost test, Phase phase) {
-        return test.names().stream()
-                .map(name -> baseline.scenarios().get(key(name, test, phase)))
-                .filter(Objects::nonNull)
-                .findFirst();
+    /**
+     * How many tests {@link #save} would drop, because they did not run now and have other conditions.
+     *
+     * @throws IOException if the file is damaged
+     */
+    public long droppedBySaving(SuiteCost suite) throws IOException {
+        return notRun(read(), suite).entrySet().stream()
+                .filter(entry -> SavedSuite.isFirst(entry.getKey()))
+                .filter(entry -> !entry.getValue().fingerprint().equals(suite.fingerprint()))
+                .count();
+    }
+
+    private static SortedMap<String, Recorded> notRun(Optional<SavedSuite> earlier, SuiteCost suite) {
+        SortedMap<String, Recorded> entries = new TreeMap<>();
+        earlier.ifPresent(saved -> entries.putAll(saved.file().scenarios()));
+        Set<MethodKey> ran = new HashSet<>(suite.leftOut().keySet());
+        suite.tests().forEach(test -> ran.add(test.method()));
+        ran.forEach(test -> PHASES.forEach(phase -> entries.remove(key(test, phase))));
+        return entries;
+    }
+
+    private static void add(
+            TestCost test, SuiteCost suite, Map<String, Recorded> entries, Map<String, SavedSuite.Details> details) {
+        for (Phase phase : PHASES) {
+            if (test.available(phase) == phase) {
+                String key = key(test.method(), phase);
+                List<DefaultLimit> limits =
+                        currentDefaults(suite.metrics(), phase, test.runs(phase).runs());
+                entries.put(key, entry(test.runs(phase), suite, test.details().isEmpty() ? limits : withFloor(limits)));
+                test.details()
+                        .ifPresent(known -> details.put(
+                                key, new SavedSuite.Details(known.oneTime(phase), known.largestArgument())));
+            }
+        }
+    }
+
+    private static String key(MethodKey test, Phase phase) {
+        return SavedSuite.key(test.className() + "." + test.name(), test.descriptor(), phase);
+    }
+
+    private static List<DefaultLimit> withFloor(List<DefaultLimit> limits) {
+        return limits.stream()
+                .map(limit -> limit.metric() == Metric.INSTRUCTIONS
+                        ? new DefaultLimit(limit.metric(), limit.percent(), INSTRUCTIONS_FLOOR)
+                        : limit)
+                .toList();
     }
 
     /** The default limits that this release saves for this many first runs ({@link Phase#COLD}) or later runs. */
@@ -135,10 +180,6 @@ public final class SuiteBaseline {
 
     private static boolean isSound(MetricType type, long runs) {
         return !type.isBuiltIn() || SOUND.contains(type) || (runs >= MANY_RUNS && SOUND_OVER_MANY_RUNS.contains(type));
-    }
-
-    private static String key(String name, TestCost test, Phase phase) {
-        return name + test.method().descriptor() + (phase == Phase.COLD ? " first" : " later");
     }
 
     /** A test has no whole runs, coverage, methods or types, so its entry has no lines for them. */

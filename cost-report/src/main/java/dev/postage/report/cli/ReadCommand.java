@@ -78,9 +78,8 @@ final class ReadCommand implements Callable<Integer> {
     @Option(
             names = "--baseline",
             paramLabel = "NAME",
-            description =
-                    "Compare with this baseline; by default at most 5 %% more instructions, and no more objects in later"
-                            + " runs.")
+            description = "Compare with this baseline. By default, a test that ran changed code may execute 5 %% more"
+                    + " instructions and allocate 5 %% more objects (none in later runs).")
     private Optional<String> baseline = Optional.empty();
 
     @Option(
@@ -153,6 +152,12 @@ final class ReadCommand implements Callable<Integer> {
         writer.writeFiles(report);
         if (graph.isPresent()) {
             graph.get().write(suite);
+        }
+        long dropped = gate.droppedBySaving(suite);
+        if (dropped > 0) {
+            console.note(
+                    "tests that did not run now and were saved under other conditions are dropped from the baseline: "
+                            + dropped);
         }
         if (savedBaseline.isPresent()) {
             console.err()

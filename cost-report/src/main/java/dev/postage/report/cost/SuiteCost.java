@@ -1,9 +1,14 @@
 package dev.postage.report.cost;
 
+import dev.postage.report.code.ProjectCode;
 import dev.postage.report.runs.CallTree;
+import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.Coverage;
 import dev.postage.report.runs.Fingerprint;
+import dev.postage.report.runs.MethodKey;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.stream.Stream;
 
@@ -19,6 +24,8 @@ import java.util.stream.Stream;
  * @param unfinishedFiles the names of counts files that a JVM reserved but never wrote
  * @param metricProblems by label, a note on each metric whose class only some of the JVMs have
  * @param uncountedMetrics why built-in metrics are missing from {@code metrics}: sentences for the user, by label
+ * @param leftOut tests whose counts cannot be trusted and which are not among {@code tests}, each with the reason as a clause
+ * @param code the code that the JVMs loaded
  */
 public record SuiteCost(
         int jvms,
@@ -29,11 +36,22 @@ public record SuiteCost(
         List<Coverage.Uncounted> failedClasses,
         List<String> unfinishedFiles,
         SortedMap<String, String> metricProblems,
-        SortedMap<String, String> uncountedMetrics) {
+        SortedMap<String, String> uncountedMetrics,
+        SortedMap<MethodKey, String> leftOut,
+        ProjectCode code) {
 
     /** Whether every class and every JVM was counted. Otherwise the numbers are lower bounds. */
     public boolean isComplete() {
         return failedClasses.isEmpty() && unfinishedFiles.isEmpty();
+    }
+
+    /** What each of the project's methods and each library cost in all tests together, without callees and one-time work. */
+    public Map<MethodKey, Counts> methodCosts() {
+        Map<MethodKey, Counts> costs = new HashMap<>();
+        tests.stream()
+                .flatMap(test -> test.details().stream())
+                .forEach(details -> details.uses().forEach(use -> costs.merge(use.code(), use.cost(), Counts::plus)));
+        return costs;
     }
 
     /** The number of runs of all tests together. */

@@ -14,8 +14,15 @@ import java.util.stream.Stream;
  * @param thrown how many runs ended with an exception
  * @param first the first run in each JVM, which includes one-time work such as class loading
  * @param later all other runs; empty if it ran only once in each JVM
+ * @param details empty if the agent of an earlier release counted any of its runs
  */
-public record TestCost(MethodKey method, String jvmName, long thrown, RunCosts first, Optional<RunCosts> later) {
+public record TestCost(
+        MethodKey method,
+        String jvmName,
+        long thrown,
+        RunCosts first,
+        Optional<RunCosts> later,
+        Optional<TestDetails> details) {
 
     /** The names that limits and baselines may use: {@code package.Class.method} by source name, then by JVM name. */
     public List<String> names() {
@@ -40,6 +47,12 @@ public record TestCost(MethodKey method, String jvmName, long thrown, RunCosts f
     public TestCost plus(TestCost other) {
         Optional<RunCosts> allLater =
                 Stream.concat(later.stream(), other.later.stream()).reduce(RunCosts::plus);
-        return new TestCost(method, jvmName, thrown + other.thrown, first.plus(other.first), allLater);
+        return new TestCost(
+                method,
+                jvmName,
+                thrown + other.thrown,
+                first.plus(other.first),
+                allLater,
+                details.flatMap(these -> other.details.map(these::plus)));
     }
 }

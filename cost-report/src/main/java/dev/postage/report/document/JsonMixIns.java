@@ -17,6 +17,7 @@ import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
 import com.fasterxml.jackson.databind.annotation.JsonSerialize;
 import com.fasterxml.jackson.databind.module.SimpleModule;
 import com.fasterxml.jackson.databind.util.StdConverter;
+import dev.postage.report.code.CodeChange;
 import dev.postage.report.cost.Amount;
 import dev.postage.report.cost.Cause;
 import dev.postage.report.cost.Disturbance;
@@ -95,6 +96,7 @@ final class JsonMixIns {
 
     private static final List<Class<?>> WORDS = List.of(
             Loop.class,
+            CodeChange.Kind.class,
             Expectation.class,
             LimitCheck.Outcome.class,
             Obstacle.LowerCoverage.Kind.class,

@@ -1,10 +1,15 @@
 package dev.postage.report.document;
 
 import dev.postage.report.baseline.Recorded;
+import dev.postage.report.baseline.SavedSuite;
+import dev.postage.report.cost.Amount;
 import dev.postage.report.cost.MetricId;
 import dev.postage.report.cost.SuiteCost;
 import dev.postage.report.cost.TestCost;
+import dev.postage.report.cost.TestDetails;
+import dev.postage.report.runs.Counts;
 import dev.postage.report.verdict.ExitCode;
+import dev.postage.report.verdict.GrowthCause;
 import dev.postage.report.verdict.JudgedSuite;
 import dev.postage.report.verdict.JudgedTest;
 import dev.postage.report.verdict.LimitCheck;
@@ -39,14 +44,32 @@ final class SuiteBuilder {
                 cost.metricProblems(),
                 cost.uncountedMetrics(),
                 MetricDetails.metrics(Stream.concat(judged.unmeasured().stream(), judged.skippedDefaults().stream())
-                        .toList()));
+                        .toList()),
+                judged.causes().stream().map(SuiteBuilder::cause).toList(),
+                cost.leftOut().entrySet().stream()
+                        .map(test -> new TestSuite.LeftOut(
+                                test.getKey().className() + "." + test.getKey().name(), test.getValue()))
+                        .toList());
+    }
+
+    private static TestSuite.Cause cause(GrowthCause cause) {
+        return new TestSuite.Cause(
+                ChangedCode.of(cause.change()),
+                cause.tests().stream()
+                        .map(JudgedTest::cost)
+                        .map(test -> new TestSuite.TestName(
+                                test.names().get(0), test.method().descriptor()))
+                        .toList(),
+                cause.alternatives().stream().map(ChangedCode::of).toList());
     }
 
     private static TestSuite.Test test(JudgedTest test, List<MetricId> metrics, boolean compared) {
         TestCost cost = test.cost();
+        Optional<Recorded> first = test.firstBefore().map(SavedSuite.Entry::costs);
+        Optional<Recorded> later = test.laterBefore().map(SavedSuite.Entry::costs);
         TestSuite.Recorded recorded = new TestSuite.Recorded(
-                test.firstBefore().map(Recorded::figures).map(Amounts::steady),
-                test.laterBefore().map(Recorded::figures).map(Amounts::steady));
+                first.map(Recorded::figures).map(Amounts::steady),
+                later.map(Recorded::figures).map(Amounts::steady));
         return new TestSuite.Test(
                 cost.names().get(0),
                 cost.method(),
@@ -54,10 +77,29 @@ final class SuiteBuilder {
                 cost.first(),
                 cost.later(),
                 compared ? Optional.of(recorded) : Optional.empty(),
-                TestItem.largest(metrics, cost.first(), test.firstBefore()),
-                cost.later()
-                        .map(later -> TestItem.largest(metrics, later, test.laterBefore()))
-                        .orElse(List.of()));
+                TestItem.largest(metrics, cost.first(), first),
+                cost.later().map(runs -> TestItem.largest(metrics, runs, later)).orElse(List.of()),
+                cost.details().map(details -> oneTime(cost, details)),
+                test.firstBefore()
+                        .flatMap(SuiteBuilder::oneTime)
+                        .map(ofFirst -> new TestSuite.Recorded(
+                                Optional.of(ofFirst), test.laterBefore().flatMap(SuiteBuilder::oneTime))),
+                cost.details().map(TestDetails::expectsException).filter(expects -> expects));
+    }
+
+    private static TestSuite.Recorded oneTime(TestCost cost, TestDetails details) {
+        return new TestSuite.Recorded(
+                Optional.of(mean(details.firstOneTime(), cost.first().runs())),
+                cost.later().map(later -> mean(details.laterOneTime(), later.runs())));
+    }
+
+    private static Optional<Amounts> oneTime(SavedSuite.Entry entry) {
+        return entry.details()
+                .map(details -> mean(details.oneTime(), entry.costs().figures().messages()));
+    }
+
+    private static Amounts mean(Counts total, long runs) {
+        return Amounts.each(MetricId.standard(), metric -> new Amount(metric.of(total), runs));
     }
 
     private static TestSuite.Check check(TestCost test, LimitCheck check) {
@@ -69,7 +111,8 @@ final class SuiteBuilder {
                 check.actual(),
                 check.before(),
                 check.allowed(),
-                Optional.of(check.limit()));
+                Optional.of(check.limit()),
+                check.waiver());
     }
 
     private static TestSuite.Comparison comparison(String baseline, JudgedSuite judged) {

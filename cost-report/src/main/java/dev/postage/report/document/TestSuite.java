@@ -39,6 +39,8 @@ import java.util.Optional;
  * @param metricProblems by label, a note on each metric whose class only some of the JVMs have
  * @param uncountedMetrics why metrics are missing from the result, by label
  * @param unmeasuredLimits metrics that have a limit but were not measured
+ * @param causes the changes in the code that explain broken limits on growth, starting with the one that explains most
+ * @param leftOut tests whose counts cannot be trusted, and which are not among {@code tests}
  */
 public record TestSuite(
         @JsonInclude(Include.NON_ABSENT) Optional<String> label,
@@ -63,7 +65,13 @@ public record TestSuite(
         Map<String, String> uncountedMetrics,
 
         @JsonInclude(Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
-        List<MetricId> unmeasuredLimits) {
+        List<MetricId> unmeasuredLimits,
+
+        @JsonInclude(Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
+        List<Cause> causes,
+
+        @JsonInclude(Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
+        List<LeftOut> leftOut) {
 
     /** The JSON property that lists the tests. Only a suite has it. */
     static final String TESTS = "points";
@@ -79,6 +87,9 @@ public record TestSuite(
      * @param baseline present if the suite was compared with a baseline; JSON of earlier releases never has it
      * @param firstItems the SQL statements of the first runs, the most frequent first
      * @param laterItems the same for the later runs
+     * @param oneTime the part of a run's mean cost that was one-time work; empty if the agent of an earlier release counted it
+     * @param baselineOneTime the same for {@code baseline}, if it was recorded there
+     * @param expectsException present and true if the test passes by throwing an exception
      */
     public record Test(
             String name,
@@ -92,10 +103,32 @@ public record TestSuite(
             List<TestItem> firstItems,
 
             @JsonInclude(Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
-            List<TestItem> laterItems) {}
+            List<TestItem> laterItems,
+
+            @JsonInclude(Include.NON_ABSENT) Optional<Recorded> oneTime,
+            @JsonInclude(Include.NON_ABSENT) Optional<Recorded> baselineOneTime,
+            @JsonInclude(Include.NON_ABSENT) Optional<Boolean> expectsException) {}
 
     /**
-     * The mean cost of a run in the baseline. Both are empty for a new test.
+     * A change in the code, with the tests whose growth it best explains.
+     *
+     * @param tests each breaks a limit on growth, and is listed under no other cause; the largest growth first
+     * @param alternatives other changes that all of these tests ran, the likeliest first
+     */
+    public record Cause(ChangedCode code, List<TestName> tests, List<ChangedCode> alternatives) {}
+
+    /** Identifies a test, as in its {@link Check}s. */
+    public record TestName(String name, String descriptor) {}
+
+    /**
+     * A test that is neither judged nor saved.
+     *
+     * @param reason a clause, such as "it overflowed the stack"
+     */
+    public record LeftOut(String name, String reason) {}
+
+    /**
+     * The mean cost of a run. In a baseline, both are empty for a new test.
      *
      * @param first of the first runs
      * @param later of the later runs
@@ -110,10 +143,12 @@ public record TestSuite(
      * @param descriptor of its method
      * @param measure what is limited
      * @param outcome whether the limit holds
-     * @param actual the most expensive run for a fixed limit, the mean for a limit on growth
+     * @param actual the most expensive run for a fixed limit, the mean for a limit on growth. That mean and the
+     *     baseline's leave out one-time work if both recorded it, except for a {@code cold.} measure
      * @param baseline the mean in the baseline, for a limit on growth
      * @param allowed the highest allowed value; empty if there is nothing to grow from
      * @param limit the limit and where it was set; JSON of earlier releases does not have it
+     * @param waiver why a default limit holds although the value is above it, as a clause
      */
     @JsonInclude(Include.NON_ABSENT)
     public record Check(
@@ -124,7 +159,8 @@ public record TestSuite(
             Amount actual,
             Optional<Amount> baseline,
             Optional<Allowance> allowed,
-            Optional<Limit> limit) {}
+            Optional<Limit> limit,
+            Optional<String> waiver) {}
 
     /**
      * The baseline that was asked for.
@@ -183,6 +219,8 @@ public record TestSuite(
                 unfinishedFiles,
                 metricProblems,
                 uncountedMetrics,
-                unmeasuredLimits);
+                unmeasuredLimits,
+                causes,
+                leftOut);
     }
 }

@@ -1,23 +1,26 @@
 package dev.postage.report.suite;
 
-import dev.postage.report.baseline.BaselineFile;
 import dev.postage.report.baseline.Baselines;
+import dev.postage.report.baseline.SavedSuite;
 import dev.postage.report.baseline.SuiteBaseline;
+import dev.postage.report.cause.CauseFinder;
 import dev.postage.report.cost.Measure;
 import dev.postage.report.cost.MetricId;
 import dev.postage.report.cost.Phase;
 import dev.postage.report.cost.SuiteCost;
 import dev.postage.report.runs.Fingerprint;
-import dev.postage.report.verdict.Judge;
+import dev.postage.report.runs.MethodKey;
 import dev.postage.report.verdict.JudgedSuite;
 import dev.postage.report.verdict.JudgedTest;
 import dev.postage.report.verdict.LimitCheck;
 import dev.postage.report.verdict.LimitException;
 import dev.postage.report.verdict.ScopedLimit;
+import dev.postage.report.verdict.SuiteJudge;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
@@ -43,24 +46,25 @@ public record SuiteGate(
         for (String text : limits) {
             parsed.add(applicable(text, suite));
         }
-        Optional<BaselineFile> recorded = readBaseline();
-        JudgedSuite judged = new Judge(recorded, parsed).judge(suite);
+        Optional<SavedSuite> recorded = readBaseline();
+        JudgedSuite judged = new SuiteJudge(recorded, parsed).judge(suite);
         for (JudgedTest test : judged.tests()) {
             for (LimitCheck check : test.checks()) {
                 requireMeasured(check.limit().measure().id(), suite);
             }
         }
-        if (recorded.isPresent() && recorded.get().scenarios().isEmpty()) {
+        if (recorded.isPresent() && recorded.get().file().scenarios().isEmpty()) {
             // the judge takes the conditions from the entries, and this baseline has none
-            Fingerprint conditions = named(recorded.get().name()).conditions();
+            Fingerprint conditions = named(recorded.get().file().name()).conditions();
             return new JudgedSuite(
                     suite,
                     judged.baseline(),
                     conditions.differencesTo(suite.fingerprint()),
                     judged.tests(),
-                    judged.unmeasured());
+                    judged.unmeasured(),
+                    judged.causes());
         }
-        return judged;
+        return recorded.map(saved -> CauseFinder.explain(judged, saved)).orElse(judged);
     }
 
     /**
@@ -76,6 +80,17 @@ public record SuiteGate(
             target.get().save(suite);
         }
         return target.map(SuiteBaseline::file);
+    }
+
+    /**
+     * How many tests {@link #save} would drop from the baseline: those that did not run now and have other conditions.
+     *
+     * @throws IOException if the baseline is damaged
+     */
+    public long droppedBySaving(SuiteCost suite) throws IOException {
+        return savedBaseline.isPresent() && suite.isComplete()
+                ? named(savedBaseline.get()).droppedBySaving(suite)
+                : 0;
     }
 
     /**
@@ -96,6 +111,7 @@ public record SuiteGate(
             throw new LimitException(text, "limits a whole run of a program. For a test or listener, leave out 'run.'");
         }
         if (suite.tests().stream().allMatch(test -> scoped.fitsNone(test.names()))) {
+            requireNotLeftOut(scoped, text, suite);
             String name = suite.tests().get(0).names().get(0);
             throw new LimitException(
                     text,
@@ -106,6 +122,16 @@ public record SuiteGate(
             throw new LimitException(text, "limits growth, which needs a baseline. Add --baseline NAME");
         }
         return scoped;
+    }
+
+    private static void requireNotLeftOut(ScopedLimit limit, String text, SuiteCost suite) throws LimitException {
+        for (Map.Entry<MethodKey, String> test : suite.leftOut().entrySet()) {
+            String name = test.getKey().className() + "." + test.getKey().name();
+            if (!limit.fitsNone(List.of(name))) {
+                throw new LimitException(
+                        text, "cannot be checked. " + name + " is left out, because " + test.getValue());
+            }
+        }
     }
 
     /** Without this, a limit of the command line or of the baseline would take a metric that is absent for zero. */
@@ -121,12 +147,12 @@ public record SuiteGate(
         }
     }
 
-    private Optional<BaselineFile> readBaseline() throws IOException {
+    private Optional<SavedSuite> readBaseline() throws IOException {
         if (baseline.isEmpty()) {
             return Optional.empty();
         }
         SuiteBaseline source = named(baseline.get());
-        Optional<BaselineFile> content = source.read();
+        Optional<SavedSuite> content = source.read();
         if (content.isEmpty() && savedBaseline.isEmpty()) {
             throw new IOException("the baseline " + directory.relativize(source.file())
                     + " does not exist. Save it with --save-baseline " + baseline.get());

@@ -8,6 +8,7 @@ import dev.postage.report.cost.MetricId;
 import dev.postage.report.cost.RunCosts;
 import dev.postage.report.cost.SuiteCost;
 import dev.postage.report.cost.TestCost;
+import dev.postage.report.cost.TestDetails;
 import dev.postage.report.runs.CallTreeBuilder;
 import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.CountsDecoder;
@@ -48,6 +49,8 @@ public final class SuiteReader {
     private final SortedMap<String, String> uncountable = new TreeMap<>();
     private final SortedMap<MethodKey, TestCost> tests = new TreeMap<>();
     private final Set<Coverage.Uncounted> failed = new HashSet<>();
+    private final SortedMap<MethodKey, String> leftOut = new TreeMap<>();
+    private final CodeReader code = new CodeReader();
     private final CallTreeBuilder paths = new CallTreeBuilder();
 
     private SuiteReader(Path firstFile, RawCounts first) {
@@ -106,15 +109,25 @@ public final class SuiteReader {
 
     private void add(RawCounts counts) {
         CountsDecoder decoder = new CountsDecoder(counts);
-        for (PointCounts test : counts.points()) {
+        Optional<List<TestDetails>> details = counts.code().map(recorded -> code.add(counts, recorded));
+        for (int i = 0; i < counts.points().size(); i++) {
+            int index = i;
+            PointCounts test = counts.points().get(index);
             MethodKey method = MethodKey.normalised(
                     test.className(),
                     uniqueName(test, counts.points()),
                     test.method().descriptor());
-            tests.merge(method, cost(method, test, decoder), TestCost::plus);
+            tests.merge(method, cost(method, test, decoder, details.map(all -> all.get(index))), TestCost::plus);
+            counts.code()
+                    .map(recorded -> recorded.points().get(index).problem())
+                    .filter(problem -> !problem.isEmpty())
+                    .ifPresent(problem -> leftOut.put(method, problem));
         }
         addMetrics(counts, decoder);
-        failed.addAll(CountsDecoder.uncounted(counts.coverage().failed()));
+        failed.addAll(CountsDecoder.uncounted(counts.coverage().failed().stream()
+                // the agent has named the tests that such a problem affects
+                .filter(problem -> counts.code().isEmpty() || !problem.isTransient())
+                .toList()));
         SuiteCallTree.add(counts, paths);
     }
 
@@ -149,7 +162,8 @@ public final class SuiteReader {
         return earlier == 0 ? name : name + " (" + (earlier + 1) + ")";
     }
 
-    private static TestCost cost(MethodKey method, PointCounts test, CountsDecoder decoder) {
+    private static TestCost cost(
+            MethodKey method, PointCounts test, CountsDecoder decoder, Optional<TestDetails> details) {
         Counts first = decoder.of(test.first());
         Counts range = Items.removedFrom(first);
         Optional<RunCosts> later = test.runs() > 1
@@ -159,10 +173,17 @@ public final class SuiteReader {
                         decoder.of(test.lowest()),
                         decoder.of(test.highest())))
                 : Optional.empty();
-        return new TestCost(method, test.method().name(), test.thrown(), new RunCosts(1, first, range, range), later);
+        return new TestCost(
+                method, test.method().name(), test.thrown(), new RunCosts(1, first, range, range), later, details);
     }
 
     private SuiteCost suite(List<Path> files) throws IOException {
+        tests.keySet().removeAll(leftOut.keySet());
+        if (tests.isEmpty() && !leftOut.isEmpty()) {
+            MethodKey test = leftOut.firstKey();
+            throw new IOException("no test or listener could be counted. " + test.className() + "." + test.name()
+                    + " is left out, because " + leftOut.get(test));
+        }
         if (tests.isEmpty()) {
             throw new IOException("the counts files have no test and no listener. Name yours with the agent option"
                     + " test=package.Class#method or delivery=package.Class#method. With apart=off or pin=on, the agent"
@@ -186,7 +207,9 @@ public final class SuiteReader {
                         .toList(),
                 CountsFiles.unfinished(files),
                 metricProblems,
-                uncountedBuiltIns);
+                uncountedBuiltIns,
+                leftOut,
+                code.code());
     }
 
     /** A missing class is an error only if no JVM has it. */

@@ -2,18 +2,14 @@ package dev.postage.report.verdict;
 
 import dev.postage.report.baseline.Baseline;
 import dev.postage.report.baseline.BaselineFile;
-import dev.postage.report.baseline.DefaultLimit;
 import dev.postage.report.baseline.Recorded;
-import dev.postage.report.baseline.SuiteBaseline;
 import dev.postage.report.cost.Cost;
 import dev.postage.report.cost.Exactness;
 import dev.postage.report.cost.Expectation;
 import dev.postage.report.cost.Linearity;
 import dev.postage.report.cost.Measure;
-import dev.postage.report.cost.Metric;
 import dev.postage.report.cost.MetricId;
 import dev.postage.report.cost.Phase;
-import dev.postage.report.cost.SuiteCost;
 import dev.postage.report.runs.Fingerprint;
 import java.util.List;
 import java.util.Optional;
@@ -103,46 +99,6 @@ public final class Judge {
                         .map(limit -> LimitChecker.unchecked(limit, cost, recorded)));
         return new Judged(
                 cost, known, build, Stream.concat(checks.stream(), skipped).toList(), limits.replaced(), verdict);
-    }
-
-    /** Judges the tests and listeners of a suite. Its baseline is comparable only if every condition is the same. */
-    public JudgedSuite judge(SuiteCost suite) {
-        List<Fingerprint.Difference> differences = baseline.stream()
-                .flatMap(file -> file.scenarios().values().stream())
-                .flatMap(recorded -> recorded.fingerprint().differencesTo(suite.fingerprint()).stream())
-                .distinct()
-                .toList();
-        Optional<BaselineFile> comparable = baseline.filter(file -> differences.isEmpty());
-        List<JudgedTest> tests = suite.tests().stream()
-                .map(test -> JudgedTest.unchecked(test, comparable))
-                .map(test -> test.checked(limits(test, suite.metrics())))
-                .toList();
-        List<Verdict.Obstacle.UnmeasuredMetric> unmeasured = commandLine.stream()
-                .map(scoped -> scoped.limit().measure().id())
-                .filter(metric -> isAbsentBuiltIn(metric, suite.metrics()))
-                .distinct()
-                .map(metric -> Verdict.Obstacle.UnmeasuredMetric.of(metric, suite.uncountedMetrics()))
-                .toList();
-        return new JudgedSuite(suite, baseline.map(BaselineFile::name), differences, tests, unmeasured);
-    }
-
-    private List<Limit> limits(JudgedTest test, List<MetricId> metrics) {
-        List<DefaultLimit> defaults = baseline.isEmpty()
-                ? List.of()
-                : test.before(Phase.STEADY)
-                        .map(Recorded::defaultLimits)
-                        // without an entry nothing can grow, and two unchecked limits are enough to show that
-                        .orElseGet(() -> SuiteBaseline.currentDefaults(
-                                List.of(Metric.INSTRUCTIONS, Metric.BLOCKS),
-                                test.cost().available(Phase.STEADY),
-                                1));
-        return AppliedLimits.choose(test.cost().names(), List.of(), commandLine, Limit.of(defaults)).applied().stream()
-                .filter(limit -> !isAbsentBuiltIn(limit.measure().id(), metrics))
-                .toList();
-    }
-
-    private static boolean isAbsentBuiltIn(MetricId metric, List<MetricId> measured) {
-        return metric.type().isBuiltIn() && !measured.contains(metric);
     }
 
     /** Without their spread on both sides, numbers that vary would break the default limits by chance. */

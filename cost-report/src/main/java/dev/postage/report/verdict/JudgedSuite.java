@@ -15,13 +15,20 @@ import java.util.Optional;
  * @param differences the conditions that differ from the baseline's; any difference prevents the comparison
  * @param tests in the order of the cost
  * @param unmeasured the built-in metrics that a limit of the user names but that the counts files lack
+ * @param causes the changes in the code that explain broken limits on growth, starting with the one that explains most
  */
 public record JudgedSuite(
         SuiteCost cost,
         Optional<String> baseline,
         List<Fingerprint.Difference> differences,
         List<JudgedTest> tests,
-        List<Verdict.Obstacle.UnmeasuredMetric> unmeasured) {
+        List<Verdict.Obstacle.UnmeasuredMetric> unmeasured,
+        List<GrowthCause> causes) {
+
+    /** The same suite after its growth has been explained, which may have waived some of its tests' limits. */
+    public JudgedSuite explained(List<JudgedTest> withWaivers, List<GrowthCause> found) {
+        return new JudgedSuite(cost, baseline, differences, withWaivers, unmeasured, found);
+    }
 
     /** Whether there is a baseline with the same conditions. */
     public boolean isCompared() {

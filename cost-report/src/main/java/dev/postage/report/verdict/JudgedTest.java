@@ -1,12 +1,14 @@
 package dev.postage.report.verdict;
 
-import dev.postage.report.baseline.BaselineFile;
 import dev.postage.report.baseline.Recorded;
-import dev.postage.report.baseline.SuiteBaseline;
+import dev.postage.report.baseline.SavedSuite;
+import dev.postage.report.cost.Amount;
 import dev.postage.report.cost.Measure;
 import dev.postage.report.cost.MetricId;
 import dev.postage.report.cost.Phase;
+import dev.postage.report.cost.RunCosts;
 import dev.postage.report.cost.TestCost;
+import dev.postage.report.runs.Counts;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -20,28 +22,109 @@ import java.util.stream.Stream;
  * @param checks the limits of the command line that match it, then the default limits
  */
 public record JudgedTest(
-        TestCost cost, Optional<Recorded> firstBefore, Optional<Recorded> laterBefore, List<LimitCheck> checks) {
+        TestCost cost,
+        Optional<SavedSuite.Entry> firstBefore,
+        Optional<SavedSuite.Entry> laterBefore,
+        List<LimitCheck> checks) {
 
     /** Looks the test up in the baseline, without checking anything yet. */
-    static JudgedTest unchecked(TestCost cost, Optional<BaselineFile> comparable) {
+    static JudgedTest unchecked(TestCost cost, Optional<SavedSuite> comparable) {
         return new JudgedTest(
                 cost,
-                comparable.flatMap(file -> SuiteBaseline.find(file, cost, Phase.COLD)),
-                comparable.flatMap(file -> SuiteBaseline.find(file, cost, Phase.STEADY)),
+                comparable.flatMap(saved -> saved.find(cost, Phase.COLD)),
+                comparable.flatMap(saved -> saved.find(cost, Phase.STEADY)),
                 List.of());
     }
 
     /** The baseline's entry for a limit on this phase. First runs are only ever compared with first runs. */
-    Optional<Recorded> before(Phase phase) {
+    public Optional<SavedSuite.Entry> entry(Phase phase) {
         return cost.available(phase) == Phase.COLD ? firstBefore : laterBefore;
     }
 
+    Optional<Recorded> before(Phase phase) {
+        return entry(phase).map(SavedSuite.Entry::costs);
+    }
+
+    /** Whether both this run and the baseline tell the test's own cost from one-time work. Earlier releases did not. */
+    public boolean comparesOwnCost() {
+        return cost.details().isPresent()
+                && entry(Phase.STEADY).flatMap(SavedSuite.Entry::details).isPresent();
+    }
+
+    /** A fixed limit applies to each run, and a limit on growth to their mean. */
     JudgedTest checked(List<Limit> limits) {
-        List<LimitCheck> checked = limits.stream()
-                .map(limit ->
-                        LimitChecker.check(limit, cost, before(limit.measure().phase())))
+        return with(limits.stream().map(this::check).toList());
+    }
+
+    private LimitCheck check(Limit limit) {
+        Measure measure = limit.measure();
+        if (limit.bound() instanceof Bound.AtMost atMost) {
+            Amount highest =
+                    new Amount(measure.id().of(cost.runs(measure.phase()).highest()), 1);
+            return LimitChecker.decided(limit, highest, Optional.empty(), Allowance.of(atMost));
+        }
+        Optional<Amount> before = meanBefore(measure);
+        return before.isPresent()
+                ? LimitChecker.decided(
+                        limit, mean(measure), before, Allowance.of((Bound.Growth) limit.bound(), before.get()))
+                : new LimitCheck(limit, mean(measure), before, Optional.empty(), LimitCheck.Outcome.UNCHECKED);
+    }
+
+    /** The mean of a run, without one-time work if that can be left out on both sides. */
+    public Amount mean(Measure measure) {
+        RunCosts runs = cost.runs(measure.phase());
+        Counts oneTime = leavesOutOneTime(measure)
+                ? cost.details().orElseThrow().oneTime(cost.available(measure.phase()))
+                : Counts.ZERO;
+        return new Amount(measure.id().of(runs.total()) - measure.id().of(oneTime), runs.runs());
+    }
+
+    /** The same in the baseline; empty if it lacks the test or the metric. */
+    public Optional<Amount> meanBefore(Measure measure) {
+        MetricId metric = measure.id();
+        Counts oneTime = leavesOutOneTime(measure)
+                ? entry(Phase.STEADY)
+                        .flatMap(SavedSuite.Entry::details)
+                        .orElseThrow()
+                        .oneTime()
+                : Counts.ZERO;
+        return before(measure.phase())
+                .map(Recorded::figures)
+                .filter(figures -> figures.metrics().contains(metric))
+                .map(figures -> new Amount(metric.of(figures.steady()) - metric.of(oneTime), figures.messages()));
+    }
+
+    /** Limits on {@code cold.} numbers are about one-time work too. */
+    private boolean leavesOutOneTime(Measure measure) {
+        return measure.phase() == Phase.STEADY && comparesOwnCost();
+    }
+
+    /** The limits on growth that it breaks. */
+    public List<LimitCheck> grown() {
+        return checks.stream()
+                .filter(check -> check.outcome() == LimitCheck.Outcome.BROKEN
+                        && check.limit().needsBaseline())
                 .toList();
-        return new JudgedTest(cost, firstBefore, laterBefore, checked);
+    }
+
+    /** The same test with its broken default limits waived. The user's own limits stay broken. */
+    public JudgedTest waived(String reason) {
+        return with(checks.stream()
+                .map(check -> check.outcome() == LimitCheck.Outcome.BROKEN
+                                && check.limit().origin() instanceof Origin.BuiltIn
+                        ? new LimitCheck(
+                                check.limit(),
+                                check.actual(),
+                                check.before(),
+                                check.allowed(),
+                                LimitCheck.Outcome.HELD,
+                                Optional.of(reason))
+                        : check)
+                .toList());
+    }
+
+    private JudgedTest with(List<LimitCheck> others) {
+        return new JudgedTest(cost, firstBefore, laterBefore, others);
     }
 
     /** The metrics whose growth is limited but which the test's entry in the baseline did not measure. */

@@ -8,8 +8,6 @@ import dev.postage.report.cost.Measure;
 import dev.postage.report.cost.Metric;
 import dev.postage.report.cost.MetricId;
 import dev.postage.report.cost.Phase;
-import dev.postage.report.cost.RunCosts;
-import dev.postage.report.cost.TestCost;
 import dev.postage.report.runs.Observations;
 import dev.postage.report.verdict.LimitCheck.Outcome;
 import java.math.BigDecimal;
@@ -85,28 +83,7 @@ final class LimitChecker {
         return drifts ? measure.id().of(baseline.figures().cold()) / 100 : 0;
     }
 
-    /**
-     * Checks a test or listener. A fixed limit applies to each of its runs, and a limit on growth to their mean.
-     *
-     * @param comparable the baseline's entry for the same kind of runs
-     */
-    static LimitCheck check(Limit limit, TestCost test, Optional<Recorded> comparable) {
-        MetricId metric = limit.measure().id();
-        RunCosts runs = test.runs(limit.measure().phase());
-        if (limit.bound() instanceof Bound.AtMost atMost) {
-            return decided(limit, new Amount(metric.of(runs.highest()), 1), Optional.empty(), Allowance.of(atMost));
-        }
-        Amount mean = runs.mean(metric);
-        Optional<Amount> before = comparable
-                .map(Recorded::figures)
-                .filter(figures -> figures.metrics().contains(metric))
-                .map(figures -> figures.steady(metric));
-        return before.isPresent()
-                ? decided(limit, mean, before, Allowance.of((Bound.Growth) limit.bound(), before.get()))
-                : new LimitCheck(limit, mean, before, Optional.empty(), Outcome.UNCHECKED);
-    }
-
-    private static LimitCheck decided(Limit limit, Amount actual, Optional<Amount> before, Allowance allowed) {
+    static LimitCheck decided(Limit limit, Amount actual, Optional<Amount> before, Allowance allowed) {
         return new LimitCheck(
                 limit, actual, before, Optional.of(allowed), allowed.permits(actual) ? Outcome.HELD : Outcome.BROKEN);
     }

@@ -27,7 +27,10 @@ final class SuiteBaselineTest {
 
     private BaselineFile read(String text) throws IOException {
         Files.writeString(folder.resolve("main.tests"), text);
-        return new SuiteBaseline(new Baselines(folder), "main").read().orElseThrow();
+        return new SuiteBaseline(new Baselines(folder), "main")
+                .read()
+                .orElseThrow()
+                .file();
     }
 
     @Test

@@ -45,6 +45,7 @@ final class SuiteSections {
         SuiteStatements statements = new SuiteStatements(suite, tables, complete);
         top.add(new SuiteMetrics(suite, tables).table(complete)).add(statements.mostFrequent());
         MetricFormatter.primary(suite.extraMetrics()).forEach(metric -> addCosts(List.of(metric), maxTests, top, rest));
+        SuiteCauses causes = new SuiteCauses(suite, tables, complete);
         String title = suite.withLabel("What a run of each test and listener costs") + ", in "
                 + PlainText.counted(suite.jvms(), "JVM") + ", unit: "
                 + suite.unit().label();
@@ -62,8 +63,12 @@ final class SuiteSections {
                                 Tone.WARNING,
                                 suite.baseline().map(this::baselineWarnings).orElse(List.of()))
                         .toUntitledSection(suite.withLabel("Notes on tests and listeners"), Prominence.FINDING),
-                new Content()
-                        .labelled("", tables.brokenLimits())
+                causes.waived()
+                        .toSection(
+                                suite.withLabel("Growth that does not fail the default limits"),
+                                Tone.WARNING,
+                                Prominence.OVERVIEW),
+                causes.broken()
                         .add(statements.ofBreaches())
                         .toSection(
                                 suite.withLabel("Broken limits of tests and listeners"), Tone.BAD, Prominence.FINDING),
@@ -86,8 +91,11 @@ final class SuiteSections {
     }
 
     private List<String> explanations() {
-        List<String> notes = new ArrayList<>(List.of("A first run includes one-time work such as class loading."
-                + " Work that a test hands to other threads is not counted."));
+        String oneTime = tables.hasOneTime()
+                ? "'one-time' is the share of the instructions for class loading, static initialisers and linking."
+                : "A first run includes one-time work such as class loading.";
+        List<String> notes =
+                new ArrayList<>(List.of(oneTime + " Work that a test hands to other threads is not counted."));
         if (suite.unit() == Unit.OUTSIDE_INTRINSICS) {
             notes.add(
                     "Methods that the JIT may replace with intrinsics are not counted, nor is anything that they call.");
@@ -100,7 +108,17 @@ final class SuiteSections {
 
     private List<String> countingWarnings() {
         List<String> notes = new ArrayList<>();
-        addList(notes, "Ended with an exception, perhaps early: %s.", names(test -> test.endedByException() > 0));
+        suite.leftOut().stream()
+                .collect(Collectors.groupingBy(
+                        TestSuite.LeftOut::reason,
+                        TreeMap::new,
+                        Collectors.mapping(TestSuite.LeftOut::name, Collectors.toList())))
+                .forEach((reason, names) -> addList(notes, "Left out, because " + reason + ": %s.", names));
+        addList(
+                notes,
+                "Ended with an exception, perhaps early: %s.",
+                names(test ->
+                        test.endedByException() > 0 && test.expectsException().isEmpty()));
         addList(
                 notes,
                 "Ran in several JVMs, which are added up: %s. Files of an earlier build count too, so delete them first.",
@@ -168,7 +186,10 @@ final class SuiteSections {
             default -> "not comparable";
         };
         return suite.withLabel(tests == 1 ? "1 test or listener" : Numbers.whole(tests) + " tests and listeners") + ": "
-                + verdict;
+                + verdict
+                + (suite.leftOut().isEmpty()
+                        ? ""
+                        : ", " + Numbers.whole(suite.leftOut().size()) + " more left out");
     }
 
     private static String passed(TestSuite suite) {

@@ -12,11 +12,11 @@ import dev.postage.report.render.layout.Table;
 import dev.postage.report.render.layout.Text;
 import dev.postage.report.render.text.FormattedLimitCheck;
 import dev.postage.report.render.text.Numbers;
-import dev.postage.report.verdict.LimitCheck;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** The tables of a suite of tests and listeners. */
@@ -26,10 +26,12 @@ final class SuiteTables {
     private final TestSuite suite;
     private final Map<String, List<Test>> byName;
     private final Optional<String> comparedWith;
+    private final boolean hasOneTime;
 
     SuiteTables(TestSuite suite) {
         this.suite = suite;
         this.byName = suite.tests().stream().collect(Collectors.groupingBy(Test::name));
+        this.hasOneTime = suite.tests().stream().anyMatch(test -> test.oneTime().isPresent());
         this.comparedWith = suite.baseline()
                 .map(TestSuite.Comparison::name)
                 .filter(name ->
@@ -53,37 +55,75 @@ final class SuiteTables {
     Table costs(List<Test> tests, List<MetricId> metrics) {
         Table table = Table.light();
         table.header().numbers(metrics, MetricId::displayName);
+        if (showsOneTime(metrics)) {
+            table.header().numbers("one-time");
+        }
         comparedWith.ifPresent(baseline -> table.header().numbers("since " + baseline));
         table.header().numbers("runs").text(NAME);
         for (Test test : tests) {
             Text name = name(test.name(), test.method().descriptor());
             String firstRuns = test.first().runs() == 1 ? ", first run" : ", first runs";
-            addRuns(table.row(), metrics, test.first(), test.baseline().flatMap(TestSuite.Recorded::first))
+            addRuns(table.row(), metrics, new Runs(test, test.first(), TestSuite.Recorded::first))
                     .add(Cell.text(test.later().isEmpty() ? name : name.then(firstRuns)));
             test.later()
-                    .ifPresent(later -> addRuns(
-                                    table.row(), metrics, later, test.baseline().flatMap(TestSuite.Recorded::later))
+                    .ifPresent(later -> addRuns(table.row(), metrics, new Runs(test, later, TestSuite.Recorded::later))
                             .add(Cell.text(name.then(", later runs" + range(later, metrics.get(0))))));
         }
         return table;
     }
 
-    private Table.Row addRuns(Table.Row row, List<MetricId> metrics, RunCosts runs, Optional<Amounts> before) {
-        row.numbers(metrics, metric -> mean(runs.mean(metric)));
-        if (comparedWith.isPresent()) {
-            MetricId metric = metrics.get(0);
-            row.numbers(before.filter(known -> known.has(metric))
-                    .map(known -> change(runs.mean(metric), known.of(metric)))
-                    .orElse(before.isPresent() ? "-" : "new"));
-        }
-        return row.numbers(Numbers.whole(runs.runs()));
+    /** Whether any test tells its own cost from one-time work. */
+    boolean hasOneTime() {
+        return hasOneTime;
     }
 
-    /** A row for each broken limit. */
-    Table brokenLimits() {
+    private boolean showsOneTime(List<MetricId> metrics) {
+        return hasOneTime && metrics.get(0) == Metric.INSTRUCTIONS;
+    }
+
+    private Table.Row addRuns(Table.Row row, List<MetricId> metrics, Runs runs) {
+        row.numbers(metrics, metric -> mean(runs.costs().mean(metric)));
+        if (showsOneTime(metrics)) {
+            row.numbers(runs.oneTimeShare());
+        }
+        if (comparedWith.isPresent()) {
+            row.numbers(runs.sinceBaseline(metrics.get(0)));
+        }
+        return row.numbers(Numbers.whole(runs.costs().runs()));
+    }
+
+    /** The first or the later runs of a test, with the function that picks the same runs elsewhere. */
+    private record Runs(Test test, RunCosts costs, Function<TestSuite.Recorded, Optional<Amounts>> phase) {
+
+        String oneTimeShare() {
+            return test.oneTime()
+                    .flatMap(phase)
+                    .map(Amounts::instructions)
+                    .map(once -> once.difference() == 0 ? "" : Numbers.share(once, costs.mean(Metric.INSTRUCTIONS)))
+                    .orElse("-");
+        }
+
+        /** Leaves out one-time work if both sides have recorded it, as the limits do. */
+        String sinceBaseline(MetricId metric) {
+            Optional<Amounts> before = test.baseline().flatMap(phase);
+            if (before.filter(known -> known.has(metric)).isEmpty()) {
+                return before.isPresent() ? "-" : "new";
+            }
+            Optional<Amounts> once = test.oneTime().flatMap(phase);
+            Optional<Amounts> onceBefore = test.baselineOneTime().flatMap(phase);
+            return metric instanceof Metric && once.isPresent() && onceBefore.isPresent()
+                    ? change(
+                            costs.mean(metric).minus(once.get().of(metric)),
+                            before.get().of(metric).minus(onceBefore.get().of(metric)))
+                    : change(costs.mean(metric), before.get().of(metric));
+        }
+    }
+
+    /** A row for each checked limit. */
+    Table checks(List<TestSuite.Check> checks) {
         Table table = Table.light();
         LimitSections.addHeadings(table.header()).text(NAME);
-        for (TestSuite.Check check : suite.limits(LimitCheck.Outcome.BROKEN)) {
+        for (TestSuite.Check check : checks) {
             FormattedLimitCheck numbers =
                     FormattedLimitCheck.of(check.measure(), check.actual(), check.baseline(), check.allowed());
             LimitSections.addCheck(table.row(), check.measure(), check.outcome(), numbers, check.limit())

@@ -1,0 +1,116 @@
+package dev.postage.report.baseline;
+
+import static dev.postage.report.baseline.syntax.Escapes.escape;
+import static dev.postage.report.baseline.syntax.Escapes.escapeLast;
+
+import dev.postage.report.baseline.syntax.Fields;
+import dev.postage.report.baseline.syntax.Line;
+import dev.postage.report.code.SavedCode;
+import dev.postage.report.code.SavedMethod;
+import dev.postage.report.runs.Counts;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * Reads and writes the lines that only the baseline of a suite has, in addition to those of {@link BaselineWriter}:
+ *
+ * <pre>
+ * scenario NAME
+ *   one-time INSTRUCTIONS OBJECTS BYTES [LARGEST-ARGUMENT]
+ * code CLASS
+ *   METHOD DIGEST [LINES CALLS [INSTRUCTIONS OBJECTS BYTES]]
+ * </pre>
+ *
+ * <p>The numbers are totals of all runs.
+ */
+final class SuiteLines {
+    private static final String ONE_TIME = "one-time";
+    private static final String CODE = "code";
+
+    private final Map<String, SavedSuite.Details> details = new HashMap<>();
+    private final SortedMap<String, List<SavedMethod>> classes = new TreeMap<>();
+    private Optional<String> scenario = Optional.empty();
+    private Optional<List<SavedMethod>> methods = Optional.empty();
+
+    /** The line of an entry. */
+    static String format(SavedSuite.Details details) {
+        return "  " + ONE_TIME + " " + format(details.oneTime())
+                + (details.largestArgument() == 0 ? "" : " " + details.largestArgument()) + "\n";
+    }
+
+    /** The sections of all classes. */
+    static String format(SavedCode code) {
+        StringBuilder text = new StringBuilder();
+        code.classes().forEach((name, methods) -> {
+            text.append('\n').append(CODE).append(' ').append(escapeLast(name)).append('\n');
+            methods.forEach(method -> text.append(format(method)));
+        });
+        return text.toString();
+    }
+
+    private static String format(SavedMethod method) {
+        String outline = method.lines().isEmpty() ? "" : " " + method.lines() + " " + escape(method.calls());
+        return "  " + escape(method.name()) + " " + method.digest() + outline
+                + method.cost().map(cost -> " " + format(cost)).orElse("") + "\n";
+    }
+
+    private static String format(Counts counts) {
+        return counts.instructions() + " " + counts.blocks() + " " + counts.bytes();
+    }
+
+    /** Reads the next line of a file, and returns whether it is one of these. */
+    boolean read(Line line) {
+        Fields fields = line.fields();
+        if (!Character.isWhitespace(line.text().charAt(0))) {
+            return readHeading(fields);
+        }
+        if (methods.isPresent()) {
+            methods.get().add(method(fields));
+            return true;
+        }
+        if (scenario.isEmpty() || !fields.word().equals(ONE_TIME)) {
+            return false;
+        }
+        Counts oneTime = counts(fields);
+        int argument = fields.hasNext() ? (int) Math.min(fields.number(0), Integer.MAX_VALUE) : 0;
+        fields.end();
+        details.put(scenario.get(), new SavedSuite.Details(oneTime, argument));
+        return true;
+    }
+
+    private boolean readHeading(Fields fields) {
+        String kind = fields.word();
+        scenario = kind.equals("scenario") ? Optional.of(fields.rest()) : Optional.empty();
+        methods = kind.equals(CODE)
+                ? Optional.of(classes.computeIfAbsent(fields.rest(), name -> new ArrayList<>()))
+                : Optional.empty();
+        return methods.isPresent();
+    }
+
+    private static SavedMethod method(Fields fields) {
+        String name = fields.name();
+        String digest = fields.word();
+        if (digest.length() != 8) {
+            throw fields.line().damaged(Line.quote(digest) + " is not a digest of eight characters");
+        }
+        String lines = fields.hasNext() ? fields.word() : "";
+        String calls = lines.isEmpty() ? "" : fields.name();
+        Optional<Counts> cost = fields.hasNext() ? Optional.of(counts(fields)) : Optional.empty();
+        fields.end();
+        return new SavedMethod(name, digest, lines, calls, cost);
+    }
+
+    private static Counts counts(Fields fields) {
+        return new Counts(fields.number(0), fields.number(0), fields.number(0));
+    }
+
+    /** What has been read, together with the entries of the same file. */
+    SavedSuite suite(BaselineFile entries) {
+        return new SavedSuite(entries, details, new SavedCode(classes));
+    }
+}

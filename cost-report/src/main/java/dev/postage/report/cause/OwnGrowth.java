@@ -1,0 +1,102 @@
+package dev.postage.report.cause;
+
+import dev.postage.report.baseline.SavedSuite;
+import dev.postage.report.cost.Amount;
+import dev.postage.report.cost.Measure;
+import dev.postage.report.cost.MetricId;
+import dev.postage.report.cost.Phase;
+import dev.postage.report.cost.TestDetails;
+import dev.postage.report.runs.MethodKey;
+import dev.postage.report.verdict.Allowance;
+import dev.postage.report.verdict.JudgedTest;
+import dev.postage.report.verdict.LimitCheck;
+import java.util.List;
+
+/**
+ * How a test's own cost has moved since the baseline. Its numbers are approximate, and serve only to rank and to weigh
+ * evidence.
+ *
+ * @param test one that {@linkplain JudgedTest#comparesOwnCost compares its own cost}
+ * @param grown the limits on growth that it breaks
+ */
+record OwnGrowth(JudgedTest test, List<LimitCheck> grown) {
+
+    static OwnGrowth of(JudgedTest test) {
+        return new OwnGrowth(test, test.grown());
+    }
+
+    MethodKey method() {
+        return test.cost().method();
+    }
+
+    /** Whether its code is known and its arguments are no larger, so that only a change of code should make it grow. */
+    boolean dependsOnCodeAlone() {
+        return !now().uses().isEmpty() && now().largestArgument() <= before().largestArgument();
+    }
+
+    /** If so, it has probably become the first test to use something. */
+    boolean hasMoreOneTimeWork() {
+        return now().oneTime(test.cost().available(Phase.STEADY)).instructions()
+                > before().oneTime().instructions();
+    }
+
+    private TestDetails now() {
+        return test.cost().details().orElseThrow();
+    }
+
+    private SavedSuite.Details before() {
+        return test.entry(Phase.STEADY).flatMap(SavedSuite.Entry::details).orElseThrow();
+    }
+
+    boolean breaks(MetricId metric) {
+        return grown.stream().anyMatch(check -> check.limit().measure().id().equals(metric));
+    }
+
+    boolean grewAtAll() {
+        return !grown.isEmpty() || MetricId.standard().stream().anyMatch(metric -> growth(metric) > 0);
+    }
+
+    /** Whether it fell by more than one of its limits would let it grow. */
+    boolean fellBeyondLimits() {
+        return test.checks().stream()
+                .filter(check -> check.before().isPresent() && check.allowed().isPresent())
+                .anyMatch(check -> {
+                    Allowance allowed = check.allowed().orElseThrow();
+                    double before = value(check.before().orElseThrow());
+                    return before - value(check.actual())
+                            > Math.abs(allowed.total().doubleValue() / allowed.messages() - before);
+                });
+    }
+
+    /** How many runs are compared. */
+    long runs() {
+        return test.cost().runs(Phase.STEADY).runs();
+    }
+
+    /** Per run, in a standard metric. */
+    double growth(MetricId metric) {
+        return value(test.mean(Measure.steady(metric))) - meanBefore(metric);
+    }
+
+    /** As a share of the baseline's value plus one, because that may be zero. */
+    double relativeGrowth(MetricId metric) {
+        return growth(metric) / (1 + meanBefore(metric));
+    }
+
+    /** The same for the broken limit whose metric grew most. */
+    double largestGrowth() {
+        return grown.stream()
+                .mapToDouble(check ->
+                        value(check.actual()) / (1 + value(check.before().orElseThrow())))
+                .max()
+                .orElseThrow();
+    }
+
+    private double meanBefore(MetricId metric) {
+        return value(test.meanBefore(Measure.steady(metric)).orElseThrow());
+    }
+
+    private static double value(Amount amount) {
+        return (double) amount.difference() / amount.messages();
+    }
+}

@@ -1,0 +1,117 @@
+package dev.postage.report.code;
+
+import dev.postage.report.code.CodeChange.Kind;
+import dev.postage.report.code.MethodCode.SourceLine;
+import dev.postage.report.runs.MethodKey;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * Finds what has changed in the code since a baseline. A class or library that only one side has is no change: a run of
+ * other tests may not have loaded it, and code that is really new is reached through a method that has changed.
+ */
+public final class CodeDiff {
+    /** The baseline's methods of one class that have no counterpart yet. */
+    private final List<SavedMethod> unmatched;
+
+    private CodeDiff(List<SavedMethod> before) {
+        this.unmatched = new ArrayList<>(before);
+    }
+
+    /** The changes, sorted by class. */
+    public static List<CodeChange> between(SavedCode before, ProjectCode now) {
+        Set<String> known = before.topLevelClasses();
+        List<CodeChange> changes = new ArrayList<>();
+        now.byClass().forEach((name, methods) -> {
+            if (known.contains(SavedCode.topLevel(name))) {
+                changes.addAll(new CodeDiff(before.classes().getOrDefault(name, List.of())).changes(methods));
+            }
+        });
+        return changes;
+    }
+
+    private List<CodeChange> changes(List<MethodCode> methods) {
+        List<MethodCode> different = methods.stream()
+                .filter(method -> unmatched.stream().noneMatch(saved -> isSame(saved, method)))
+                .toList();
+        unmatched.removeIf(saved -> methods.stream().anyMatch(method -> isSame(saved, method)));
+        List<CodeChange> changes = new ArrayList<>();
+        for (MethodCode method : different) {
+            Optional<SavedMethod> before = predecessor(method);
+            before.ifPresent(unmatched::remove);
+            changes.add(before.map(saved -> changed(saved, method)).orElseGet(() -> added(method)));
+        }
+        unmatched.stream()
+                .filter(CodeDiff::mayBeInherited)
+                .forEach(saved -> changes.add(removed(saved, methods.get(0))));
+        return changes;
+    }
+
+    private static boolean isSame(SavedMethod saved, MethodCode method) {
+        return saved.digest().equals(method.digest()) && saved.hasNameOf(method);
+    }
+
+    /** Of several overloads or lambdas, the one that shares the most lines. */
+    private Optional<SavedMethod> predecessor(MethodCode method) {
+        return unmatched.stream()
+                .filter(saved -> saved.hasNameOf(method))
+                .min(Comparator.comparingInt(saved -> newLines(saved, method).size()));
+    }
+
+    /** Constructors, lambdas and pseudo-methods cannot disappear unless a caller changes too. */
+    private static boolean mayBeInherited(SavedMethod saved) {
+        return !saved.name().startsWith("<") && !saved.name().contains("$");
+    }
+
+    private static CodeChange changed(SavedMethod before, MethodCode now) {
+        List<String> newCalls = new ArrayList<>(now.calls());
+        before.callTokens().forEach(newCalls::remove);
+        List<SourceLine> newLines = newLines(before, now);
+        Stream<SourceLine> calling =
+                newLines.stream().filter(line -> line.calls().stream().anyMatch(newCalls::contains));
+        int line = firstNumber(
+                Stream.of(calling, newLines.stream(), now.lines().stream()).flatMap(lines -> lines));
+        Kind kind = switch (now.key().name()) {
+            case MethodCode.LIBRARY -> Kind.LIBRARY;
+            case MethodCode.DECLARATION -> Kind.DECLARATION;
+            default -> Kind.CHANGED;
+        };
+        return new CodeChange(
+                kind, now.key(), now.sourceFile(), line, now.ofTests(), !newCalls.isEmpty(), before.cost());
+    }
+
+    private static List<SourceLine> newLines(SavedMethod before, MethodCode now) {
+        List<String> old = new ArrayList<>(before.lineTokens());
+        List<SourceLine> added = new ArrayList<>();
+        for (SourceLine line : now.lines()) {
+            if (!old.remove(line.token())) {
+                added.add(line);
+            }
+        }
+        return added;
+    }
+
+    private static CodeChange added(MethodCode method) {
+        return new CodeChange(
+                method.key().name().equals(MethodCode.LIBRARY) ? Kind.LIBRARY : Kind.ADDED,
+                method.key(),
+                method.sourceFile(),
+                firstNumber(method.lines().stream()),
+                method.ofTests(),
+                !method.calls().isEmpty(),
+                Optional.empty());
+    }
+
+    private static CodeChange removed(SavedMethod saved, MethodCode sibling) {
+        MethodKey key = new MethodKey(sibling.key().className(), saved.name(), "");
+        return new CodeChange(Kind.REMOVED, key, sibling.sourceFile(), 0, sibling.ofTests(), false, saved.cost());
+    }
+
+    private static int firstNumber(Stream<SourceLine> lines) {
+        return lines.findFirst().map(SourceLine::number).orElse(0);
+    }
+}

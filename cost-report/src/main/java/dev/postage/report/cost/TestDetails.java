@@ -1,0 +1,37 @@
+package dev.postage.report.cost;
+
+import dev.postage.report.runs.Counts;
+import dev.postage.report.runs.MethodKey;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * What a test or listener ran, and which part of its cost was one-time work such as class loading.
+ *
+ * @param firstOneTime the one-time work in its first runs together, in the standard metrics
+ * @param laterOneTime the same for its later runs
+ * @param uses the project's methods and the libraries that it ran; one may occur several times. Empty if its code was not
+ *     loaded from a file, so that changes cannot be seen
+ * @param largestArgument the largest {@code int} that it was called with, if the agent option {@code test} names it; else 0
+ * @param expectsException whether it passes by throwing an exception
+ */
+public record TestDetails(
+        Counts firstOneTime, Counts laterOneTime, List<Use> uses, int largestArgument, boolean expectsException) {
+
+    /** What a method or library cost in all runs of the test, without its callees and without one-time work. */
+    public record Use(MethodKey code, Counts cost) {}
+
+    /** The one-time work in the first runs ({@link Phase#COLD}) or the later ones. */
+    public Counts oneTime(Phase phase) {
+        return phase == Phase.COLD ? firstOneTime : laterOneTime;
+    }
+
+    TestDetails plus(TestDetails other) {
+        return new TestDetails(
+                firstOneTime.plus(other.firstOneTime),
+                laterOneTime.plus(other.laterOneTime),
+                Stream.concat(uses.stream(), other.uses.stream()).toList(),
+                Math.max(largestArgument, other.largestArgument),
+                expectsException || other.expectsException);
+    }
+}

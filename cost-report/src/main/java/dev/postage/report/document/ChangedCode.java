@@ -1,0 +1,38 @@
+package dev.postage.report.document;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonInclude.Include;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import dev.postage.report.code.CodeChange;
+import java.util.Optional;
+
+/**
+ * A method, class or library that differs from the baseline's.
+ *
+ * @param className the binary name of the class, or the file name of a library
+ * @param method empty for a library and for the declaration of a class
+ * @param descriptor of the method, unless it was removed
+ * @param file the name of the source file, without folders; empty without debug information
+ * @param line from 1: the changed line that most likely costs more, or else the method's first line
+ */
+@JsonInclude(Include.NON_ABSENT)
+public record ChangedCode(
+        CodeChange.Kind kind,
+        @JsonProperty("class") String className,
+        Optional<String> method,
+        Optional<String> descriptor,
+        Optional<String> file,
+        Optional<Integer> line) {
+
+    static ChangedCode of(CodeChange change) {
+        boolean library = change.kind() == CodeChange.Kind.LIBRARY;
+        boolean method = !library && change.kind() != CodeChange.Kind.DECLARATION;
+        return new ChangedCode(
+                change.kind(),
+                library ? change.key().descriptor() : change.key().className(),
+                Optional.of(change.key().name()).filter(name -> method),
+                Optional.of(change.key().descriptor()).filter(descriptor -> method && !descriptor.isEmpty()),
+                Optional.of(change.sourceFile()).filter(file -> !file.isEmpty()),
+                Optional.of(change.line()).filter(line -> line > 0));
+    }
+}

@@ -1,0 +1,122 @@
+package dev.postage.report.render.section;
+
+import dev.postage.report.document.ChangedCode;
+import dev.postage.report.document.TestSuite;
+import dev.postage.report.document.TestSuite.Check;
+import dev.postage.report.render.layout.Block;
+import dev.postage.report.render.layout.Content;
+import dev.postage.report.render.layout.Text;
+import dev.postage.report.render.text.Numbers;
+import dev.postage.report.render.text.PlainText;
+import dev.postage.report.verdict.LimitCheck.Outcome;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/**
+ * The tests of a suite that grew: those that break a limit under the change that explains it, and those that don't under
+ * the reason.
+ *
+ * @param complete whether every test is listed
+ */
+record SuiteCauses(TestSuite suite, SuiteTables tables, boolean complete) {
+    private static final int MAX_TESTS = 5;
+    private static final int MAX_ALTERNATIVES = 3;
+
+    /** Each cause with its tests, then the broken limits that have none. */
+    Content broken() {
+        Map<TestSuite.TestName, List<Check>> remaining = byTest(suite.limits(Outcome.BROKEN));
+        Content content = new Content();
+        for (TestSuite.Cause cause : suite.causes()) {
+            List<List<Check>> tests = new ArrayList<>();
+            cause.tests().stream().filter(remaining::containsKey).forEach(test -> tests.add(remaining.remove(test)));
+            content.add(new Block.Paragraph(headline(cause)))
+                    .indented(listed(tests).add(alternatives(cause)))
+                    .gap();
+        }
+        List<Check> others = remaining.values().stream().flatMap(List::stream).toList();
+        content.labelled(suite.causes().isEmpty() ? "" : "Other broken limits:", tables.checks(others));
+        return suite.causes().isEmpty()
+                ? content
+                : content.paragraph("If this growth is intended, save the baseline again.");
+    }
+
+    private static Text headline(TestSuite.Cause cause) {
+        int tests = cause.tests().size();
+        return Text.code(name(cause.code()))
+                .then(" " + verb(cause.code()) + ", and " + PlainText.counted(tests, "test") + " that "
+                        + (tests == 1 ? "uses it costs" : "use it cost") + " more:");
+    }
+
+    private static Content alternatives(TestSuite.Cause cause) {
+        List<String> names =
+                cause.alternatives().stream().map(SuiteCauses::name).toList();
+        return names.isEmpty()
+                ? new Content()
+                : new Content()
+                        .paragraph("Also changed, but less likely the cause: "
+                                + PlainText.abridged(names, ", ", MAX_ALTERNATIVES));
+    }
+
+    /** As in a stack trace, which IDEs and terminals turn into a link. */
+    private static String name(ChangedCode code) {
+        String line = code.line().map(number -> ":" + number).orElse("");
+        return code.className()
+                + code.method().map(method -> "." + method).orElse("")
+                + code.file().map(file -> "(" + file + line + ")").orElse("");
+    }
+
+    private static String verb(ChangedCode code) {
+        return switch (code.kind()) {
+            case CHANGED, LIBRARY -> "has changed";
+            case ADDED -> "is new";
+            case REMOVED -> "was removed";
+            case DECLARATION -> "has other fields, supertypes or annotations";
+        };
+    }
+
+    /** The tests whose default limits are waived, by reason. */
+    Content waived() {
+        Content content = new Content();
+        suite.limits().stream()
+                .filter(check -> check.waiver().isPresent())
+                .sorted(Comparator.comparingDouble(check -> -factor(check)))
+                .collect(Collectors.groupingBy(
+                        check -> check.waiver().orElseThrow(), LinkedHashMap::new, Collectors.toList()))
+                .forEach((reason, checks) -> content.labelled(
+                        "Because " + reason + ":",
+                        listed(List.copyOf(byTest(checks).values()))));
+        return content;
+    }
+
+    /** One is added to the old value, which may be zero. */
+    private static double factor(Check check) {
+        return Numbers.value(check.actual()).doubleValue()
+                / (1
+                        + check.baseline()
+                                .map(before -> Numbers.value(before).doubleValue())
+                                .orElse(0.0));
+    }
+
+    private Content listed(List<List<Check>> tests) {
+        int shown = complete ? tests.size() : Math.min(MAX_TESTS, tests.size());
+        Content content = new Content()
+                .add(tables.checks(
+                        tests.stream().limit(shown).flatMap(List::stream).toList()));
+        return shown == tests.size()
+                ? content
+                : content.paragraph("and " + Numbers.whole(tests.size() - shown)
+                        + " more that grew less; 'postage read --all' lists them here");
+    }
+
+    private static Map<TestSuite.TestName, List<Check>> byTest(List<Check> checks) {
+        return checks.stream()
+                .collect(Collectors.groupingBy(
+                        check -> new TestSuite.TestName(check.name(), check.descriptor()),
+                        LinkedHashMap::new,
+                        Collectors.toList()));
+    }
+}

@@ -1,0 +1,72 @@
+package dev.postage.report.verdict;
+
+import dev.postage.report.baseline.DefaultLimit;
+import dev.postage.report.baseline.Recorded;
+import dev.postage.report.baseline.SavedSuite;
+import dev.postage.report.baseline.SuiteBaseline;
+import dev.postage.report.cost.Metric;
+import dev.postage.report.cost.MetricId;
+import dev.postage.report.cost.Phase;
+import dev.postage.report.cost.SuiteCost;
+import dev.postage.report.runs.Fingerprint;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Judges the tests and listeners of a suite by limits and a baseline.
+ *
+ * @param baseline empty when none was asked for; it is comparable only if every condition is the same
+ * @param commandLine limits given on the command line
+ */
+public record SuiteJudge(Optional<SavedSuite> baseline, List<ScopedLimit> commandLine) {
+
+    /** Checks the limits of each test. */
+    public JudgedSuite judge(SuiteCost suite) {
+        List<Fingerprint.Difference> differences = differences(suite);
+        Optional<SavedSuite> comparable = baseline.filter(saved -> differences.isEmpty());
+        List<JudgedTest> tests = suite.tests().stream()
+                .map(test -> JudgedTest.unchecked(test, comparable))
+                .map(test -> test.checked(limits(test, suite.metrics())))
+                .toList();
+        return new JudgedSuite(
+                suite, baseline.map(saved -> saved.file().name()), differences, tests, unmeasured(suite), List.of());
+    }
+
+    private List<Fingerprint.Difference> differences(SuiteCost suite) {
+        return baseline.stream()
+                .flatMap(saved -> saved.file().scenarios().values().stream())
+                .map(Recorded::fingerprint)
+                .distinct()
+                .flatMap(conditions -> conditions.differencesTo(suite.fingerprint()).stream())
+                .distinct()
+                .toList();
+    }
+
+    private List<Verdict.Obstacle.UnmeasuredMetric> unmeasured(SuiteCost suite) {
+        return commandLine.stream()
+                .map(scoped -> scoped.limit().measure().id())
+                .filter(metric -> isAbsentBuiltIn(metric, suite.metrics()))
+                .distinct()
+                .map(metric -> Verdict.Obstacle.UnmeasuredMetric.of(metric, suite.uncountedMetrics()))
+                .toList();
+    }
+
+    private List<Limit> limits(JudgedTest test, List<MetricId> metrics) {
+        List<DefaultLimit> defaults = baseline.isEmpty()
+                ? List.of()
+                : test.before(Phase.STEADY)
+                        .map(Recorded::defaultLimits)
+                        // without an entry nothing can grow, and two unchecked limits are enough to show that
+                        .orElseGet(() -> SuiteBaseline.currentDefaults(
+                                List.of(Metric.INSTRUCTIONS, Metric.BLOCKS),
+                                test.cost().available(Phase.STEADY),
+                                1));
+        return AppliedLimits.choose(test.cost().names(), List.of(), commandLine, Limit.of(defaults)).applied().stream()
+                .filter(limit -> !isAbsentBuiltIn(limit.measure().id(), metrics))
+                .toList();
+    }
+
+    private static boolean isAbsentBuiltIn(MetricId metric, List<MetricId> measured) {
+        return metric.type().isBuiltIn() && !measured.contains(metric);
+    }
+}
