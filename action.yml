@@ -1,5 +1,5 @@
 name: Postage
-description: Measures what one message costs a JVM program, in instructions, objects and bytes, and fails when it costs more.
+description: Measures what one message costs a JVM program, in instructions, objects and bytes, and fails when it costs more, with an annotation on the line that caused it.
 inputs:
   run:
     description: What to measure, one word a line, as you would type it after "postage". The action adds the options for its result files.
@@ -45,7 +45,7 @@ runs:
         code=0
         "$CHECKOUT/postage" "${words[0]}" --json "$results/result.json" --markdown "$results/comment.md" "${words[@]:1}" || code=$?
         if [ -f "$results/result.json" ]; then
-          # the command above has already written the job summary
+          # the command above has already written the job summary and the annotations
           GITHUB_STEP_SUMMARY='' "$CHECKOUT/postage" merge "$results/result.json" --quiet -o "$results/report.html" --junit-xml "$results/tests.xml" || true
         fi
         printf 'exit-code=%s\nresults=%s\n' "$code" "$results" >>"$GITHUB_OUTPUT"

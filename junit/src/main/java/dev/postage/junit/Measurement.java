@@ -17,6 +17,7 @@ import org.opentest4j.TestAbortedException;
 /** Has one invocation of a test measured by the {@code postage} command, and fails the test if the command does. */
 final class Measurement {
     private static final int MAX_MESSAGES = 100_000;
+    private static final Annotations ANNOTATIONS = Annotations.ofProcess();
 
     private final MessageCost wanted;
     private final ExtensionContext context;
@@ -106,7 +107,7 @@ final class Measurement {
         try {
             TestCommandLine program = TestCommandLine.of(context, new InvocationSelector(invocations, match), folder);
             Answer answer = command(program).withAll("setting", settings).run();
-            return new Answer(answer.exitCode(), answer.text() + program.note());
+            return new Answer(answer.exitCode(), ANNOTATIONS.extractFrom(answer.text()) + program.note());
         } finally {
             try (Stream<Path> files = Files.list(folder)) {
                 for (Path file : files.toList()) {

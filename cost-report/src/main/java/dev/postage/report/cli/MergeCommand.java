@@ -4,9 +4,11 @@ import dev.postage.report.console.Console;
 import dev.postage.report.document.DocumentException;
 import dev.postage.report.document.ReportDocument;
 import dev.postage.report.document.ReportFiles;
+import dev.postage.report.output.Annotations;
 import dev.postage.report.output.DocumentWriter;
 import dev.postage.report.render.chart.CostChart;
 import dev.postage.report.render.ci.BenchmarkJson;
+import dev.postage.report.render.ci.CodeQualityJson;
 import dev.postage.report.render.ci.JUnitXml;
 import dev.postage.report.render.html.HtmlReport;
 import java.io.IOException;
@@ -64,6 +66,12 @@ final class MergeCommand implements Callable<Integer> {
     private Optional<Path> junitXml = Optional.empty();
 
     @Option(
+            names = "--code-quality",
+            paramLabel = "FILE",
+            description = "Write the source lines behind broken limits as a code quality report for GitLab.")
+    private Optional<Path> codeQuality = Optional.empty();
+
+    @Option(
             names = "--benchmark-json",
             paramLabel = "FILE",
             description = "Write the numbers as github-action-benchmark reads them (customSmallerIsBetter).")
@@ -75,7 +83,7 @@ final class MergeCommand implements Callable<Integer> {
             description = "Draw the numbers as bars, a row for each file, as SVG.")
     private Optional<Path> chart = Optional.empty();
 
-    @Option(names = "--quiet", description = "Print no table.")
+    @Option(names = "--quiet", description = "Print no table, and no annotations on GitHub.")
     private boolean quiet;
 
     @Mixin
@@ -87,7 +95,7 @@ final class MergeCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws DocumentException, IOException {
-        console.requireWritable(List.of(page, json, markdown, junitXml, benchmarkJson, chart));
+        console.requireWritable(List.of(page, json, markdown, junitXml, codeQuality, benchmarkJson, chart));
         Map<String, ReportDocument> reports = new ReportFiles(console.directory()).readLabelled(files);
         ReportDocument report = ReportDocument.merged(reports);
         DocumentWriter writer =
@@ -100,6 +108,7 @@ final class MergeCommand implements Callable<Integer> {
         writer.writeFiles(report);
         console.write(chart, () -> CostChart.svg("What one message costs, in instructions", reports));
         console.write(junitXml, () -> JUnitXml.render(report));
+        console.write(codeQuality, () -> CodeQualityJson.render(report, new Annotations(console).sources()));
         console.write(benchmarkJson, () -> BenchmarkJson.render(report));
         return report.exitCode();
     }

@@ -11,6 +11,7 @@ import dev.postage.report.junit.TestMeter;
 import dev.postage.report.junit.TestOutcome;
 import dev.postage.report.launch.Cleanup;
 import dev.postage.report.launch.LaunchException;
+import dev.postage.report.output.Annotations;
 import dev.postage.report.render.terminal.TestOutput;
 import dev.postage.report.verdict.Judged;
 import dev.postage.report.verdict.Report;
@@ -87,10 +88,14 @@ final class TestMethodCommand implements Callable<Integer> {
             Files.createDirectories(asked.json().get().toAbsolutePath().getParent());
             OutputFile.write(asked.json().get(), document.json());
         }
-        console.out().print(TestOutput.render(document));
+        Annotations annotations = new Annotations(console);
+        console.out().print(annotations.plain(TestOutput.render(document)));
         printBaselineNotes(outcome, document.exitCode() == 0, asked.directory(), buildServer);
-        Console.quote(console.out(), meter.lastLines());
+        Console.quote(
+                console.out(),
+                meter.lastLines().stream().map(annotations::plain).toList());
         TestOutput.settings(outcome.settings(), !test.settings().isEmpty()).ifPresent(console.out()::println);
+        console.out().print(annotations.of(document));
         console.out().flush();
         return document.exitCode();
     }

@@ -40,13 +40,16 @@ public record DocumentWriter(Console console, Optional<String> json, Optional<St
     }
 
     /**
-     * Prints the report. Its last line follows when the command's exit code is known.
+     * Prints the report, and on GitHub its annotations. Its last line follows when the command's exit code is known.
      *
      * @param allTests whether to list every test of a suite, and not only the most expensive ones
      */
     public void print(ReportDocument document, boolean allTests) {
         String text = TerminalReport.render(document, console.coloured(terminal()), new Verbosity(verbose, allTests));
-        console.summary().printAllButLastLine(terminal(), text);
+        Annotations annotations = new Annotations(console);
+        console.summary().printAllButLastLine(terminal(), annotations.plain(text));
+        terminal().print(annotations.of(document));
+        terminal().flush();
     }
 
     /**

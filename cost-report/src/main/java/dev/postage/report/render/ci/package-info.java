@@ -1,2 +1,2 @@
-/** Renders reports in formats that build servers read. All are pure functions. */
+/** Renders reports in formats that build servers read. None of them reads or writes a file. */
 package dev.postage.report.render.ci;
