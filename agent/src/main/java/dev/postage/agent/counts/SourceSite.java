@@ -28,6 +28,11 @@ public record SourceSite(String file, int line, String digest, String callee) {
         return descriptor + SEPARATOR + file + SEPARATOR + line + SEPARATOR + digest + SEPARATOR + callee;
     }
 
+    /** The descriptor of the whole method, given that of one of its stretches. */
+    public static String removeFrom(String descriptor) {
+        return descriptor.substring(0, descriptor.indexOf(SEPARATOR));
+    }
+
     /** Reads what {@link #appendTo} wrote; empty for the descriptor of a whole method. */
     public static Optional<SourceSite> in(String descriptor) {
         if (!descriptor.contains(SEPARATOR)) {

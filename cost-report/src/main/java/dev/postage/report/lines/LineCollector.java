@@ -25,13 +25,13 @@ public final class LineCollector {
 
     /** What a line has been charged so far. */
     private static final class Sums {
-        private final String method;
+        private final MethodKey method;
         private final String digest;
         private final SortedMap<String, Counts> actions = new TreeMap<>();
-        private final Map<String, MeasuredLine.Call> callees = new TreeMap<>();
+        private final Map<MethodKey, MeasuredLine.Call> callees = new TreeMap<>();
         private Counts own = Counts.ZERO;
 
-        private Sums(String method, String digest) {
+        private Sums(MethodKey method, String digest) {
             this.method = method;
             this.digest = digest;
         }
@@ -103,8 +103,8 @@ public final class LineCollector {
     private Sums line(MethodKey method, SourceSite site) {
         LineCost place = new LineCost(
                 method.className(), method.name(), site.file(), site.line(), "", Counts.ZERO, Optional.empty());
-        String name = Actions.shortName(method.className()) + "." + SourceNames.stable(method.name());
-        return lines.computeIfAbsent(place, absent -> new Sums(name, site.digest()));
+        MethodKey whole = new MethodKey(method.className(), method.name(), SourceSite.removeFrom(method.descriptor()));
+        return lines.computeIfAbsent(place, absent -> new Sums(whole, site.digest()));
     }
 
     private List<MeasuredLine> lines() {
@@ -119,6 +119,7 @@ public final class LineCollector {
 
     private static MeasuredLine measured(LineCost place, Sums sums) {
         sums.actions.values().removeIf(counts -> !counts.any(value -> value > 0));
+        String name = Actions.shortName(place.className()) + "." + SourceNames.stable(place.method());
         return new MeasuredLine(
                 new LineCost(
                         place.className(),
@@ -128,7 +129,8 @@ public final class LineCollector {
                         "",
                         sums.own,
                         Optional.empty()),
-                new RecordedLine(sums.method, sums.digest, sums.own.instructions(), sums.actions),
+                sums.method,
+                new RecordedLine(name, sums.digest, sums.own.instructions(), sums.actions),
                 sums.callees);
     }
 

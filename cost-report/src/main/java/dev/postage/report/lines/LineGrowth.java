@@ -2,6 +2,7 @@ package dev.postage.report.lines;
 
 import dev.postage.report.lines.LineMatcher.Match;
 import dev.postage.report.runs.Counts;
+import dev.postage.report.runs.MethodKey;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -23,8 +24,8 @@ import java.util.stream.Collectors;
 public final class LineGrowth {
     private static final String REPEATS = "makes other lines run more often";
 
-    private final Map<String, List<Match>> byMethod;
-    private final Map<String, List<Match>> callers = new HashMap<>();
+    private final Map<MethodKey, List<Match>> byMethod;
+    private final Map<MethodKey, List<Match>> callers = new HashMap<>();
 
     /** A line that answers for growth, with its description if that growth is another line's. */
     private record Cause(Match line, String description) {}
@@ -47,6 +48,7 @@ public final class LineGrowth {
      * The lines whose growth has a positive weight, the heaviest first.
      *
      * @param before the lines of the baseline, over as many messages
+     * @param now in the order of their files
      * @param weight how much a difference of counts matters; it must be additive
      */
     public static List<LineCost> between(
@@ -81,20 +83,18 @@ public final class LineGrowth {
     /** Walks up the callers for as long as each of them merely runs more often. */
     private Cause causeOf(Match grown, long instructions) {
         Cause cause = new Cause(grown, "");
-        Set<String> visited = new HashSet<>();
+        Set<MethodKey> visited = new HashSet<>();
         while (cause.line.runsMoreOften() && !isEdited(cause.line) && visited.add(cause.line.method())) {
-            if (!isCalledMoreOften(cause.line.method())) {
+            boolean calledMoreOften = isCalledMoreOften(cause.line.method());
+            Optional<Cause> caller = callerOf(cause.line.method(), instructions).filter(any -> calledMoreOften);
+            if (caller.isEmpty()) {
                 return editAbove(cause.line)
                         .map(edit -> new Cause(edit, REPEATS))
-                        .orElse(cause);
-            }
-            Optional<Cause> caller = callerOf(cause.line.method(), instructions);
-            if (caller.isEmpty()) {
-                break;
+                        // if a library calls the method more often, no line explains that better than the one that grew
+                        .orElse(calledMoreOften ? new Cause(grown, "") : cause);
             }
             cause = caller.get();
         }
-        // otherwise a library calls the method more often, which no line explains better than the one that grew
         return isEdited(cause.line) ? cause : new Cause(grown, "");
     }
 
@@ -105,8 +105,13 @@ public final class LineGrowth {
                         .anyMatch(other -> other.before().isPresent());
     }
 
-    private boolean isCalledMoreOften(String method) {
-        return byMethod.get(method).stream().allMatch(line -> line.changed() || line.runsMoreOften());
+    /** Judged by its first unchanged line, because later ones may be in branches that the further calls do not take. */
+    private boolean isCalledMoreOften(MethodKey method) {
+        return byMethod.get(method).stream()
+                .filter(line -> !line.changed())
+                .findFirst()
+                .map(Match::runsMoreOften)
+                .orElse(true);
     }
 
     private Optional<Match> editAbove(Match line) {
@@ -117,13 +122,13 @@ public final class LineGrowth {
     }
 
     /** The caller that is most likely to have added so many instructions to a method. */
-    private Optional<Cause> callerOf(String method, long instructions) {
+    private Optional<Cause> callerOf(MethodKey method, long instructions) {
         ToLongFunction<Match> cost =
                 caller -> caller.now().callees().get(method).instructions();
         return callers.getOrDefault(method, List.of()).stream()
+                .filter(caller -> caller.changed() || caller.runsMoreOften())
                 .max(Comparator.comparing((Match caller) -> 2 * cost.applyAsLong(caller) >= instructions)
                         .thenComparing(Match::changed)
-                        .thenComparing(Match::runsMoreOften)
                         .thenComparingLong(cost))
                 .map(caller -> new Cause(
                         caller,

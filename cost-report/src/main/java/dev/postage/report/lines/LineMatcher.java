@@ -1,6 +1,7 @@
 package dev.postage.report.lines;
 
 import dev.postage.report.runs.Counts;
+import dev.postage.report.runs.MethodKey;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -31,8 +32,8 @@ final class LineMatcher {
         /** A line runs more often if its instructions grew by more than one part in this many, which noise does not reach. */
         private static final long CLEARLY = 50;
 
-        String method() {
-            return now.recorded().method();
+        MethodKey method() {
+            return now.method();
         }
 
         boolean changed() {

@@ -1,6 +1,7 @@
 package dev.postage.report.lines;
 
 import dev.postage.report.runs.Counts;
+import dev.postage.report.runs.MethodKey;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -10,10 +11,11 @@ import java.util.function.ToDoubleFunction;
  * A source line of the program's own code that messages execute.
  *
  * @param place where the line is; its counts are those of the line's own instructions, with their estimated time
+ * @param method tells its method from all others in this run, overloads and lambdas included
  * @param recorded what a baseline keeps of it
- * @param callees the own methods that it calls, directly or through libraries, by {@linkplain RecordedLine#method() name}
+ * @param callees the own methods that it calls, directly or through libraries, by the same key
  */
-public record MeasuredLine(LineCost place, RecordedLine recorded, Map<String, Call> callees) {
+public record MeasuredLine(LineCost place, MethodKey method, RecordedLine recorded, Map<MethodKey, Call> callees) {
     /**
      * The calls of one own method.
      *

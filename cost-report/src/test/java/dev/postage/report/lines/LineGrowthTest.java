@@ -3,6 +3,7 @@ package dev.postage.report.lines;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.postage.report.runs.Counts;
+import dev.postage.report.runs.MethodKey;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -20,7 +21,7 @@ final class LineGrowthTest {
             String digest,
             long instructions,
             Map<String, Counts> actions,
-            Map<String, MeasuredLine.Call> callees) {
+            Map<MethodKey, MeasuredLine.Call> callees) {
         Line(String method, int number, String digest, long instructions) {
             this(method, number, digest, instructions, Map.of(), Map.of());
         }
@@ -32,7 +33,7 @@ final class LineGrowthTest {
         }
 
         Line reaching(String own, String action, long cost) {
-            Map<String, MeasuredLine.Call> call = Map.of("Tariff." + own, new MeasuredLine.Call(action, cost));
+            Map<MethodKey, MeasuredLine.Call> call = Map.of(key(own), new MeasuredLine.Call(action, cost));
             return new Line(method, number, digest, instructions, actions, call);
         }
 
@@ -40,9 +41,14 @@ final class LineGrowthTest {
             Counts own = new Counts(instructions, 0, 0);
             return new MeasuredLine(
                     new LineCost("shop.Tariff", method, "Tariff.java", number, "", own, Optional.empty()),
+                    key(method),
                     new RecordedLine("Tariff." + method, digest, instructions, new TreeMap<>(actions)),
                     callees);
         }
+    }
+
+    private static MethodKey key(String method) {
+        return new MethodKey("shop.Tariff", method, "()V");
     }
 
     private static List<String> grown(List<Line> before, Line... now) {
@@ -105,6 +111,19 @@ final class LineGrowthTest {
                         caller,
                         new Line("each", 9, "dddd", 300)))
                 .containsExactly("9  +297");
+    }
+
+    @Test
+    void growthPassesThroughAMethodWithABranchThatRunsAsOftenAsBefore() {
+        Line otherBranch = new Line("send", 7, "eeee", 2);
+
+        assertThat(grown(
+                        List.of(FIRST, new Line("send", 5, "dddd", 3).calling("Socket.write", 100), otherBranch),
+                        FIRST,
+                        new Line("fee", 2, "bbbb", 2).reaching("send", "Tariff.send", 103),
+                        new Line("send", 5, "dddd", 6).calling("Socket.write", 200),
+                        otherBranch))
+                .containsExactly("2 calls Tariff.send +105");
     }
 
     @Test
