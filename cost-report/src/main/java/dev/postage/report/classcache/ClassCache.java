@@ -47,7 +47,9 @@ record ClassCache(Optional<Path> folder) {
 
     private static final String OFF = "off";
     private static final String SUFFIX = ".woven";
-    private static final int MOST = 6;
+
+    /** A JDK has one file for counting by method, and one for counting by call path. */
+    private static final int MOST = 12;
 
     /** What {@code java.base} is patched with. */
     private static final String PATCH = ".patch";

@@ -98,12 +98,12 @@ class ClassCacheTest {
     }
 
     @Test
-    void keepsTheLatestSix() throws IOException {
-        for (int i = 0; i < 9; i++) {
+    void keepsTheLatestTwelve() throws IOException {
+        for (int i = 0; i < 15; i++) {
             Files.writeString(agent, "agent " + i);
             cache.store(ClassCache.Key.ofJdk(jvm(), Clock.REAL), woven);
         }
-        assertThat(kept()).isEqualTo(6);
+        assertThat(kept()).isEqualTo(12);
         assertThat(cache.copy(ClassCache.Key.ofJdk(jvm(), Clock.REAL), target)).isTrue();
     }
 
