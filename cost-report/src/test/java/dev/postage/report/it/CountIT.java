@@ -64,7 +64,9 @@ final class CountIT {
         CommandLineRun run = count(
                         "heavier", "--at", "12,24", "--delivery", POINT, "--baseline", "main", "--json", "b.json")
                 .ends(3);
-        assertThat(run.out()).contains("handleMore");
+        assertThat(run.out())
+                .startsWith("Where to look, per message\n"
+                        + "Messages.handleMore(Messages.java:54) allocates byte[]: +1 object, +3 instructions");
         assertThat(Files.readString(folder.resolve("b.json"))).contains("\"breach\"");
     }
 
@@ -72,7 +74,7 @@ final class CountIT {
     @Tag("ci")
     @Test
     void measuresInTheModeOfTheBaseline() throws Exception {
-        count("plain", "--at", "12,24", "--delivery", POINT, "--mode", "xint", "--save-baseline", "main")
+        count("plain", "--at", "12,24", "--delivery", POINT, "--mode", "xint", "--no-lines", "--save-baseline", "main")
                 .ends(0);
         count("plain", "--at", "12,24", "--delivery", POINT, "--baseline", "main", "--json", "b.json")
                 .ends(0);

@@ -17,11 +17,15 @@ import java.util.Map;
 
 /** A run of {@code postage count} with the cost that it measured, which can be judged again without starting a JVM. */
 record Measurement(CommandLineRun run, Cost cost) {
-    /** @param arguments the words after {@code count} */
+    /** @param arguments the words after {@code count}; source lines take further JVMs, and are only measured with {@code --lines} */
     static Measurement of(Path folder, List<String> arguments) throws IOException {
         List<Judged> judged = new ArrayList<>();
+        List<String> words = new ArrayList<>(arguments);
+        if (!words.contains("--lines")) {
+            words.add(0, "--no-lines");
+        }
         CommandLineRun run = CommandLineRun.of(folder, Map.of(), console -> {
-            Report report = CountSteps.measure(console.console(), arguments.toArray(String[]::new));
+            Report report = CountSteps.measure(console.console(), words.toArray(String[]::new));
             judged.addAll(report.judged());
             return report.exitCode().code();
         });

@@ -51,7 +51,11 @@ final class OldBaselineIT {
         String baseline = "unpackaged-" + feature;
         recordedHere(java, baseline);
         count(java, baseline, 1).ends(0);
-        assertThat(count(java, baseline, 2).ends(3).out()).contains("broke 1 default limit");
+        assertThat(count(java, baseline, 2).ends(3).out())
+                .contains(
+                        "broke 1 default limit",
+                        "Your most expensive lines:\n  Effort.handle(Effort.java:38) allocates byte[]: 2 objects, 6 instructions\n",
+                        "The baseline has no source lines.");
     }
 
     private CommandLineRun count(Path java, String baseline, int blocks, String... options) throws Exception {

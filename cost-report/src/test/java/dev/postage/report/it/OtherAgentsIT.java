@@ -24,7 +24,7 @@ final class OtherAgentsIT {
 
     /** With a delivery point: the start of another agent need not cost the same in each JVM. */
     private CommandLineRun count(List<String> jvm, String... options) throws Exception {
-        List<String> words = new ArrayList<>(List.of("count", "--at", "4,8", "--json", "result.json"));
+        List<String> words = new ArrayList<>(List.of("count", "--no-lines", "--at", "4,8", "--json", "result.json"));
         words.addAll(List.of("--delivery", Growing.class.getName() + "#even"));
         words.addAll(List.of(options));
         words.add("--");

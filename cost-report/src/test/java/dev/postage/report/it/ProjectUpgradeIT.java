@@ -115,7 +115,8 @@ final class ProjectUpgradeIT {
         CommandLineRun run = CommandLineRun.of(
                 project, "upgrade", "--base", "HEAD", "--markdown", "../comparison.md", "-o", "../comparison.html");
         assertThat(run.ends(3).out())
-                .startsWith("  snakeyaml 2.2 -> 2.3\n")
+                .startsWith("Where to look, per message\nText.length(Text.java:4) calls Yaml.dump: +")
+                .contains("\n  snakeyaml 2.2 -> 2.3\n")
                 .contains("objects<=+0%")
                 .contains("app, postage.yaml:8")
                 .containsPattern("calls\\(com.acme.Notes#write\\) +1\\.0 +1\\.0 +none")
@@ -145,7 +146,8 @@ final class ProjectUpgradeIT {
         assertThat(CommandLineRun.of(project, "upgrade", "--base", "HEAD")
                         .ends(3)
                         .out())
-                .startsWith("  snakeyaml 2.2 -> 2.3\n")
+                .startsWith("Where to look, per message\nText.length(Text.java:4) calls Yaml.dump: +")
+                .contains("\n  snakeyaml 2.2 -> 2.3\n")
                 .contains("app, postage.yaml:8")
                 .containsPattern("calls\\(com.acme.Notes#write\\) +1\\.0 +1\\.0 +none")
                 .contains("Against baseline HEAD");

@@ -74,7 +74,15 @@ final class ProveIT {
     void whatWalksOverAllEarlierMessagesIsNotExactHoweverOftenItIsRepeated() throws Exception {
         String point = PROGRAM + "#chain";
         CommandLineRun run = count(
-                        "chain", "--prove", "--delivery", point, "--limit", "*:blocks<=1", "--save-baseline", "main")
+                        "chain",
+                        "--prove",
+                        "--delivery",
+                        point,
+                        "--no-lines",
+                        "--limit",
+                        "*:blocks<=1",
+                        "--save-baseline",
+                        "main")
                 .ends(4);
         assertThat(run.out())
                 .containsPattern(" not linear x2 +not exact\n")

@@ -34,7 +34,7 @@ final class SchemaIT {
         Files.writeString(folder.resolve("postage.yaml"), "schema: " + schema + "\n" + SCENARIOS);
         return CommandLineRun.of(
                 folder,
-                Stream.concat(Stream.of("bench-code", "--json", "result.json"), Stream.of(options))
+                Stream.concat(Stream.of("bench-code", "--no-lines", "--json", "result.json"), Stream.of(options))
                         .toArray(String[]::new));
     }
 

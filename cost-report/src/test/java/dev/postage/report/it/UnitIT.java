@@ -28,7 +28,7 @@ final class UnitIT {
 
     /** Counts with JVM flags of the program's own. */
     private CommandLineRun count(String flags, String... options) throws Exception {
-        List<String> words = new ArrayList<>(List.of("count", "--at", "4,8", "--json", "result.json"));
+        List<String> words = new ArrayList<>(List.of("count", "--no-lines", "--at", "4,8", "--json", "result.json"));
         words.addAll(List.of("--delivery", Growing.class.getName() + "#even"));
         words.addAll(List.of(options));
         words.add("--");
