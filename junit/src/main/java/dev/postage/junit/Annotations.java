@@ -32,7 +32,9 @@ final class Annotations {
     String extractFrom(String output) {
         return COMMAND.matcher(output).replaceAll(command -> {
             if (!command.group(1).contains("file=") || annotated.add(command.group(1))) {
-                out.println(command.group().strip());
+                // keeps the line break in front, because a quiet Maven leaves an escape sequence at the start of the
+                // line
+                out.println(command.group());
             }
             return "";
         });

@@ -21,7 +21,7 @@ final class AnnotationsTest {
         assertThat(annotations.extractFrom("removes: broke 1 limit\n" + FEE.replace("adds", "removes")))
                 .isEqualTo("removes: broke 1 limit");
 
-        assertThat(printed.toString(StandardCharsets.UTF_8).lines()).containsExactly(FEE, ROUND);
+        assertThat(printed.toString(StandardCharsets.UTF_8).lines()).containsExactly("", FEE, "", ROUND);
     }
 
     @Test
