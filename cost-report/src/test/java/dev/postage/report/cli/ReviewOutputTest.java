@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.postage.report.document.Measured;
 import dev.postage.report.document.ReportDocument;
 import dev.postage.report.document.ReportDocument.Entry;
@@ -80,6 +81,28 @@ final class ReviewOutputTest {
                 .asString()
                 .startsWith("::error ")
                 .contains("title=Cost limit broken in %3A%3Anotice%3A%3A100%25::", "select '?::notice::a ## [group]b'");
+    }
+
+    @Test
+    void theChangeThatExplainsTheGrowthOfASuiteGetsAnError() throws Exception {
+        JsonMapper json = new JsonMapper();
+        JsonNode result = json.readTree(getClass().getResourceAsStream("/suite/merged-schema-2.json"));
+        ObjectNode suite = (ObjectNode) result.at("/testSuites/0");
+        ((ObjectNode) suite.at("/limits/2"))
+                .put("outcome", "broken")
+                .set("actual", json.readTree("{\"difference\": 25, \"messages\": 1}"));
+        suite.set("causes", json.readTree("""
+                [{"code": {"kind": "changed", "class": "shop.Tariff", "method": "fee", "file": "Tariff.java", "line": 42},
+                  "tests": [{"name": "Suite.adds", "descriptor": "(I)V"}], "alternatives": []},
+                 {"code": {"kind": "library", "class": "gson.jar"}, "tests": [], "alternatives": []}]
+                """));
+        json.writeValue(module.resolve("result.json").toFile(), result);
+
+        assertThat(commands(GITHUB))
+                .containsExactly(
+                        "::error file=core%2C2/src/shop/Tariff.java,line=42,title=Cost limit broken in Suite.adds::"
+                                + "shop.Tariff.fee(Tariff.java:42) has changed, and 1 test that uses it costs more"
+                                + "%0ASuite.adds: objects 10 -> 25");
     }
 
     @Test

@@ -10,7 +10,7 @@ import java.util.stream.Stream;
  *
  * @param action what the line does, without numbers, such as {@code calls String.matches}; may be empty
  * @param subjects the scenarios and tests that failed
- * @param details a sentence with the line's cost for each of them
+ * @param details sentences about what it costs
  * @param isCulprit whether it is the most likely cause of a failure
  */
 record Finding(Place place, String action, List<String> subjects, List<String> details, boolean isCulprit) {

@@ -1,10 +1,15 @@
 package dev.postage.report.render.ci;
 
+import dev.postage.report.document.ChangedCode;
 import dev.postage.report.document.Measured;
 import dev.postage.report.document.ReportDocument;
+import dev.postage.report.document.TestSuite;
 import dev.postage.report.lines.LineCost;
 import dev.postage.report.render.ci.Finding.Place;
+import dev.postage.report.render.text.CauseFormatter;
 import dev.postage.report.render.text.LineFormatter;
+import dev.postage.report.render.text.MetricWords;
+import dev.postage.report.verdict.LimitCheck.Outcome;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -17,8 +22,9 @@ final class Findings {
     /** One finding for each line, however many scenarios and tests it fails, in the order of the report. */
     static List<Finding> of(ReportDocument report) {
         Map<Place, Finding> byPlace = new LinkedHashMap<>();
-        report.measured().stream()
-                .flatMap(Findings::of)
+        Stream.concat(
+                        report.measured().stream().flatMap(Findings::of),
+                        report.suites().stream().flatMap(Findings::of))
                 .forEach(finding -> byPlace.merge(finding.place(), finding, Finding::plus));
         return List.copyOf(byPlace.values());
     }
@@ -35,5 +41,36 @@ final class Findings {
                 List.of(measured.name()),
                 List.of(LineFormatter.culprit(measured, line) + " per message in " + measured.name()),
                 line.equals(lines.get(0))));
+    }
+
+    /** A changed library has no source file, and so no finding. */
+    private static Stream<Finding> of(TestSuite suite) {
+        return suite.causes().stream()
+                .filter(cause -> cause.code().file().isPresent())
+                .map(cause -> {
+                    ChangedCode code = cause.code();
+                    String sentence = CauseFormatter.name(code) + CauseFormatter.afterName(cause);
+                    return new Finding(
+                            new Place(
+                                    code.className(),
+                                    code.method().orElse(""),
+                                    code.file().orElseThrow(),
+                                    code.line().orElse(1)),
+                            "",
+                            cause.tests().stream().map(TestSuite.TestName::name).toList(),
+                            Stream.concat(
+                                            Stream.of(sentence),
+                                            cause.tests().stream().limit(1).flatMap(test -> growth(suite, test)))
+                                    .toList(),
+                            true);
+                });
+    }
+
+    private static Stream<String> growth(TestSuite suite, TestSuite.TestName test) {
+        return suite.limits(Outcome.BROKEN).stream()
+                .filter(check -> test.equals(new TestSuite.TestName(check.name(), check.descriptor())))
+                .flatMap(check -> check.baseline().stream()
+                        .map(before -> test.name() + ": "
+                                + MetricWords.change(check.measure().id(), before, check.actual())));
     }
 }

@@ -1,11 +1,11 @@
 package dev.postage.report.render.section;
 
-import dev.postage.report.document.ChangedCode;
 import dev.postage.report.document.TestSuite;
 import dev.postage.report.document.TestSuite.Check;
 import dev.postage.report.render.layout.Block;
 import dev.postage.report.render.layout.Content;
 import dev.postage.report.render.layout.Text;
+import dev.postage.report.render.text.CauseFormatter;
 import dev.postage.report.render.text.Numbers;
 import dev.postage.report.render.text.PlainText;
 import dev.postage.report.verdict.LimitCheck.Outcome;
@@ -45,37 +45,17 @@ record SuiteCauses(TestSuite suite, SuiteTables tables, boolean complete) {
     }
 
     private static Text headline(TestSuite.Cause cause) {
-        int tests = cause.tests().size();
-        return Text.code(name(cause.code()))
-                .then(" " + verb(cause.code()) + ", and " + PlainText.counted(tests, "test") + " that "
-                        + (tests == 1 ? "uses it costs" : "use it cost") + " more:");
+        return Text.code(CauseFormatter.name(cause.code())).then(CauseFormatter.afterName(cause) + ":");
     }
 
     private static Content alternatives(TestSuite.Cause cause) {
         List<String> names =
-                cause.alternatives().stream().map(SuiteCauses::name).toList();
+                cause.alternatives().stream().map(CauseFormatter::name).toList();
         return names.isEmpty()
                 ? new Content()
                 : new Content()
                         .paragraph("Also changed, but less likely the cause: "
                                 + PlainText.abridged(names, ", ", MAX_ALTERNATIVES));
-    }
-
-    /** As in a stack trace, which IDEs and terminals turn into a link. */
-    private static String name(ChangedCode code) {
-        String line = code.line().map(number -> ":" + number).orElse("");
-        return code.className()
-                + code.method().map(method -> "." + method).orElse("")
-                + code.file().map(file -> "(" + file + line + ")").orElse("");
-    }
-
-    private static String verb(ChangedCode code) {
-        return switch (code.kind()) {
-            case CHANGED, LIBRARY -> "has changed";
-            case ADDED -> "is new";
-            case REMOVED -> "was removed";
-            case DECLARATION -> "has other fields, supertypes or annotations";
-        };
     }
 
     /** The tests whose default limits are waived, by reason. */
