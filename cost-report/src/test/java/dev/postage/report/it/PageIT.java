@@ -30,9 +30,6 @@ final class PageIT {
         assertThat(folder.resolve("page.html"))
                 .content()
                 .contains("<h1>A message costs more than it may</h1>", "1 scenario: 1 over a limit")
-                .contains(
-                        "Effort.handle(Effort.java:38)",
-                        "Your most expensive lines, per message",
-                        "charged to its callers");
+                .contains("Effort.handle(Effort.java:38)", "Costliest lines, per message", "charged to its callers");
     }
 }

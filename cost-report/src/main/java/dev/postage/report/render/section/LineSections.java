@@ -91,7 +91,7 @@ public final class LineSections {
                     .numbers(columns, metric -> value(metric, line, measured.messages()));
         }
         return new Content()
-                .labelled("Your most expensive lines, per message, with what the JDK and libraries do for them", table);
+                .labelled("Costliest lines, per message, with what the JDK and libraries do for them", table);
     }
 
     private static String value(MetricId metric, LineCost line, long messages) {

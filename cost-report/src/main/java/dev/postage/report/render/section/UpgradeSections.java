@@ -25,7 +25,11 @@ final class UpgradeSections {
         List<Text> jars = report.upgrade().map(Upgrade::jars).orElse(List.of()).stream()
                 .map(jar -> Text.code(jar.toString()).in(jar.named() ? Tone.STRONG : Tone.PLAIN))
                 .toList();
-        return new Content().indented(new Content().items(jars)).toUntitledSection("Jars that differ", Prominence.LEAD);
+        Content content = new Content().indented(new Content().items(jars));
+        // at the very top of a terminal, the list speaks for itself
+        return LineSections.culprits(report).content().isEmpty()
+                ? content.toUntitledSection("Jars that differ", Prominence.LEAD)
+                : content.toSection("Jars that differ", Tone.PLAIN, Prominence.LEAD);
     }
 
     /** The methods that became cheaper, because a broken limit names only those that grew. */
