@@ -4,7 +4,6 @@ import dev.postage.agent.counts.SourceSite;
 import dev.postage.report.runs.CallTree;
 import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.MethodKey;
-import dev.postage.report.runs.SourceNames;
 import dev.postage.report.runs.TimeEstimate;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -119,7 +118,7 @@ public final class LineCollector {
 
     private static MeasuredLine measured(LineCost place, Sums sums) {
         sums.actions.values().removeIf(counts -> !counts.any(value -> value > 0));
-        String name = Actions.shortName(place.className()) + "." + SourceNames.stable(place.method());
+        String name = RecordedLine.nameOf(place.className(), place.method());
         return new MeasuredLine(
                 new LineCost(
                         place.className(),

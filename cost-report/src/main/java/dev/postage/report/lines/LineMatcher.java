@@ -27,10 +27,15 @@ final class LineMatcher {
      * A line and its past.
      *
      * @param before empty if the line is new, or did not run then
+     * @param past what its growth is measured against: its cost before, and any {@link MovedWork}
      */
-    record Match(MeasuredLine now, Optional<RecordedLine> before) {
+    record Match(MeasuredLine now, Optional<RecordedLine> before, RecordedLine past) {
         /** A line runs more often if its instructions grew by more than one part in this many, which noise does not reach. */
         private static final long CLEARLY = 50;
+
+        Match(MeasuredLine now, Optional<RecordedLine> before) {
+            this(now, before, before.orElseGet(now.recorded()::withoutCost));
+        }
 
         MethodKey method() {
             return now.method();
@@ -42,12 +47,20 @@ final class LineMatcher {
         }
 
         boolean runsMoreOften() {
-            long then = before.map(RecordedLine::instructions).orElse(0L);
+            long then = past.instructions();
             return now.recorded().instructions() > then + then / CLEARLY;
         }
 
         LineCost growth(ToDoubleFunction<Counts> weight) {
-            return before.map(line -> now.since(line, weight)).orElseGet(() -> now.cost(weight));
+            return now.since(past, weight);
+        }
+
+        Counts growthOf(String action) {
+            return now.recorded().action(action).minus(past.action(action));
+        }
+
+        Match inheriting(String action, Counts counts) {
+            return new Match(now, before, past.plus(action, counts));
         }
     }
 
@@ -81,9 +94,10 @@ final class LineMatcher {
         matcher.pair(RecordedLine::method);
         IdentityHashMap<MeasuredLine, Match> found = new IdentityHashMap<>();
         matcher.matches.forEach(match -> found.put(match.now(), match));
-        return now.stream()
+        List<Match> all = now.stream()
                 .map(line -> found.getOrDefault(line, new Match(line, Optional.empty())))
                 .toList();
+        return MovedWork.follow(all, matcher.unused);
     }
 
     /** Pairs the remaining lines that have the same key. */

@@ -4,7 +4,6 @@ import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.MethodKey;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.function.ToDoubleFunction;
 
 /**
@@ -30,7 +29,7 @@ public record MeasuredLine(LineCost place, MethodKey method, RecordedLine record
 
     /** The whole cost of the line, described by the part that weighs most. */
     public LineCost cost(ToDoubleFunction<Counts> weight) {
-        return since(new RecordedLine(recorded.method(), recorded.digest(), 0, new TreeMap<>()), weight);
+        return since(recorded.withoutCost(), weight);
     }
 
     /** How much more the line costs than an earlier one, described by the part whose growth weighs most. */

@@ -1,6 +1,7 @@
 package dev.postage.report.lines;
 
 import dev.postage.report.runs.Counts;
+import dev.postage.report.runs.SourceNames;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.SortedMap;
@@ -25,6 +26,16 @@ public record RecordedLine(String method, String digest, long instructions, Sort
         actions = Collections.unmodifiableSortedMap(new TreeMap<>(actions));
     }
 
+    /** The {@link #method()} of the lines in a method, given the binary name of its class and its name in the class file. */
+    public static String nameOf(String className, String method) {
+        return Actions.shortName(className) + "." + SourceNames.stable(method);
+    }
+
+    /** The same line in another method. */
+    public RecordedLine movedTo(String otherMethod) {
+        return new RecordedLine(otherMethod, digest, instructions, actions);
+    }
+
     /** The line's instructions and all of its actions. Other lines that it calls are not included. */
     public Counts total() {
         return actions.values().stream().reduce(new Counts(instructions, 0, 0), Counts::plus);
@@ -32,5 +43,15 @@ public record RecordedLine(String method, String digest, long instructions, Sort
 
     Counts action(String action) {
         return actions.getOrDefault(action, Counts.ZERO);
+    }
+
+    RecordedLine withoutCost() {
+        return new RecordedLine(method, digest, 0, new TreeMap<>());
+    }
+
+    RecordedLine plus(String action, Counts counts) {
+        SortedMap<String, Counts> more = new TreeMap<>(actions);
+        more.merge(action, counts, Counts::plus);
+        return new RecordedLine(method, digest, instructions, more);
     }
 }

@@ -81,6 +81,20 @@ final class LineGrowthTest {
     }
 
     @Test
+    void aCallThatMovedToAnotherLineHasNotGrown() {
+        Line before = new Line("fee", 2, "bbbb", 5).calling("Map.get", 900);
+        Line regression = new Line("fee", 3, "eeee", 2).calling("Map.get", 50);
+
+        assertThat(grown(
+                        List.of(FIRST, before),
+                        FIRST,
+                        regression,
+                        new Line("fee", 4, "cccc", 5).calling("Map.get", 100),
+                        new Line("extracted", 9, "dddd", 3).calling("Map.get", 800)))
+                .containsExactly("3 calls Map.get +52", "9  +3");
+    }
+
+    @Test
     void ofTwoEqualLinesTheOneThatGrewIsNamed() {
         Line cheap = new Line("fee", 2, "bbbb", 3).calling("Map.get", 20);
         Line costly = new Line("fee", 3, "bbbb", 3).calling("Map.get", 900);
