@@ -255,6 +255,16 @@ public record Recorded(
                 figures, coverage, fingerprint, otherMethods, otherTypes, spread, defaultLimits, prices, lines);
     }
 
+    /** This entry after a method was renamed: its source lines have the new name. */
+    public Recorded withLinesMoved(MethodKey from, MethodKey to) {
+        String before = RecordedLine.nameOf(from.className(), from.name());
+        String after = RecordedLine.nameOf(to.className(), to.name());
+        List<RecordedLine> moved = lines.stream()
+                .map(line -> line.method().equals(before) ? line.movedTo(after) : line)
+                .toList();
+        return new Recorded(figures, coverage, fingerprint, methods, types, spread, defaultLimits, prices, moved);
+    }
+
     /** This entry with other conditions. */
     public Recorded with(Fingerprint other) {
         return new Recorded(figures, coverage, other, methods, types, spread, defaultLimits, prices, lines);

@@ -4,6 +4,7 @@ import dev.postage.report.baseline.BaselineFile;
 import dev.postage.report.baseline.Recorded;
 import dev.postage.report.cost.Cost;
 import dev.postage.report.launch.LaunchException;
+import dev.postage.report.verdict.Culprits;
 import dev.postage.report.verdict.ExitCode;
 import dev.postage.report.verdict.Judge;
 import dev.postage.report.verdict.Judged;
@@ -60,10 +61,13 @@ public record BaselinePolicy(AnnotatedTest test, TestMode mode, TestBaselines ba
         }
         Optional<TestEntry> old = new RenameDetector(test.name(), test.labels(), test.body(), Recorded.of(asNew.cost()))
                 .among(baselines.entries(obsolete));
-        if (!settings(old).equals(settings(own))) {
+        Judged compared = old.isPresent() ? judge(asNew.cost(), old) : asNew;
+        // the meter finds source lines only if it saves, or sees the breach itself
+        boolean lacksLines = !saves(own) && !Culprits.mayExplain(asNew) && Culprits.mayExplain(compared);
+        if (lacksLines || !settings(old).equals(settings(own))) {
             return outcome(meter.measure(settings(old), cost -> judge(cost, old), saves(own)), old);
         }
-        return outcome(old.isPresent() ? judge(asNew.cost(), old) : asNew, old);
+        return outcome(compared, old);
     }
 
     /**

@@ -65,8 +65,7 @@ public record TestEntry(String baseline, String name, Recorded recorded) {
         if (countsTheSame(now, body)) {
             conditions.put(Fingerprint.INSIDE, now.entries().get(Fingerprint.INSIDE));
         }
-        return recorded.with(new Fingerprint(conditions))
-                .with(countsBody(now, body) ? withBody(body) : recorded.methods(), recorded.types());
+        return (countsBody(now, body) ? withBody(body) : recorded).with(new Fingerprint(conditions));
     }
 
     /** Whether both count the same methods, or both count the body of their test. */
@@ -127,15 +126,18 @@ public record TestEntry(String baseline, String name, Recorded recorded) {
                 .filter(method -> sourceName(method).equals(methodName()));
     }
 
-    /** The methods with the test's own under its current name, so that a rename does not show as growth. */
-    private TreeMap<MethodKey, Counts> withBody(String body) {
+    /** The entry with the test's own method under its current name, so that a rename does not show as growth. */
+    private Recorded withBody(String body) {
         String className = body.substring(0, body.indexOf('#'));
         String method = body.substring(className.length() + 1).replaceFirst(DESCRIPTOR, "");
         TreeMap<MethodKey, Counts> methods = new TreeMap<>();
-        recorded.methods()
-                .forEach((key, counts) -> methods.merge(
-                        isBody(key) ? new MethodKey(className, method, key.descriptor()) : key, counts, Counts::plus));
-        return methods;
+        Recorded renamed = recorded;
+        for (MethodKey key : recorded.methods().keySet()) {
+            MethodKey current = isBody(key) ? new MethodKey(className, method, key.descriptor()) : key;
+            methods.merge(current, recorded.methods().get(key), Counts::plus);
+            renamed = current.equals(key) ? renamed : renamed.withLinesMoved(key, current);
+        }
+        return renamed.with(methods, recorded.types());
     }
 
     private static boolean countsBody(Fingerprint now, String body) {

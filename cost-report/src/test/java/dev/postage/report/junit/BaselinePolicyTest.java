@@ -110,6 +110,18 @@ final class BaselinePolicyTest {
         assertThat(baselines.read("till").scenarios().get(SUMS).figures()).isEqualTo(old.figures());
     }
 
+    @Test
+    void aRenamedTestThatGrewOnABuildServerIsMeasuredAgainForItsSourceLines() throws Exception {
+        check(ADDS, TestMode.CHECK, 100, 1);
+        obsolete = List.of(ADDS);
+        onBuildServer = true;
+
+        TestOutcome outcome = check(SUMS, TestMode.CHECK, 100, 2);
+
+        assertThat(verdict(outcome)).isInstanceOf(Verdict.Breach.class);
+        assertThat(outcome.result()).isSameAs(verdictInEngine);
+    }
+
     private TestOutcome check(String name, TestMode mode, long instructions, long objects, String... limits)
             throws Exception {
         List<Limit> parsed = new ArrayList<>();

@@ -47,12 +47,12 @@ record Console(Path project, Map<String, String> environment, String classPath) 
         this(project, environment, System.getProperty("java.class.path"));
     }
 
-    /** On a developer's machine, where a test without a baseline records one, which takes three measured JVMs. */
+    /** On a developer's machine, where a test without a baseline records one, which takes four measured JVMs. */
     static Console local(Path project) {
         return new Console(project, Map.of());
     }
 
-    /** On a build server, where nothing is recorded and each test takes one measured JVM. */
+    /** On a build server, where nothing is recorded and a passing test takes one measured JVM. */
     static Console onBuildServer(Path project) {
         return new Console(project, Map.of("TF_BUILD", "True"));
     }

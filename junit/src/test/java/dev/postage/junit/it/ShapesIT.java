@@ -91,14 +91,18 @@ class ShapesIT {
         Console.Ended grown = compileAndRun("TillTest", source.formatted("TillTest", "sums", "kept = new byte[64];"));
         assertThat(grown.exitCode()).as(grown.out()).isEqualTo(1);
         assertThat(grown.out())
-                .contains("2.0 objects per message found, at most 1.0 expected", "Compared with shop.TillTest#adds");
+                .contains("2.0 objects per message found, at most 1.0 expected", "Compared with shop.TillTest#adds")
+                .contains("AssertionFailedError: Till.add(TillTest.java:3) allocates byte[]: +1 object");
 
         Files.delete(project.resolve("src/test/TillTest.java"));
         Files.delete(project.resolve("classes/shop/TillTest.class"));
         Console.Ended moved = compileAndRun("SumTest", source.formatted("SumTest", "sums", ""));
         assertThat(moved.exitCode()).as(moved.out()).isZero();
         assertThat(baseline("TillTest")).doesNotExist();
-        assertThat(baseline("SumTest")).content().contains("shop.SumTest#sums").doesNotContain("TillTest");
+        assertThat(baseline("SumTest"))
+                .content()
+                .contains("shop.SumTest#sums", "code SumTest.sums ")
+                .doesNotContain("TillTest");
     }
 
     private Path baseline(String test) {
