@@ -14,6 +14,7 @@ import com.networknt.schema.ValidationMessage;
 import dev.postage.agent.counts.ThreadCounts;
 import dev.postage.report.cost.Cost;
 import dev.postage.report.cost.Expectation;
+import dev.postage.report.cost.LineCosts;
 import dev.postage.report.cost.Owners;
 import dev.postage.report.cost.Scenario;
 import dev.postage.report.runs.Run;
@@ -21,10 +22,12 @@ import dev.postage.report.runs.RunSet;
 import dev.postage.report.runs.ThreadFilter;
 import dev.postage.report.sample.Estimated;
 import dev.postage.report.sample.Golden;
+import dev.postage.report.sample.SampleLines;
 import dev.postage.report.sample.SampleProgram;
 import dev.postage.report.sample.SampleReports;
 import dev.postage.report.sample.SampleTimings;
 import dev.postage.report.verdict.Judge;
+import dev.postage.report.verdict.Judged;
 import dev.postage.report.verdict.Report;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -64,6 +67,21 @@ final class ReportJsonTest {
         for (ReportDocument report : SampleTimings.all()) {
             assertThat(violations(MAPPER.readTree(report.json()))).isEmpty();
             assertThat(ReportDocument.read(report.json()).timings()).isEqualTo(report.timings());
+        }
+    }
+
+    @Test
+    void sourceLinesFollowTheSchemaAndAreReadBack() throws Exception {
+        Judged grown = SampleLines.tariff()
+                .line(42, "java.lang.String#matches", 2_400, 15)
+                .after(SampleLines.tariff().cost(), "objects<=+0%");
+        for (Judged judged : List.of(grown, grown.withLines(LineCosts.failed("the port is in use")))) {
+            ReportDocument report = ReportDocument.of(new Report(List.of(judged), false));
+
+            assertThat(violations(MAPPER.readTree(report.json()))).isEmpty();
+            assertThat(ReportDocument.read(report.json()).measured().get(0).sourceLines())
+                    .isPresent()
+                    .isEqualTo(report.measured().get(0).sourceLines());
         }
     }
 
@@ -190,7 +208,7 @@ final class ReportJsonTest {
                 ReportDocument.of(new Report(List.of(judged(cost)), false)).json());
     }
 
-    private static dev.postage.report.verdict.Judged judged(Cost cost) {
+    private static Judged judged(Cost cost) {
         return new Judge(Optional.empty(), List.of()).judge(cost, List.of());
     }
 

@@ -19,6 +19,7 @@ import dev.postage.report.render.text.MetricFormatter;
 import dev.postage.report.render.text.MetricWords;
 import dev.postage.report.verdict.Culprits;
 import java.util.List;
+import java.util.Optional;
 
 /** The source lines behind broken limits, and those that cost most. */
 public final class LineSections {
@@ -27,6 +28,8 @@ public final class LineSections {
                     + " do not call, for example on another thread.";
     private static final String NO_LINES_IN_BASELINE =
             "The baseline has no source lines. Renew it, and later failures will show the lines that grew.";
+    private static final String NO_LINES =
+            "No source line can be named: the messages run none of your own code, or it was compiled without line numbers.";
 
     private LineSections() {}
 
@@ -59,11 +62,15 @@ public final class LineSections {
             content.paragraph(NO_LINES_IN_BASELINE);
         }
         if (measured.verdict() == Judgement.Word.BREACH) {
-            measured.sourceLines()
-                    .flatMap(SourceLines::problem)
-                    .ifPresent(problem -> content.paragraph("The run that finds the source lines failed: " + problem));
+            measured.sourceLines().flatMap(LineSections::whyNone).ifPresent(content::paragraph);
         }
         return content;
+    }
+
+    private static Optional<String> whyNone(SourceLines lines) {
+        return lines.problem()
+                .map(problem -> "The run that finds the source lines failed: " + problem)
+                .or(() -> lines.costliest().isEmpty() ? Optional.of(NO_LINES) : Optional.empty());
     }
 
     private static Text text(Measured measured, LineCost line) {
