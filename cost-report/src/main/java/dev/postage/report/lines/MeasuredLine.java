@@ -2,6 +2,7 @@ package dev.postage.report.lines;
 
 import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.MethodKey;
+import java.util.Comparator;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.ToDoubleFunction;
@@ -35,15 +36,14 @@ public record MeasuredLine(LineCost place, MethodKey method, RecordedLine record
     /** How much more the line costs than an earlier one, described by the part whose growth weighs most. */
     LineCost since(RecordedLine before, ToDoubleFunction<Counts> weight) {
         Counts own = ownGrowth(before);
-        String heaviest = Actions.NONE;
-        Counts most = own;
-        for (String action : recorded.actions().keySet()) {
-            Counts more = recorded.action(action).minus(before.action(action));
-            if (weight.applyAsDouble(more) > weight.applyAsDouble(most)) {
-                heaviest = action;
-                most = more;
-            }
-        }
+        ToDoubleFunction<String> growth =
+                action -> weight.applyAsDouble(recorded.action(action).minus(before.action(action)));
+        // an action wins a tie, as when a new allocation and its own instructions each explain one broken limit
+        String heaviest = recorded.actions().keySet().stream()
+                .filter(action -> growth.applyAsDouble(action) > 0)
+                .filter(action -> growth.applyAsDouble(action) >= weight.applyAsDouble(own))
+                .max(Comparator.comparingDouble(growth))
+                .orElse(Actions.NONE);
         Counts actions = recorded.total().minus(before.total()).minus(new Counts(own.instructions(), 0, 0));
         return place.with(Actions.describe(heaviest), own.plus(actions), Optional.empty());
     }
