@@ -29,6 +29,11 @@ public final class Actions {
         return shortName(callee).replace('#', '.');
     }
 
+    static boolean callSameClass(String action, String other) {
+        int dot = action.indexOf('.');
+        return dot > 0 && other.startsWith(action.substring(0, dot + 1));
+    }
+
     static String shortName(String className) {
         return SourceNames.stable(className.substring(className.lastIndexOf('.') + 1));
     }

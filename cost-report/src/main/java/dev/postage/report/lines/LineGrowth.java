@@ -16,10 +16,12 @@ import java.util.Set;
 import java.util.function.ToDoubleFunction;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Finds the lines that made a cost grow. A line answers for its own growth, unless it is unchanged and merely runs more often.
  * Its growth then goes to the line that makes it do so: a changed line in its method, such as the head of a loop, or a caller.
+ * Likewise, a new step of a lazy pipeline answers for the unchanged line that runs the pipeline.
  */
 public final class LineGrowth {
     private static final String REPEATS = "makes other lines run more often";
@@ -59,7 +61,8 @@ public final class LineGrowth {
         for (Match line : lines) {
             LineCost growth = line.growth(weight);
             if (weight.applyAsDouble(growth.counts()) > 0) {
-                Cause cause = causes.causeOf(line, growth.counts().instructions());
+                Cause cause = causes.newStepBefore(line, weight)
+                        .orElseGet(() -> causes.causeOf(line, growth.counts().instructions()));
                 byCause.computeIfAbsent(cause.line.now().place(), absent -> new ArrayList<>())
                         .add(new Share(line, growth, cause));
             }
@@ -80,6 +83,24 @@ public final class LineGrowth {
                 : place.with(most.cause.description, sum, Optional.of(most.growth));
     }
 
+    /**
+     * A new call of a class, above an unchanged line whose call of that class has grown. The work of {@code Stream.sorted}, for
+     * example, is done in {@code Stream.collect}.
+     */
+    private Optional<Cause> newStepBefore(Match grown, ToDoubleFunction<Counts> weight) {
+        if (grown.changed() || grown.runsMoreOften()) {
+            return Optional.empty();
+        }
+        List<String> costlier = grown.past().actions().keySet().stream()
+                .filter(action -> weight.applyAsDouble(grown.growthOf(action)) > 0)
+                .toList();
+        return editsAbove(grown)
+                .flatMap(edit -> edit.newActions()
+                        .filter(step -> costlier.stream().anyMatch(action -> Actions.callSameClass(step, action)))
+                        .map(step -> new Cause(edit, Actions.describe(step))))
+                .findFirst();
+    }
+
     /** Walks up the callers for as long as each of them merely runs more often. */
     private Cause causeOf(Match grown, long instructions) {
         Cause cause = new Cause(grown, "");
@@ -88,7 +109,8 @@ public final class LineGrowth {
             boolean calledMoreOften = isCalledMoreOften(cause.line.method());
             Optional<Cause> caller = callerOf(cause.line.method(), instructions).filter(any -> calledMoreOften);
             if (caller.isEmpty()) {
-                return editAbove(cause.line)
+                return editsAbove(cause.line)
+                        .findFirst()
                         .map(edit -> new Cause(edit, REPEATS))
                         // if a library calls the method more often, no line explains that better than the one that grew
                         .orElse(calledMoreOften ? new Cause(grown, "") : cause);
@@ -114,11 +136,12 @@ public final class LineGrowth {
                 .orElse(true);
     }
 
-    private Optional<Match> editAbove(Match line) {
+    /** In the same method, the nearest first. */
+    private Stream<Match> editsAbove(Match line) {
         LineCost place = line.now().place();
         return byMethod.get(line.method()).stream()
                 .filter(other -> other.changed() && other.now().place().line() < place.line())
-                .max(Comparator.comparingInt(other -> other.now().place().line()));
+                .sorted(Comparator.comparingInt(other -> -other.now().place().line()));
     }
 
     /** The caller that is most likely to have added so many instructions to a method. */

@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Pairs each line with what it was in a baseline: first the lines with the same code in the same method, then those that moved
@@ -57,6 +58,11 @@ final class LineMatcher {
 
         Counts growthOf(String action) {
             return now.recorded().action(action).minus(past.action(action));
+        }
+
+        Stream<String> newActions() {
+            return now.recorded().actions().keySet().stream()
+                    .filter(action -> past.action(action).equals(Counts.ZERO));
         }
 
         Match inheriting(String action, Counts counts) {

@@ -95,6 +95,19 @@ final class LineGrowthTest {
     }
 
     @Test
+    void aNewStepOfAPipelineAnswersForTheLineThatRunsIt() {
+        Line end = new Line("fee", 4, "bbbb", 3);
+
+        assertThat(grown(
+                        List.of(FIRST, end.calling("Stream.collect", 900)),
+                        FIRST,
+                        new Line("fee", 2, "cccc", 1).calling("Stream.sorted", 99),
+                        new Line("fee", 3, "dddd", 1).calling("String.trim", 9),
+                        end.calling("Stream.collect", 1_700)))
+                .containsExactly("2 calls Stream.sorted +900", "3 calls String.trim +10");
+    }
+
+    @Test
     void ofTwoEqualLinesTheOneThatGrewIsNamed() {
         Line cheap = new Line("fee", 2, "bbbb", 3).calling("Map.get", 20);
         Line costly = new Line("fee", 3, "bbbb", 3).calling("Map.get", 900);
