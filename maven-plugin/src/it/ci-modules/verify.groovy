@@ -6,6 +6,7 @@ assert text('missing.log').contains('missing.yaml, which does not exist')
 
 assert text('pass.log') =~ /row +[\d.]+ +1\.0 +32\.0 .* pass/
 assert text('fail.log') =~ /row +[\d.]+ +2\.0 +112\.0 /
+assert text('fail.log').contains('Till.add(Till.java:10) allocates byte[]: ')
 assert text('fail.log').contains('bytes<=40')
 assert text('fail.log').contains('A message costs more than its limit')
 assert text('target/postage/report.html').contains('112.0')

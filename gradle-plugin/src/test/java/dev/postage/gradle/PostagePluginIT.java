@@ -112,7 +112,11 @@ final class PostagePluginIT {
         assertThat(summary).content().containsOnlyOnce("Postage, 1 scenario: 1 within limits");
 
         writeTill("kept = new byte[64];");
-        assertThat(gradle.fails("check", "--quiet")).contains("Broken limits", "A message costs more than its limit");
+        assertThat(gradle.fails("check", "--quiet"))
+                .contains(
+                        "Till.add(Till.java:1) allocates byte[]: +1 object",
+                        "Broken limits",
+                        "A message costs more than its limit");
         assertThat(report()).contains("112.0");
 
         gradle.passes("postageFlame", "--scenario", "row");

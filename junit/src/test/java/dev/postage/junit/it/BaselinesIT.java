@@ -72,6 +72,7 @@ class BaselinesIT {
                 Console.local(project).run(options, GROWTH, CALLS, "--config=frame.size=400", PARALLEL, CONCURRENT);
         assertThat(ended.exitCode()).isEqualTo(1);
         assertThat(ended.failureOf("growth"))
+                .containsPattern("Error: FrameCosts.allocate\\(FrameCosts.java:\\d+\\) allocates byte\\[]: \\+1 object")
                 .contains("2.0 objects, 832.0 bytes per message")
                 .contains("2.0 objects per message found, at most 1.0 expected, 1.0 recorded")
                 .contains("Allocated types that grew most")
