@@ -81,6 +81,9 @@ final class AgentInstaller {
         ClassOrigins origins = new ClassOrigins();
         InvocationCosts points = new InvocationCosts(instrumentation, registry, coverage, origins);
         CountingUnit unit = CountingUnitDetector.of(options);
+        if (options.apart() && !options.pinned() && unit == CountingUnit.OUTSIDE_INTRINSICS) {
+            AgentCompilation.limitToFirstCompiler(instrumentation, options.out());
+        }
         ClassInstrumenter instrumenter = new ClassInstrumenter(
                 new DeliveryPoints(
                         options.deliveries(), options.inside(), new TestMethods(options.apart(), options.tests())),
@@ -122,6 +125,7 @@ final class AgentInstaller {
         PostageDeliveries.marked = !options.apart()
                 || options.expected() > 0
                 || !options.deliveries().isEmpty();
+        PostageJdkHooks.enlargesDefaultStack = options.apart() && !options.pinned() && !setsStackSize();
         PostageJdkHooks.sortsMethods = options.pinned();
         PostageThreads.use(new AgentHooks(
                 instrumentation,
@@ -155,6 +159,15 @@ final class AgentInstaller {
         }
         FixedDateGuard.begin(options);
         PostageThreads.begin(threads, allocated.of(threads));
+    }
+
+    private static boolean setsStackSize() {
+        for (String argument : VM.getRuntimeArguments()) {
+            if (argument.startsWith("-Xss") || argument.startsWith("-XX:ThreadStackSize=")) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** Lists the fixed sources of nondeterminism, separated by commas. */

@@ -8,8 +8,14 @@ public final class PostageJdkHooks {
     /** Instrumented methods have larger frames, both interpreted and compiled; this is the largest factor. */
     private static final int STACK_FACTOR = 4;
 
+    /** HotSpot's default on x64. On AArch64 it is twice that, which the factor still doubles. */
+    private static final long DEFAULT_STACK_BYTES = 1 << 20;
+
     /** Whether reflection returns methods in a fixed order; to be set before counting begins. */
     public static boolean sortsMethods;
+
+    /** Whether threads that ask for no stack size get a larger one too; to be set before counting begins. */
+    public static boolean enlargesDefaultStack;
 
     private PostageJdkHooks() {}
 
@@ -43,8 +49,11 @@ public final class PostageJdkHooks {
         }
     }
 
-    /** Scales a new thread's requested stack size, in bytes, for instrumented code. Leaves 0, the JVM's default, as it is. */
+    /** Scales a new thread's requested stack size, in bytes, for instrumented code. 0 stands for the JVM's default. */
     public static long stackSize(long requested) {
+        if (requested == 0 && enlargesDefaultStack) {
+            return DEFAULT_STACK_BYTES * STACK_FACTOR;
+        }
         return requested <= 0 || requested > Long.MAX_VALUE / STACK_FACTOR ? requested : requested * STACK_FACTOR;
     }
 

@@ -20,6 +20,7 @@ import java.util.Optional;
  */
 public final class InvocationCosts {
     private static final String OVERFLOWED = "it overflowed the stack";
+    private static final String ADVICE = " (if it passes without the agent, raise -Xss)";
     private static final long[][] NO_PAGES = {};
 
     private final SiteRegistry registry;
@@ -155,7 +156,7 @@ public final class InvocationCosts {
                 InvocationDetails.NONE.oneTime,
                 CodeUse.NONE,
                 execution.largestArgument,
-                execution.overflowed ? OVERFLOWED : "");
+                !execution.overflowed ? "" : thrown ? OVERFLOWED + ADVICE : OVERFLOWED);
         InvocationCost cost = counted.with(counted.details.plus(observed, 1));
         if (execution.call == null) {
             ((InvocationStatistics) execution.point).add(cost, thrown);

@@ -14,7 +14,8 @@ public final class DiagnosticCommands {
     private final Method execute;
 
     /**
-     * Loads and initialises classes of the JDK, so it must not be called before the last delivery has ended.
+     * Loads and initialises classes of the JDK, so a JVM that Postage starts must not call it before the last delivery
+     * has ended.
      *
      * @throws ReflectiveOperationException if this JDK implements the commands differently
      */

@@ -1,0 +1,36 @@
+package dev.postage.agent;
+
+import dev.postage.agent.heap.DiagnosticCommands;
+import java.io.File;
+import java.io.FileOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.lang.instrument.Instrumentation;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+
+/**
+ * Keeps the optimising compiler away from the agent's own classes, in a JVM that the user starts. It would inline the
+ * instrumented JDK into them, which takes far more processor time than the faster code saves in a test run.
+ */
+final class AgentCompilation {
+    private static final String DIRECTIVES = "[{match: \"dev/postage/agent/*.*\", c2: {Exclude: true}}]";
+
+    private AgentCompilation() {}
+
+    /** @param out the counts file, next to which a file is briefly written: the JVM reads directives only from files */
+    static void limitToFirstCompiler(Instrumentation vm, Path out) {
+        File file = new File(out.toString().concat(".directives"));
+        try {
+            try (OutputStream text = new FileOutputStream(file)) {
+                text.write(DIRECTIVES.getBytes(StandardCharsets.US_ASCII));
+            }
+            new DiagnosticCommands(vm).run("Compiler.directives_add \"" + file.getPath() + "\"");
+        } catch (IOException | ReflectiveOperationException | RuntimeException | LinkageError e) {
+            // this only costs time; the counts are the same
+            return;
+        } finally {
+            var unused = file.delete();
+        }
+    }
+}
