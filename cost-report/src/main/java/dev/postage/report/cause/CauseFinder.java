@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * Explains the growth of tests by the changes in the code that they ran, and waives the default limits of those whose
@@ -75,11 +76,14 @@ public final class CauseFinder {
     private List<GrowthCause> causes() {
         List<Suspect> suspects = new ArrayList<>();
         affected.forEach((change, its) -> suspects.add(suspect(change, its)));
-        NoiseFilter noise = new NoiseFilter(unaffected, wholeSuite);
-        suspects.removeIf(suspect -> unexplained(suspect).isEmpty() || !noise.confirms(suspect));
+        suspects.removeIf(suspect -> unexplained(suspect).isEmpty());
+        Set<CodeChange> confirmed = suspects.stream()
+                .filter(new NoiseFilter(unaffected, wholeSuite)::confirms)
+                .map(Suspect::change)
+                .collect(Collectors.toSet());
         List<GrowthCause> causes = new ArrayList<>();
-        while (!suspects.isEmpty()) {
-            causes.add(likeliest(suspects));
+        while (suspects.stream().anyMatch(suspect -> confirmed.contains(suspect.change()))) {
+            causes.add(blameFirst(ranked(suspects, confirmed)));
             suspects.removeIf(suspect -> unexplained(suspect).isEmpty());
         }
         return causes;
@@ -92,12 +96,18 @@ public final class CauseFinder {
         return new Suspect(change, its, now.instructions() > 0, growth);
     }
 
-    /** Gives the best suspect all its grown tests that have no cause yet. */
-    private GrowthCause likeliest(List<Suspect> suspects) {
+    private List<Suspect> ranked(List<Suspect> suspects, Set<CodeChange> confirmed) {
         Map<CodeChange, Double> scores = new HashMap<>();
         suspects.forEach(suspect -> scores.put(suspect.change(), suspect.score(unexplained(suspect))));
-        suspects.sort(Comparator.comparing((Suspect suspect) -> -scores.get(suspect.change()))
-                .thenComparing(suspect -> suspect.change().kind()));
+        return suspects.stream()
+                .sorted(Comparator.comparing((Suspect suspect) -> !confirmed.contains(suspect.change()))
+                        .thenComparing(suspect -> -scores.get(suspect.change()))
+                        .thenComparing(suspect -> suspect.change().kind()))
+                .toList();
+    }
+
+    /** Gives the first suspect all its grown tests that have no cause yet. */
+    private GrowthCause blameFirst(List<Suspect> suspects) {
         List<OwnGrowth> grown = unexplained(suspects.get(0)).stream()
                 .sorted(Comparator.comparingDouble(test -> -test.largestGrowth()))
                 .toList();

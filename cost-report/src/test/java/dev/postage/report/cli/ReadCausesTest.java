@@ -1,0 +1,183 @@
+package dev.postage.report.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import dev.postage.agent.counts.CodeCounts;
+import dev.postage.agent.counts.CountsWriter;
+import dev.postage.agent.counts.Coverage;
+import dev.postage.agent.counts.Mark;
+import dev.postage.agent.counts.MethodName;
+import dev.postage.agent.counts.PointCounts;
+import dev.postage.agent.counts.PointCounts.Cost;
+import dev.postage.agent.counts.RawCounts;
+import dev.postage.agent.counts.Snapshot;
+import dev.postage.report.sample.Golden;
+import dev.postage.report.sample.Sources;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.IntToLongFunction;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** When growth fails a suite, and which change gets the blame. Forty tests run {@code Cart.add}, and ten also {@code pay}. */
+final class ReadCausesTest extends ReadCommandFixture {
+    private static final String CART = """
+            class Cart {
+              static Object kept;
+              static void add() { kept = "added"; }
+              static void pay() {
+                kept = "paid";
+              }
+            }
+            """;
+    private static final int TESTS = 40;
+    private static final int PAYING = 10;
+
+    private static List<byte[]> original;
+    private static List<byte[]> reworded;
+    private static List<byte[]> rewordedAndSlower;
+
+    @BeforeAll
+    static void compile(@TempDir Path scratch) throws IOException {
+        String harmless = CART.replace("added", "put in");
+        original = Sources.classFiles(scratch, "Cart", CART);
+        reworded = Sources.classFiles(scratch, "Cart", harmless);
+        rewordedAndSlower = Sources.classFiles(scratch, "Cart", harmless.replace("\"paid\"", "\"paid\".split(\"a+\")"));
+    }
+
+    @BeforeEach
+    void saveBaseline() throws IOException {
+        counts(original, TESTS, test -> 1_000, 0);
+        read(0, "suite.counts", "--save-baseline", "main");
+    }
+
+    /** @param own the instructions of each test, by its number, without {@code oneTime} */
+    private void counts(List<byte[]> classes, int tests, IntToLongFunction own, long oneTime) throws IOException {
+        List<PointCounts> points = new ArrayList<>();
+        List<CodeCounts.Point> details = new ArrayList<>();
+        for (int test = 0; test < tests; test++) {
+            points.add(once("test" + test, "()V", own.applyAsLong(test) + oneTime));
+            List<CodeCounts.Use> uses = IntStream.range(0, test < PAYING ? 2 : 1)
+                    .mapToObj(unit -> new CodeCounts.Use(unit, 3, 0, 0))
+                    .toList();
+            details.add(new CodeCounts.Point(new Cost(oneTime, 0, 0), NONE, uses, 0, ""));
+        }
+        CodeCounts code = new CodeCounts(
+                classes.stream()
+                        .map(file -> new CodeCounts.ClassFile(false, file))
+                        .toList(),
+                List.of(method("add"), method("pay")),
+                details);
+        CountsWriter.write(file(points, code), folder.resolve("suite.counts"));
+    }
+
+    private static CodeCounts.Unit method(String name) {
+        return new CodeCounts.Method(new MethodName("Cart", name, "()V"));
+    }
+
+    private static RawCounts file(List<PointCounts> points, CodeCounts code) {
+        return new RawCounts(
+                new TreeMap<>(Map.of("java.runtime.version", "17.0.15+6", "unit.counted", "outside-intrinsics")),
+                0,
+                new Coverage(1, 1, 0, 0, List.of(), List.of()),
+                List.of(),
+                List.of(),
+                List.of(new Snapshot(new Mark(Mark.Kind.EXIT, 0), List.of())),
+                List.of(),
+                List.of(),
+                points,
+                List.of(),
+                Optional.empty(),
+                List.of(),
+                Optional.of(code));
+    }
+
+    private String check(int exitCode, String... options) {
+        List<String> words = new ArrayList<>(List.of("suite.counts", "--baseline", "main"));
+        words.addAll(List.of(options));
+        return read(exitCode, words.toArray(String[]::new)).out();
+    }
+
+    @Test
+    void oneTimeWorkBreaksOnlyFixedLimitsAndThoseOnColdRuns() throws IOException {
+        counts(reworded, TESTS, test -> 1_000, 90_000);
+
+        assertThat(check(0, "--limit", "*:instructions<=+0%")).contains("same").doesNotContain("Growth that");
+        check(3, "--limit", "*:cold.instructions<=+5%");
+        check(3, "--limit", "*:instructions<=1000");
+    }
+
+    @Test
+    void growthOfUnchangedCodeIsReportedAndBreaksOnlyTheUsersLimits() throws IOException {
+        counts(original, TESTS, test -> 2_000, 0);
+
+        assertThat(check(0)).contains("Because none of the code that it ran has changed:", "and 35 more");
+        check(3, "--limit", "*:instructions<=+5%");
+    }
+
+    @Test
+    void ofTwoChangesTheOneWhoseTestsGrewIsTheCause() throws IOException {
+        counts(rewordedAndSlower, TESTS, test -> test < PAYING ? 2_000 + 100 * test : 1_000, 0);
+
+        String out = check(3, "--json", "result.json");
+
+        Golden.matches("cli/read-causes.txt", out.substring(out.indexOf("Broken limits")));
+        JsonNode causes = new JsonMapper().readTree(text("result.json")).path("causes");
+        assertThat(causes).hasSize(1);
+        assertThat(causes.at("/0/code"))
+                .hasToString("{\"kind\":\"changed\",\"class\":\"Cart\",\"method\":\"pay\",\"descriptor\":\"()V\","
+                        + "\"file\":\"Cart.java\",\"line\":5}");
+        assertThat(run(3, "merge", "result.json").out()).contains("Cart.pay(Cart.java:5)");
+    }
+
+    @Test
+    void aCacheThatMovesToAnotherTestIsNotBlamedOnAHarmlessEdit() throws IOException {
+        counts(reworded, TESTS, test -> test == 20 ? 1_500 : test == 21 ? 500 : 1_000, 0);
+
+        assertThat(check(0)).contains("Because other tests ran the same changed code without growing:");
+    }
+
+    @Test
+    void aRegressionIsFoundAmongMovingCaches() throws IOException {
+        counts(rewordedAndSlower, TESTS, test -> test < 4 || test == 20 ? 1_500 : test == 21 ? 500 : 1_000, 0);
+
+        assertThat(check(3)).contains("Cart.pay(Cart.java:5) has changed, and 4 tests");
+    }
+
+    @Test
+    void aSingleTestThatGrowsFailsIfNothingElseHasMoved() throws IOException {
+        counts(rewordedAndSlower, TESTS, test -> test == 3 ? 1_500 : 1_000, 0);
+
+        assertThat(check(3)).contains("Cart.pay(Cart.java:5) has changed, and 1 test");
+    }
+
+    @Test
+    void theBaselineHasEachDigestOnce() throws IOException {
+        String saved = text("baselines/main.tests");
+
+        Golden.matches("cli/read-baseline-code.txt", saved.substring(saved.lastIndexOf("scenario shop")));
+        Files.writeString(folder.resolve("baselines/main.tests"), saved.replaceFirst("  pay \\w+", "  pay x"));
+        assertThat(read(1, "suite.counts", "--baseline", "main").err()).contains("'x' is not a digest");
+    }
+
+    @Test
+    void aBaselineWithoutOneTimeWorkIsJudgedByTotalsAsBefore() throws IOException {
+        Files.writeString(
+                folder.resolve("baselines/main.tests"),
+                text("baselines/main.tests").replaceAll("(?m)^  one-time .*\n", ""));
+        counts(original, TESTS, test -> 1_000, 500);
+
+        assertThat(check(3)).contains("+50.0 %").doesNotContain("Growth that");
+    }
+}

@@ -1,0 +1,108 @@
+package dev.postage.report.code;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.postage.report.sample.Sources;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Which edits count as changed code, and which line is named. */
+final class CodeDiffTest {
+    private static final String FEE = """
+              Runnable fee(int net) {
+                Object rule = new Object() { public String toString() { return "fee"; } };
+                return () -> System.out.println(rule + " " + net);
+              }
+            """;
+    private static final String TAX = """
+              Runnable tax(String name) {
+                Object rule = new Object() { public int hashCode() { return 19; } };
+                String label = name;
+                return () -> System.out.println(label + rule);
+              }
+            """;
+    private static final String TILL = "class Till {\n" + FEE + TAX + "}\n";
+
+    @TempDir
+    private Path folder;
+
+    private ProjectCode code(String source) throws IOException {
+        return new ProjectCode(
+                Sources.classFiles(folder, "Till", source).stream()
+                        .flatMap(file -> ClassDigester.digest(file, false).stream())
+                        .toList(),
+                Set.of());
+    }
+
+    private List<String> changes(String before, String now) throws IOException {
+        return changes(code(before), code(now));
+    }
+
+    private static List<String> changes(ProjectCode before, ProjectCode now) {
+        return CodeDiff.between(SavedCode.of(before, Map.of()), now).stream()
+                .map(change -> change.kind() + " " + change.key().qualifiedName() + ":" + change.line()
+                        + (change.callsMore() ? " calls more" : ""))
+                .toList();
+    }
+
+    @Test
+    void movingMethodsRenumbersLambdasAndAnonymousClassesButChangesNothing() throws IOException {
+        assertThat(changes(TILL, "// a comment\n\nclass Till {\n" + TAX + FEE.replace("rule", "other") + "}"))
+                .isEmpty();
+    }
+
+    @Test
+    void namesTheLineWithTheNewCallRatherThanTheFirstChangedOne() throws IOException {
+        String edited = TILL.replace("Runnable tax(String name) {", "Runnable tax(String name) { int unused = 1;")
+                .replace("label = name;", "label = name.replaceAll(\" +\", \" \");");
+
+        assertThat(changes(TILL, edited)).containsExactly("CHANGED Till#tax:8 calls more");
+    }
+
+    @Test
+    void rewordingATextIsAChangeWithoutANewCall() throws IOException {
+        assertThat(changes(TILL, TILL.replace("rule + \" \"", "rule + \": \"")))
+                .containsExactly("CHANGED Till#lambda$fee$0:4");
+    }
+
+    @Test
+    void findsNewAndRemovedMethodsAndOtherFields() throws IOException {
+        assertThat(changes(
+                        "class Till { public int hashCode() { return 1; } }",
+                        "class Till { long total; public String toString() { return null; } }"))
+                .containsExactlyInAnyOrder(
+                        "ADDED Till#toString:1", "REMOVED Till#hashCode:0", "DECLARATION Till#<class>:0");
+    }
+
+    @Test
+    void aClassThatOnlyOneSideLoadedIsNoChange() throws IOException {
+        assertThat(changes(TILL + "class Before {}", TILL + "class Now {}")).isEmpty();
+    }
+
+    @Test
+    void aLibraryHasChangedOnlyIfItsClassesHave() {
+        assertThat(changes(library("json-1.0.jar", 7), library("json-1.1-SNAPSHOT.jar", 7)))
+                .isEmpty();
+        assertThat(changes(library("json-1.0.jar", 7), library("json-1.1.jar", 8)))
+                .containsExactly("LIBRARY json.jar#<jar>:0");
+    }
+
+    private static ProjectCode library(String fileName, long checksum) {
+        return new ProjectCode(List.of(MethodCode.library(fileName, checksum)), Set.of());
+    }
+
+    @Test
+    void savingPartOfASuiteKeepsTheClassesThatItDidNotLoad() throws IOException {
+        ProjectCode edited = code(TILL.replace("19", "7"));
+
+        SavedCode saved = SavedCode.of(code(TILL + "class Other {}"), Map.of()).updatedBy(edited);
+
+        assertThat(saved.classes()).containsOnlyKeys("Other", "Till", "Till$N");
+        assertThat(CodeDiff.between(saved, edited)).isEmpty();
+    }
+}

@@ -1,0 +1,152 @@
+package dev.postage.report.it;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.postage.report.launch.AgentJar;
+import dev.postage.report.sample.Sources;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The gate over a suite, with real JVMs: one saves the baseline, one runs unchanged code and one an edited program. */
+@Tag("ci")
+@Tag("each-jdk")
+final class SuiteGateIT {
+    private static final Path PROGRAM = Path.of("src/test/resources/suite/program");
+    private static final String LIBRARIES = System.getProperty("java.class.path");
+
+    @TempDir
+    private static Path folder;
+
+    private static CommandLineRun saving;
+
+    @BeforeAll
+    static void saveBaseline() throws Exception {
+        Sources.compile(folder.resolve("classes"), LIBRARIES, Map.of("Shop", source("Shop")));
+        Sources.compile(
+                folder.resolve("test-classes"),
+                classPath(),
+                Map.of("Suite", source("Suite"), "Test", source("Test"), "TestCase", source("TestCase")));
+        run(
+                "saved",
+                "classes",
+                "apples pears earlier check labels total extended sized=10 ring drops refuses nests generated");
+        saving = CommandLineRun.of(folder, "read", "saved.counts", "--save-baseline", "main", "--json", "-")
+                .ends(0);
+    }
+
+    private static String source(String name) throws IOException {
+        return Files.readString(PROGRAM.resolve(name + ".java.txt"));
+    }
+
+    private static String classPath() {
+        return folder.resolve("classes") + File.pathSeparator + LIBRARIES;
+    }
+
+    /** @param first folders whose classes come before the original ones */
+    private static void run(String name, String first, String tests) throws Exception {
+        List<String> words = new ArrayList<>(List.of(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-XX:TieredStopAtLevel=1",
+                "-XX:+UseSerialGC",
+                "-javaagent:" + AgentJar.find() + "=out=" + name + ".counts,woven=cache,test=Suite#sized",
+                "-cp",
+                String.join(File.pathSeparator, first, "test-classes", classPath()),
+                "Suite"));
+        words.addAll(List.of(tests.split(" ")));
+        Path log = folder.resolve(name + ".txt");
+        Process process = new ProcessBuilder(words)
+                .directory(folder.toFile())
+                .redirectErrorStream(true)
+                .redirectOutput(log.toFile())
+                .start();
+        assertThat(process.waitFor(5, TimeUnit.MINUTES)).isTrue();
+        assertThat(process.exitValue()).as(Files.readString(log)).isZero();
+    }
+
+    private static JsonNode json(CommandLineRun run) throws IOException {
+        return new ObjectMapper().readTree(run.out());
+    }
+
+    private static JsonNode check(String name, int exitCode) throws Exception {
+        return json(CommandLineRun.of(folder, "read", name + ".counts", "--baseline", "main", "--json", "-")
+                .ends(exitCode));
+    }
+
+    private static List<String> namesOf(JsonNode report, String property, String value) {
+        List<String> names = new ArrayList<>();
+        for (JsonNode limit : report.path("limits")) {
+            if (limit.path(property).asText().equals(value)) {
+                names.add(limit.path("name").asText());
+            }
+        }
+        return names;
+    }
+
+    @Test
+    void aTestThatOverflowsIsLeftOutAndTheOthersAreSaved() throws IOException {
+        assertThat(saving.err())
+                .contains("Left out, because it overflowed the stack: Suite.ring.", "(exit code 0)")
+                .doesNotContain("lower bounds", "Ended with an exception");
+        assertThat(Files.readString(folder.resolve("baselines/main.tests")))
+                .contains("scenario Suite.drops()V", "scenario Suite.refuses()V", "scenario Suite.nests()V")
+                .doesNotContain("scenario Suite.ring");
+    }
+
+    @Test
+    void listsDynamicAndGeneratedTests() throws IOException {
+        assertThat(json(saving).path("points").findValuesAsText("name"))
+                .contains(
+                        "Suite$Factory.prices -- small -- one",
+                        "Suite$Factory.prices -- small -- two",
+                        "Suite$Generated.testSize[empty]",
+                        "Suite$Generated.testSize[full]")
+                .noneMatch(name -> name.contains("testHelper"));
+    }
+
+    @Test
+    void unchangedCodePassesInAnotherOrderAndAfterAGarbageCollection() throws Exception {
+        run("other", "classes", "pears earlier collect check total labels");
+
+        JsonNode report = check("other", 0);
+
+        assertThat(namesOf(report, "waiver", "none of the code that it ran has changed"))
+                .as("fills a cache that another test filled in the baseline")
+                .contains("Suite.total")
+                .as("only links a lambda")
+                .doesNotContain("Suite.check");
+    }
+
+    @Test
+    void aRegressionFailsWithItsLineBeforeAHarmlessEditThatTheSameTestRan() throws Exception {
+        String shop =
+                source("Shop").replace("= text;", "= text.split(\"[ ,]+\");").replace("\"none\"", "\"nothing\"");
+        Sources.compile(folder.resolve("edited/classes"), LIBRARIES, Map.of("Shop", shop));
+        String suite = source("Suite").replace("new byte[1]", "new byte[9000]");
+        Sources.compile(
+                folder.resolve("edited/test-classes"),
+                "test-classes" + File.pathSeparator + classPath(),
+                Map.of("Suite", suite, "Test", source("Test"), "TestCase", source("TestCase")));
+        run("edited", "edited/classes" + File.pathSeparator + "edited/test-classes", "labels extended sized=100");
+
+        JsonNode report = check("edited", 3);
+
+        assertThat(report.path("causes")).hasSize(1);
+        assertThat(report.at("/causes/0/code/method").asText()).isEqualTo("print");
+        assertThat(report.at("/causes/0/code/line").asInt()).isEqualTo(14);
+        assertThat(report.at("/causes/0/alternatives/0/method").asText()).isEqualTo("clear");
+        assertThat(namesOf(report, "outcome", "broken")).containsOnly("Suite.labels", "Suite.sized");
+        assertThat(namesOf(report, "waiver", "the test itself has changed")).containsOnly("Suite.extended");
+    }
+}
