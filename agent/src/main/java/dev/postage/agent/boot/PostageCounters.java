@@ -1,7 +1,6 @@
 package dev.postage.agent.boot;
 
 import jdk.internal.vm.annotation.DontInline;
-import jdk.internal.vm.annotation.ForceInline;
 
 /**
  * Gives instrumented code the counters it adds to. Every instrumented class has a number, and each of its methods and
@@ -25,8 +24,10 @@ public final class PostageCounters {
         return page == null ? PostagePages.open(state, classNumber) : page;
     }
 
-    /** Like {@link #page}, for JVMs that compile in the background and may run for days, where inlining pays off. */
-    @ForceInline
+    /**
+     * Like {@link #page}, for JVMs that compile in the background and may run for days, where inlining pays off. It is
+     * just too long for C1 to inline, and C2 inlines it where it is hot; forcing it would double their work in a test run.
+     */
     public static long[] pageInlined(int classNumber) {
         PostageThread state = PostageThreads.last;
         long[] page = state.thread == Thread.currentThread() ? state.counts[classNumber] : null;
