@@ -24,6 +24,10 @@ public sealed interface MetricId permits Metric, ExtraMetric {
 
     /** The metric with this label or display name; empty if there is none. */
     static Optional<MetricId> parse(String text) {
+        return ParsedMetrics.get(text, MetricId::lookUp);
+    }
+
+    private static Optional<MetricId> lookUp(String text) {
         return standard().stream()
                 .filter(metric ->
                         metric.label().equals(text) || metric.displayName().equals(text))

@@ -3,6 +3,7 @@ package dev.postage.report.render.section;
 import dev.postage.report.cost.Amount;
 import dev.postage.report.cost.Metric;
 import dev.postage.report.cost.MetricId;
+import dev.postage.report.cost.MetricType;
 import dev.postage.report.cost.RunCosts;
 import dev.postage.report.document.Amounts;
 import dev.postage.report.document.TestSuite;
@@ -17,11 +18,17 @@ import dev.postage.report.render.text.Numbers;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The metrics of a suite's tests that have no column in its main table, in words. */
 final class SuiteMetrics {
     private static final int MAX_TESTS = 10;
+
+    /** Loading a class reads a file. */
+    private static final Set<MetricType> OF_CLASS_LOADING =
+            Set.of(MetricType.FILE_BYTES_READ, MetricType.FILE_OPERATIONS);
 
     private final List<MetricId> metrics;
     private final TestSuite suite;
@@ -40,9 +47,10 @@ final class SuiteMetrics {
      */
     Content table(boolean all) {
         List<Test> tests = tables.ranked(Metric.INSTRUCTIONS).stream()
-                .filter(test -> !inWords(test).isEmpty() || !changes(test).isEmpty())
-                .sorted(Comparator.comparing((Test test) -> changes(test).isEmpty())
-                        .thenComparing(this::isOnlyLowLevel))
+                .map(test -> new Rank(test, changed(test).findAny().isEmpty(), isOnlyLowLevel(test)))
+                .filter(rank -> !rank.unchanged() || hasAny(rank.test()))
+                .sorted(Comparator.comparing(Rank::unchanged).thenComparing(Rank::onlyLowLevel))
+                .map(Rank::test)
                 .toList();
         if (tests.isEmpty()) {
             return new Content();
@@ -55,6 +63,13 @@ final class SuiteMetrics {
         return more == 0
                 ? content
                 : content.paragraph("and " + Numbers.whole(more) + " more; 'postage read --all' lists them here");
+    }
+
+    /** What a test is sorted by, worked out once for each of thousands. */
+    private record Rank(Test test, boolean unchanged, boolean onlyLowLevel) {}
+
+    private boolean hasAny(Test test) {
+        return metrics.stream().anyMatch(metric -> metric.of(runs(test).highest()) != 0);
     }
 
     private void addRow(Table table, Test test) {
@@ -77,17 +92,28 @@ final class SuiteMetrics {
                 metric -> new Amount(metric.of(runs.highest()), 1));
     }
 
-    /** The low-level metrics move with nearly any change of the code, so they would bury the others. */
     private String changes(Test test) {
-        Optional<Amounts> recorded =
-                test.baseline().flatMap(both -> test.later().isPresent() ? both.later() : both.first());
-        return recorded.stream()
+        return changed(test)
+                .map(metric -> MetricWords.change(
+                        metric,
+                        before(test).orElseThrow().of(metric),
+                        runs(test).mean(metric)))
+                .collect(Collectors.joining(", "));
+    }
+
+    /** The low-level metrics move with nearly any change of the code, so they would bury the others. */
+    private Stream<MetricId> changed(Test test) {
+        boolean oneTimeMoved =
+                test.baselineOneTime().isPresent() && !test.baselineOneTime().equals(test.oneTime());
+        return before(test).stream()
                 .flatMap(before -> metrics.stream()
                         .filter(metric -> !MetricWords.isLowLevel(metric) && before.has(metric))
-                        .filter(metric -> before.of(metric).compareTo(runs(test).mean(metric)) != 0)
-                        .map(metric -> MetricWords.change(
-                                metric, before.of(metric), runs(test).mean(metric))))
-                .collect(Collectors.joining(", "));
+                        .filter(metric -> !(oneTimeMoved && OF_CLASS_LOADING.contains(metric.type())))
+                        .filter(metric -> before.of(metric).compareTo(runs(test).mean(metric)) != 0));
+    }
+
+    private static Optional<Amounts> before(Test test) {
+        return test.baseline().flatMap(both -> test.later().isPresent() ? both.later() : both.first());
     }
 
     private boolean isOnlyLowLevel(Test test) {

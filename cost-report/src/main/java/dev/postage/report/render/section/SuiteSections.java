@@ -92,7 +92,7 @@ final class SuiteSections {
 
     private List<String> explanations() {
         String oneTime = tables.hasOneTime()
-                ? "'one-time' is the share of the instructions for class loading, static initialisers and linking."
+                ? "'one-time' is the share of the instructions for class loading, static initialisers and linking. Comparisons with a baseline leave it out."
                 : "A first run includes one-time work such as class loading.";
         List<String> notes =
                 new ArrayList<>(List.of(oneTime + " Work that a test hands to other threads is not counted."));
