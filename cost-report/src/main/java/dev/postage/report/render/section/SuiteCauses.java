@@ -9,6 +9,8 @@ import dev.postage.report.render.text.CauseFormatter;
 import dev.postage.report.render.text.Numbers;
 import dev.postage.report.render.text.PlainText;
 import dev.postage.report.verdict.LimitCheck.Outcome;
+import java.math.BigDecimal;
+import java.math.MathContext;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -63,7 +65,7 @@ record SuiteCauses(TestSuite suite, SuiteTables tables, boolean complete) {
         Content content = new Content();
         suite.limits().stream()
                 .filter(check -> check.waiver().isPresent())
-                .sorted(Comparator.comparingDouble(check -> -factor(check)))
+                .sorted(Comparator.comparing(SuiteCauses::factor).reversed())
                 .collect(Collectors.groupingBy(
                         check -> check.waiver().orElseThrow(), LinkedHashMap::new, Collectors.toList()))
                 .forEach((reason, checks) -> content.labelled(
@@ -73,12 +75,9 @@ record SuiteCauses(TestSuite suite, SuiteTables tables, boolean complete) {
     }
 
     /** One is added to the old value, which may be zero. */
-    private static double factor(Check check) {
-        return Numbers.value(check.actual()).doubleValue()
-                / (1
-                        + check.baseline()
-                                .map(before -> Numbers.value(before).doubleValue())
-                                .orElse(0.0));
+    private static BigDecimal factor(Check check) {
+        BigDecimal before = check.baseline().map(Numbers::value).orElse(BigDecimal.ZERO);
+        return Numbers.value(check.actual()).divide(before.add(BigDecimal.ONE), MathContext.DECIMAL64);
     }
 
     private Content listed(List<List<Check>> tests) {
