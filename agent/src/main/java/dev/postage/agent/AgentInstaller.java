@@ -225,10 +225,15 @@ final class AgentInstaller {
         return cache;
     }
 
-    /** Postage gives each measurement its own cache file. A user's file may come from another version of the agent. */
+    /** Postage gives each measurement its own cache file. A user's file may come from another agent or JDK. */
     private static String cacheKey(AgentOptions options, CountingUnit unit) throws IOException {
         String key = options.cacheKey(unit);
-        return options.pinned() ? key : key.concat(", by agent ").concat(AgentClassGuard.stamp());
+        return options.pinned()
+                ? key
+                : key.concat(", by agent ")
+                        .concat(AgentClassGuard.stamp())
+                        .concat(", on JVM ")
+                        .concat(System.getProperty("java.vm.version"));
     }
 
     /** An unusable cache only costs time; the counts are the same. */

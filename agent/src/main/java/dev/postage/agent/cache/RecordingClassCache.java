@@ -70,7 +70,9 @@ final class RecordingClassCache implements InstrumentedClassCache, CacheLookup {
 
     @Override
     public void save() throws IOException {
-        Path part = file.resolveSibling(file.getFileName() + ".part");
+        // the forks of a build may end at the same time, and the last one to finish wins
+        Path part = file.resolveSibling(
+                file.getFileName() + "." + ProcessHandle.current().pid() + ".part");
         try {
             try (FileOutputStream out = new FileOutputStream(part.toFile())) {
                 // a copy, because writing loads classes and so adds to the list
