@@ -19,8 +19,14 @@ final class CountsFiles {
     /** The suffix of the marker that a JVM keeps next to its counts file until it has written that file. */
     private static final String OWNER = ".owner";
 
-    /** The folders that the manual suggests. */
-    private static final List<String> DEFAULT_FOLDERS = List.of("target/postage", "build/postage");
+    /** The folders that the manual suggests, and that the plugins use. */
+    private static final List<String> DEFAULT_FOLDERS =
+            List.of("target/postage", "build/postage", "build/postage/test");
+
+    private static final String ADVICE =
+            "Maven silently ignores -DargLine if the POM sets <argLine>. Attach the agent with"
+                    + " 'mvn postage:prepare-agent test' or 'gradle test -Ppostage.countTests', or start the JVM with"
+                    + " -javaagent:postage.jar=out=target/postage/{pid}.counts. A JVM that is killed writes no file";
 
     private final Path directory;
 
@@ -40,9 +46,7 @@ final class CountsFiles {
         for (String name : named.isEmpty() ? defaultFolders() : named) {
             List<Path> found = find(name);
             if (found.isEmpty()) {
-                throw new IOException("no counts file matches " + name + ". Start the JVM with"
-                        + " -javaagent:postage.jar=out=target/postage/{pid}.counts and let it exit normally: a JVM that is"
-                        + " killed writes no file");
+                throw new IOException("no counts file matches " + name + ". " + ADVICE);
             }
             files.addAll(found);
         }
@@ -52,13 +56,13 @@ final class CountsFiles {
     private List<String> defaultFolders() throws IOException {
         List<String> existing = new ArrayList<>();
         for (String folder : DEFAULT_FOLDERS) {
-            if (Files.isDirectory(directory.resolve(folder))) {
+            if (!find(folder).isEmpty()) {
                 existing.add(folder);
             }
         }
         if (existing.isEmpty()) {
-            throw new IOException("there is no folder " + String.join(" or ", DEFAULT_FOLDERS)
-                    + ". Name the counts files: postage read FILE...");
+            throw new IOException("there are no counts files in " + String.join(" or ", DEFAULT_FOLDERS) + ". " + ADVICE
+                    + ". To read files in other folders, name them: postage read FILE...");
         }
         return existing;
     }
