@@ -84,7 +84,8 @@ public record CallTreeGraph(Console console, FlameOutput output, MetricId metric
     void draw(RecordedTree tree, Optional<FlameOutput.Named> earlier, Owners owners, List<String> notes)
             throws IOException {
         notes.forEach(console::note);
-        output.write(tree, metric, earlier, byOwner ? Optional.of(owners) : Optional.empty(), notes);
+        output.write(tree, metric, earlier, byOwner ? Optional.of(owners) : Optional.empty(), notes)
+                .ifPresent(console::note);
         earlier.ifPresent(before -> tellGrowth(before.tree(), tree, owners));
     }
 

@@ -151,7 +151,7 @@ final class ReadCommand implements Callable<Integer> {
         writer.print(report, all);
         writer.writeFiles(report);
         if (graph.isPresent()) {
-            graph.get().write(suite);
+            graph.get().write(suite).ifPresent(console::note);
         }
         long dropped = gate.droppedBySaving(suite);
         if (dropped > 0) {

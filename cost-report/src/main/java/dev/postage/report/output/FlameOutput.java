@@ -11,6 +11,7 @@ import dev.postage.report.render.flame.Caption;
 import dev.postage.report.render.flame.Comparison;
 import dev.postage.report.render.flame.FlameFormat;
 import dev.postage.report.render.flame.FlameGraph;
+import dev.postage.report.render.flame.FoldedGraph;
 import dev.postage.report.render.text.MetricWords;
 import dev.postage.report.runs.CallTree;
 import java.io.IOException;
@@ -75,14 +76,15 @@ public record FlameOutput(Path file, Optional<FlameFormat> format) {
      *
      * @param earlier what it is compared with, if anything
      * @param owners who pays for which class, if frames are coloured by it
+     * @return what was folded to keep the file small, for the user; raw data is never folded
      * @throws IOException if the file cannot be written
      */
-    public void write(
+    public Optional<String> write(
             RecordedTree tree, MetricId metric, Optional<Named> earlier, Optional<Owners> owners, List<String> notes)
             throws IOException {
         if (format.isEmpty()) {
             OutputFile.write(file, out -> CallTreeFile.write(tree, out));
-            return;
+            return Optional.empty();
         }
         String unit = metric == Metric.INSTRUCTIONS ? tree.unit() : MetricWords.name(metric);
         Caption caption = new Caption(tree.scenario(), unit, tree.jdk(), notes);
@@ -91,7 +93,19 @@ public record FlameOutput(Path file, Optional<FlameFormat> format) {
         FlameGraph graph = earlier.map(before -> coloured.comparedWith(
                         new Comparison(before.name(), "now", before.tree().tree())))
                 .orElse(coloured);
-        OutputFile.write(file, out -> format.get().write(graph, out));
+        return write(graph);
+    }
+
+    /**
+     * Writes a graph in the {@link #format}, which must be present.
+     *
+     * @return what was folded to keep the file small, for the user
+     * @throws IOException if the file cannot be written
+     */
+    public Optional<String> write(FlameGraph graph) throws IOException {
+        FoldedGraph folded = FoldedGraph.of(graph, format.orElseThrow());
+        OutputFile.write(file, out -> format.orElseThrow().write(folded.graph(), out));
+        return folded.note();
     }
 
     /** An earlier measurement and what it is called. */

@@ -60,9 +60,10 @@ public final class SuiteFlame {
     /**
      * Writes the graph.
      *
+     * @return what was folded to keep the file small, for the user
      * @throws IOException if the file cannot be written
      */
-    public void write(SuiteCost suite) throws IOException {
+    public Optional<String> write(SuiteCost suite) throws IOException {
         Fingerprint conditions = suite.fingerprint();
         RecordedTree tree = new RecordedTree(
                 "tests and listeners",
@@ -71,7 +72,7 @@ public final class SuiteFlame {
                 "JDK " + conditions.javaVersion(),
                 suite.paths(),
                 suite.metrics());
-        output.write(
+        return output.write(
                 tree,
                 metric,
                 Optional.empty(),

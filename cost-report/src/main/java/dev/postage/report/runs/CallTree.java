@@ -67,6 +67,23 @@ public record CallTree(List<Call> calls) {
         return Collections.unmodifiableList(Arrays.asList(sums));
     }
 
+    /** This tree in depth-first order, with each path once. Only a tree that no builder made may need rebuilding. */
+    public CallTree sorted() {
+        for (int i = 1; i < calls.size(); i++) {
+            Call call = calls.get(i);
+            int sibling = i - 1;
+            while (sibling > call.caller() && calls.get(sibling).caller() != call.caller()) {
+                sibling = calls.get(sibling).caller();
+            }
+            boolean inOrder = sibling == call.caller()
+                    || (sibling > call.caller() && calls.get(sibling).method().compareTo(call.method()) < 0);
+            if (!inOrder) {
+                return plus(EMPTY);
+            }
+        }
+        return this;
+    }
+
     /** The paths of both, with the sums of what both cost. */
     public CallTree plus(CallTree other) {
         return combined(other, Counts::plus);

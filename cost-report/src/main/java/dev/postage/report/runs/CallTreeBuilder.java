@@ -2,6 +2,7 @@ package dev.postage.report.runs;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Deque;
 import java.util.List;
 import java.util.SortedMap;
@@ -18,12 +19,21 @@ public final class CallTreeBuilder {
     private static final class Path {
         private final int caller;
         private final MethodKey method;
-        private final SortedMap<MethodKey, Integer> callees = new TreeMap<>();
+        /** Shared and empty until the first call, because half of all paths have none. */
+        private SortedMap<MethodKey, Integer> callees = Collections.emptySortedMap();
+
         private Counts self = Counts.ZERO;
 
         private Path(int caller, MethodKey method) {
             this.caller = caller;
             this.method = method;
+        }
+
+        private SortedMap<MethodKey, Integer> modifiableCallees() {
+            if (callees.isEmpty()) {
+                callees = new TreeMap<>();
+            }
+            return callees;
         }
     }
 
@@ -34,7 +44,8 @@ public final class CallTreeBuilder {
      * @return its number, the same whenever it is asked for
      */
     public int call(int caller, MethodKey method) {
-        SortedMap<MethodKey, Integer> callees = caller < 0 ? beginnings : paths.get(caller).callees;
+        SortedMap<MethodKey, Integer> callees =
+                caller < 0 ? beginnings : paths.get(caller).modifiableCallees();
         Integer known = callees.get(method);
         if (known != null) {
             return known;
@@ -57,7 +68,7 @@ public final class CallTreeBuilder {
     /** Adds to what the last method of a path itself executed and allocated. */
     public void add(int call, Counts self) {
         Path path = paths.get(call);
-        path.self = path.self.plus(self);
+        path.self = path.self.equals(Counts.ZERO) ? self : path.self.plus(self);
     }
 
     /**

@@ -25,6 +25,12 @@ final class SuiteCallTree {
                 .collect(Collectors.groupingBy(
                         PointCounts::method, Collectors.collectingAndThen(Collectors.toList(), SuiteCallTree::frame)));
         CountsDecoder decoder = new CountsDecoder(counts);
+        // one key for each method, because normalising a name is slow, and a million paths would each keep a copy
+        List<MethodKey> keys = counts.paths().isEmpty()
+                ? List.of()
+                : counts.methods().stream()
+                        .map(method -> tests.containsKey(method) ? tests.get(method) : CountsDecoder.key(method))
+                        .toList();
         for (PathCounts paths : counts.paths()) {
             int[] nodes = new int[paths.size()];
             for (int i = 0; i < nodes.length; i++) {
@@ -34,9 +40,7 @@ final class SuiteCallTree {
                     MethodName method = counts.methods().get(found.method());
                     int caller = paths.caller(i) < 0 ? OUTSIDE : nodes[paths.caller(i)];
                     if (caller != OUTSIDE || tests.containsKey(method)) {
-                        nodes[i] = builder.call(
-                                caller == OUTSIDE ? -1 : caller,
-                                tests.containsKey(method) ? tests.get(method) : CountsDecoder.key(method));
+                        nodes[i] = builder.call(caller == OUTSIDE ? -1 : caller, keys.get(found.method()));
                         builder.add(nodes[i], decoder.of(found));
                     }
                 }

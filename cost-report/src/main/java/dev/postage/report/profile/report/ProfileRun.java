@@ -55,7 +55,7 @@ public record ProfileRun(ProfiledEvent event, Duration time, boolean flightRecor
             }
         }
         ProfileReport report = ProfileReport.of(plan.name(), profile, subject.owners(), exact);
-        write(report, output);
+        write(report, output, session.console());
         new ProfileNotes(report).sentences().forEach(session.console().out()::println);
     }
 
@@ -70,9 +70,9 @@ public record ProfileRun(ProfiledEvent event, Duration time, boolean flightRecor
         });
     }
 
-    private static void write(ProfileReport report, FlameOutput output) throws IOException {
+    private static void write(ProfileReport report, FlameOutput output, Console console) throws IOException {
         if (output.format().isPresent()) {
-            OutputFile.write(output.file(), out -> output.format().get().write(report.graph(), out));
+            output.write(report.graph()).ifPresent(console::note);
         } else {
             OutputFile.copy(report.profile().recording(), output.file());
         }

@@ -64,6 +64,16 @@ final class FrameLayout {
         return totalsBefore[frame];
     }
 
+    /** The width of the frame, in the unit of the metric; never more than that of its caller. */
+    long weight(int frame) {
+        return weights[frame];
+    }
+
+    /** The width of the whole graph, like {@link #weight(int)}. */
+    long weight() {
+        return all;
+    }
+
     /** The left edge in a picture of this width, in the same unit. */
     int left(int frame, int width) {
         return part(starts[frame], width);

@@ -5,6 +5,7 @@ import dev.postage.report.runs.CallTree;
 import dev.postage.report.runs.MethodKey;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The frames of a graph in depth-first order, addressed by index. A differential graph has the call paths of both
@@ -15,39 +16,52 @@ final class Frames {
     private final long[] after;
     private final long[] before;
     private final int[] depths;
+    private final int measurements;
 
-    private Frames(List<CallTree.Call> calls, long[] after, long[] before) {
-        this.calls = calls;
-        this.after = after;
-        this.before = before;
+    private Frames(CallTree tree, Optional<CallTree> earlier, MetricId metric) {
+        calls = earlier.map(tree::plus).orElse(tree).calls();
+        after = numbers(tree, metric);
+        before = numbers(earlier.orElse(CallTree.EMPTY), metric);
+        measurements = earlier.isPresent() ? 2 : 1;
         depths = new int[calls.size()];
         Arrays.setAll(depths, frame -> caller(frame) < 0 ? 0 : depths[caller(frame)] + 1);
     }
 
     static Frames of(FlameGraph graph) {
-        CallTree tree = graph.tree();
-        CallTree earlier = graph.comparison().map(Comparison::earlier).orElse(CallTree.EMPTY);
-        CallTree all = tree.plus(earlier);
-        return new Frames(all.calls(), numbers(all, tree, graph.metric()), numbers(all, earlier, graph.metric()));
+        return new Frames(
+                graph.tree().sorted(),
+                graph.comparison().map(comparison -> comparison.earlier().sorted()),
+                graph.metric());
     }
 
-    /** The values of a tree, at the indexes that its paths have in a tree that contains it. */
-    private static long[] numbers(CallTree all, CallTree tree, MetricId metric) {
-        // Both trees are sorted the same way, so one pass finds the paths of the smaller one in order.
-        List<CallTree.Call> calls = tree.plus(CallTree.EMPTY).calls();
-        long[] numbers = new long[all.calls().size()];
-        int[] places = new int[calls.size()];
-        int next = 0;
-        for (int i = 0; i < numbers.length && next < places.length; i++) {
-            CallTree.Call call = calls.get(next);
-            int caller = call.caller() < 0 ? -1 : places[call.caller()];
-            CallTree.Call candidate = all.calls().get(i);
-            if (candidate.caller() == caller && candidate.method().equals(call.method())) {
-                numbers[i] = metric.of(call.self());
-                places[next++] = i;
-            }
+    /** The values of one of the trees, by frame. */
+    private long[] numbers(CallTree sorted, MetricId metric) {
+        long[] numbers = new long[calls.size()];
+        int[] indexes = indexesOf(sorted);
+        for (int i = 0; i < indexes.length; i++) {
+            numbers[indexes[i]] = metric.of(sorted.calls().get(i).self());
         }
         return numbers;
+    }
+
+    /** The frame of each call of one of the graph's trees, which must be {@linkplain CallTree#sorted sorted}. */
+    int[] indexesOf(CallTree sorted) {
+        // The frames are sorted the same way, so one pass finds the tree's paths in order.
+        int[] indexes = new int[sorted.calls().size()];
+        int next = 0;
+        for (int i = 0; i < calls.size() && next < indexes.length; i++) {
+            CallTree.Call call = sorted.calls().get(next);
+            if (caller(i) == (call.caller() < 0 ? -1 : indexes[call.caller()])
+                    && method(i).equals(call.method())) {
+                indexes[next++] = i;
+            }
+        }
+        return indexes;
+    }
+
+    /** 2 in a differential graph, otherwise 1. */
+    int measurements() {
+        return measurements;
     }
 
     int size() {

@@ -24,6 +24,7 @@ final class SvgFlame {
     private final FrameLayout layout;
     private final FrameStyles styles;
     private final FrameFormatter formatter;
+    private final long all;
     private final Writer out;
 
     private SvgFlame(FlameGraph graph, Writer out) {
@@ -33,6 +34,7 @@ final class SvgFlame {
         layout = new FrameLayout(frames);
         styles = new FrameStyles(graph, frames, layout);
         formatter = new FrameFormatter(graph);
+        all = graph.metric().of(graph.tree().total());
     }
 
     static void write(FlameGraph graph, Writer out) throws IOException {
@@ -60,6 +62,10 @@ final class SvgFlame {
     }
 
     private boolean isVisible(int frame) {
+        return isVisible(layout, frame);
+    }
+
+    static boolean isVisible(FrameLayout layout, int frame) {
         return layout.right(frame, WIDTH) - layout.left(frame, WIDTH) >= NARROWEST;
     }
 
@@ -102,10 +108,7 @@ final class SvgFlame {
         int width = layout.right(i, WIDTH) - left;
         FrameStyle style = styles.of(i);
         String numbers = (style.label().isEmpty() ? "" : style.label() + "; ")
-                + formatter.numbers(
-                        layout.total(i),
-                        layout.totalBefore(i),
-                        graph.metric().of(graph.tree().total()));
+                + formatter.numbers(layout.total(i), layout.totalBefore(i), all);
         out.write("<g><title>" + XmlEscaper.escaped(FrameFormatter.name(frames.method(i))) + "\n"
                 + XmlEscaper.escaped(numbers)
                 + "</title><rect class=\""

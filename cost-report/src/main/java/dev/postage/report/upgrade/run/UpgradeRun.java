@@ -156,7 +156,8 @@ public record UpgradeRun(Session session, UpgradeWriter writer, List<Long> at, b
         FlameOutput output = FlameOutput.of(session.console().directory().resolve(file));
         FlameOutput.Named before =
                 new FlameOutput.Named(comparison.before().version(), tree(releases, comparison.before()));
-        output.write(tree(releases, comparison.after()), metric, Optional.of(before), Optional.empty(), List.of());
+        output.write(tree(releases, comparison.after()), metric, Optional.of(before), Optional.empty(), List.of())
+                .ifPresent(session.console()::note);
         session.console().err().println("Wrote " + file);
     }
 
