@@ -66,6 +66,7 @@
     <byte-buddy.version>1.18.17</byte-buddy.version>
     <errorprone.version>2.42.0</errorprone.version>
     <palantir.version>2.103.0</palantir.version>
+    <jacoco.version>0.8.14</jacoco.version>
     <junit.version>5.14.4</junit.version>
     <assertj.version>3.27.7</assertj.version>
     <jqwik.version>1.9.3</jqwik.version>
@@ -117,7 +118,7 @@
         <groupId>org.jacoco</groupId>
         <artifactId>org.jacoco.agent</artifactId>
         <classifier>runtime</classifier>
-        <version>0.8.14</version>
+        <version>${jacoco.version}</version>
       </dependency>
       <dependency>
         <groupId>org.openjdk.jol</groupId>

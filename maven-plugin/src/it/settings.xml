@@ -4,6 +4,14 @@
   <profiles>
     <profile>
       <id>local</id>
+      <repositories>
+        <repository>
+          <id>local.releases</id>
+          <url>@localRepositoryUrl@</url>
+          <releases><checksumPolicy>ignore</checksumPolicy></releases>
+          <snapshots><enabled>false</enabled></snapshots>
+        </repository>
+      </repositories>
       <pluginRepositories>
         <pluginRepository>
           <id>local.releases</id>

@@ -1,16 +1,15 @@
 package dev.postage.maven;
 
-import dev.postage.plugin.BuildReport;
 import dev.postage.plugin.CommandResult;
 import dev.postage.plugin.PostageException;
 import dev.postage.plugin.ScenarioCommands;
+import dev.postage.plugin.SuiteCommands;
 import java.nio.file.Path;
-import java.util.List;
+import java.util.Optional;
 import javax.inject.Inject;
 import org.apache.maven.plugins.annotations.LifecyclePhase;
 import org.apache.maven.plugins.annotations.Mojo;
 import org.apache.maven.plugins.annotations.ResolutionScope;
-import org.apache.maven.project.MavenProject;
 import org.apache.maven.toolchain.ToolchainManager;
 
 /**
@@ -22,7 +21,7 @@ import org.apache.maven.toolchain.ToolchainManager;
         defaultPhase = LifecyclePhase.VERIFY,
         requiresDependencyResolution = ResolutionScope.TEST,
         threadSafe = true)
-public final class CheckMojo extends PostageMojo {
+public final class CheckMojo extends ScenarioMojo {
     /** Called by Maven. */
     @Inject
     public CheckMojo(ToolchainManager toolchains) {
@@ -32,28 +31,10 @@ public final class CheckMojo extends PostageMojo {
     @Override
     void run(ScenarioCommands scenarios) throws PostageException {
         CommandResult outcome = scenarios.check(results(project()), "mvn postage:save-baseline");
-        report(scenarios, List.of(project())).addToJobSummary();
-        // each module rewrites the page, so that it exists even if a later module fails; -T runs modules concurrently
-        synchronized (CheckMojo.class) {
-            BuildReport report = report(scenarios, session().getProjects());
-            if (report.isEmpty()) {
-                outcome.require();
-                getLog().info("Nothing to measure: this module has no postage.yaml and no tests with @MessageCost");
-                return;
-            }
-            Path page = results(session().getTopLevelProject()).resolve("report.html");
-            report.writePage(page);
-            outcome.require("See the output above and " + page);
+        Optional<Path> page = new ReactorReport(this).update(file -> !file.endsWith(SuiteCommands.RESULT));
+        outcome.require(ReactorReport.details(page));
+        if (page.isEmpty()) {
+            getLog().info("Nothing to measure: this module has no postage.yaml and no tests with @MessageCost");
         }
-    }
-
-    /** The results that these modules have written during this build. */
-    private BuildReport report(ScenarioCommands scenarios, List<MavenProject> modules) throws PostageException {
-        long start = session().getStartTime().toInstant().toEpochMilli();
-        BuildReport report = new BuildReport(scenarios.command());
-        for (MavenProject module : modules) {
-            report.add(name(module), results(module), file -> file.toFile().lastModified() >= start);
-        }
-        return report;
     }
 }

@@ -21,7 +21,7 @@ import org.apache.maven.toolchain.ToolchainManager;
 /** Writes a flame graph of one scenario in each module that has it, and fails if no module does. */
 @Mojo(name = "flame", requiresDependencyResolution = ResolutionScope.TEST, threadSafe = true)
 @Execute(phase = LifecyclePhase.PACKAGE)
-public final class FlameMojo extends PostageMojo {
+public final class FlameMojo extends ScenarioMojo {
     /** The name of the scenario. */
     @Parameter(property = "postage.scenario", required = true)
     private String scenario;

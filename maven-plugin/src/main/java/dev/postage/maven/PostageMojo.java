@@ -1,27 +1,25 @@
 package dev.postage.maven;
 
 import dev.postage.plugin.BuildLog;
-import dev.postage.plugin.PluginOptions;
+import dev.postage.plugin.CountsFolder;
 import dev.postage.plugin.PostageCommand;
 import dev.postage.plugin.PostageException;
-import dev.postage.plugin.ScenarioCommands;
-import java.io.File;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.apache.maven.artifact.Artifact;
-import org.apache.maven.artifact.DependencyResolutionRequiredException;
 import org.apache.maven.execution.MavenSession;
 import org.apache.maven.plugin.AbstractMojo;
 import org.apache.maven.plugin.MojoExecutionException;
 import org.apache.maven.plugin.MojoFailureException;
+import org.apache.maven.plugin.descriptor.PluginDescriptor;
 import org.apache.maven.plugins.annotations.Parameter;
 import org.apache.maven.project.MavenProject;
 import org.apache.maven.toolchain.Toolchain;
 import org.apache.maven.toolchain.ToolchainManager;
 
-/** The options that all goals share, and what Maven knows about the module's class path and JDK. */
+/** The options that all goals share, and what Maven knows about the module and its JDK. */
 abstract class PostageMojo extends AbstractMojo {
     private final ToolchainManager toolchains;
 
@@ -34,21 +32,12 @@ abstract class PostageMojo extends AbstractMojo {
     @Parameter(defaultValue = "${plugin.artifactMap}", readonly = true, required = true)
     private Map<String, Artifact> artifacts;
 
-    /** The file with the scenarios. Default: {@code postage.yaml}, if it exists. */
-    @Parameter(property = "postage.config")
-    private File config;
-
-    /** The name of the baseline, a file in the folder {@code baselines} next to the scenarios. Default: {@code main}, if it exists. */
-    @Parameter(property = "postage.baseline")
-    private String baseline;
+    @Parameter(defaultValue = "${plugin}", readonly = true, required = true)
+    private PluginDescriptor plugin;
 
     /** Skips the goal. */
     @Parameter(property = "postage.skip", defaultValue = "false")
     private boolean skip;
-
-    /** Extra arguments for the command, such as {@code --limit} and {@code *:objects<=12}. */
-    @Parameter(property = "postage.arguments")
-    private List<String> arguments;
 
     /** Selects a JDK from {@code toolchains.xml}, as Surefire's parameter of this name does. Default: the project's toolchain. */
     @Parameter
@@ -66,7 +55,7 @@ abstract class PostageMojo extends AbstractMojo {
                 getLog().info("Skipped, because postage.skip is set");
                 skipped();
             } else {
-                run(scenarios());
+                run();
             }
         } catch (PostageException e) {
             if (e.isVerdict()) {
@@ -89,7 +78,7 @@ abstract class PostageMojo extends AbstractMojo {
         }
     }
 
-    abstract void run(ScenarioCommands scenarios) throws PostageException;
+    abstract void run() throws PostageException, MojoExecutionException;
 
     /** Called instead of {@link #run} when the goal is skipped. */
     void skipped() {}
@@ -115,27 +104,34 @@ abstract class PostageMojo extends AbstractMojo {
         return (namesakes > 1 ? module.getGroupId() + ":" : "") + module.getArtifactId();
     }
 
-    private ScenarioCommands scenarios() throws MojoExecutionException {
-        Path directory = project.getBasedir().toPath();
+    /** {@code postage.jar}, in the local repository. */
+    final Path jar() {
+        return artifacts.get("dev.postage:postage").getFile().toPath();
+    }
+
+    /** The command line, run in the module's folder. */
+    final PostageCommand command() {
         BuildLog log = new BuildLog(System.out::println, getLog()::info, getLog()::warn);
-        PluginOptions options = new PluginOptions(
-                directory,
-                Optional.ofNullable(config).map(File::toPath),
-                Optional.ofNullable(baseline),
-                arguments == null ? List.of() : arguments);
-        Path jar = artifacts.get("dev.postage:postage").getFile().toPath();
-        return new ScenarioCommands(new PostageCommand(jar, directory, log), options, classPath(), toolchainHome());
+        return new PostageCommand(jar(), project.getBasedir().toPath(), log);
     }
 
-    private String classPath() throws MojoExecutionException {
-        try {
-            return String.join(File.pathSeparator, project.getTestClasspathElements());
-        } catch (DependencyResolutionRequiredException e) {
-            throw new MojoExecutionException("Could not resolve the test class path: " + e.getMessage(), e);
-        }
+    /** Where the module's test JVMs write their counts; {@code postage read} looks there by default. */
+    final CountsFolder counts() {
+        return new CountsFolder(results(project));
     }
 
-    private Optional<Path> toolchainHome() throws MojoExecutionException {
+    /** What the goals of this module share during one build, also with forked lifecycles. */
+    final Map<String, Object> context() {
+        return session.getPluginContext(plugin, project);
+    }
+
+    /** Whether a file was written during this build. */
+    final boolean isCurrent(Path file) {
+        return file.toFile().lastModified()
+                >= session.getStartTime().toInstant().toEpochMilli();
+    }
+
+    final Optional<Path> toolchainHome() throws MojoExecutionException {
         Optional<Toolchain> toolchain = toolchain();
         if (toolchain.isEmpty()) {
             return Optional.empty();

@@ -12,7 +12,7 @@ import org.apache.maven.toolchain.ToolchainManager;
 /** Measures the scenarios of {@code postage.yaml} and saves their costs as the baseline for {@code check}. */
 @Mojo(name = "save-baseline", requiresDependencyResolution = ResolutionScope.TEST, threadSafe = true)
 @Execute(phase = LifecyclePhase.PACKAGE)
-public final class SaveBaselineMojo extends PostageMojo {
+public final class SaveBaselineMojo extends ScenarioMojo {
     /** Called by Maven. */
     @Inject
     public SaveBaselineMojo(ToolchainManager toolchains) {

@@ -4,14 +4,19 @@ package dev.postage.plugin;
  * How a {@code postage} command ended.
  *
  * @param exitCode the exit code of its process
+ * @param subject what its limits apply to: {@code message} or {@code test}
  */
-public record CommandResult(int exitCode) {
+public record CommandResult(int exitCode, String subject) {
     /** The outcome when there was nothing to measure. */
     public static final CommandResult PASSED = new CommandResult(0);
 
     static final int LIMIT_BROKEN = 3;
     private static final int NOT_COMPARABLE = 4;
     private static final int IMPROVED = 5;
+
+    CommandResult(int exitCode) {
+        this(exitCode, "message");
+    }
 
     /**
      * Returns normally if the build may continue.
@@ -22,7 +27,8 @@ public record CommandResult(int exitCode) {
     public void require(String details) throws PostageException {
         switch (exitCode) {
             case 0, IMPROVED -> {}
-            case LIMIT_BROKEN -> throw new PostageException("A message costs more than its limit. " + details, true);
+            case LIMIT_BROKEN ->
+                throw new PostageException("A " + subject + " costs more than its limit. " + details, true);
             case NOT_COMPARABLE -> throw new PostageException("The limits could not be checked. " + details, true);
             default -> throw new PostageException("Postage failed with exit code " + exitCode + ". " + details);
         }

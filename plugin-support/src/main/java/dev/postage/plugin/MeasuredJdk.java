@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
 
 /** Chooses the JDK on which a project's scenarios are measured. */
 final class MeasuredJdk {
-    private static final int OLDEST = 17;
+    static final int OLDEST = 17;
     private static final Pattern VERSION = Pattern.compile("(?m)^JAVA_VERSION=\"(?:1\\.)?(\\d{1,4})");
 
     private MeasuredJdk() {}
@@ -23,7 +23,7 @@ final class MeasuredJdk {
         if (toolchain.isEmpty()) {
             return Map.of();
         }
-        Optional<Integer> tooOld = featureRelease(toolchain.get()).filter(release -> release < OLDEST);
+        Optional<Integer> tooOld = releaseIfTooOld(toolchain.get());
         if (tooOld.isEmpty()) {
             return Map.of("JAVA_HOME", toolchain.get().toString());
         }
@@ -32,6 +32,11 @@ final class MeasuredJdk {
                         + " or newer. Measuring on the JDK that runs the build, Java "
                         + Runtime.version().feature() + ".");
         return Map.of("JAVA_HOME", System.getProperty("java.home"));
+    }
+
+    /** The feature release of this JDK, if the agent cannot run on it. */
+    static Optional<Integer> releaseIfTooOld(Path home) {
+        return featureRelease(home).filter(release -> release < OLDEST);
     }
 
     /** Empty if the folder does not look like a JDK, which the command then reports. */

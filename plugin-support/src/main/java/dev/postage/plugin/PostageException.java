@@ -6,7 +6,8 @@ public final class PostageException extends Exception {
 
     private final boolean verdict;
 
-    PostageException(String message) {
+    /** An error that prevented the measurement. */
+    public PostageException(String message) {
         this(message, false);
     }
 

@@ -1,0 +1,24 @@
+<project xmlns="http://maven.apache.org/POM/4.0.0">
+  <modelVersion>4.0.0</modelVersion>
+  <groupId>shop</groupId><artifactId>root</artifactId><version>1</version>
+  <packaging>pom</packaging>
+  <modules><module>till</module><module>shop</module></modules>
+  <properties><maven.compiler.release>17</maven.compiler.release></properties>
+  <dependencies>
+    <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter-engine</artifactId><version>@junit.version@</version><scope>test</scope></dependency>
+  </dependencies>
+  <build>
+    <plugins>
+      <plugin><artifactId>maven-resources-plugin</artifactId><version>3.3.1</version></plugin>
+      <plugin><artifactId>maven-compiler-plugin</artifactId><version>3.14.1</version></plugin>
+      <plugin><artifactId>maven-surefire-plugin</artifactId><version>@surefire.version@</version></plugin>
+      <plugin><artifactId>maven-jar-plugin</artifactId><version>3.4.2</version></plugin>
+      <plugin>
+        <groupId>dev.postage</groupId>
+        <artifactId>postage-maven-plugin</artifactId>
+        <version>@project.version@</version>
+        <executions><execution><goals><goal>prepare-agent</goal><goal>check-tests</goal></goals></execution></executions>
+      </plugin>
+    </plugins>
+  </build>
+</project>

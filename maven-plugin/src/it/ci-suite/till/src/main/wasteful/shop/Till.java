@@ -1,0 +1,11 @@
+package shop;
+
+class Till {
+    static Object kept;
+
+    static void add() {
+        for (int i = 0; i < 1000; i++) {
+            kept = new int[4];
+        }
+    }
+}

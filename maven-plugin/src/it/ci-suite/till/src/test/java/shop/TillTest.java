@@ -1,0 +1,10 @@
+package shop;
+
+import org.junit.jupiter.api.Test;
+
+class TillTest {
+    @Test
+    void adds() {
+        Till.add();
+    }
+}

@@ -1,0 +1,28 @@
+package dev.postage.plugin;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The options of a plugin for checking or saving the costs of one project's tests.
+ *
+ * @param directory the project's directory
+ * @param baseline the name of the baseline, if the user gave one
+ * @param arguments extra arguments for {@code postage read}
+ */
+public record SuiteOptions(Path directory, Optional<String> baseline, List<String> arguments) {
+    public SuiteOptions {
+        arguments = List.copyOf(arguments);
+    }
+
+    String baselineName() {
+        return baseline.orElse("main");
+    }
+
+    /** A baseline that the user named is always used, so that a missing one fails the check. */
+    boolean usesBaseline() {
+        return baseline.isPresent() || Files.isRegularFile(directory.resolve("baselines/" + baselineName() + ".tests"));
+    }
+}

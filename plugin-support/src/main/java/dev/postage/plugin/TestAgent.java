@@ -1,0 +1,72 @@
+package dev.postage.plugin;
+
+import java.io.File;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.UUID;
+
+/**
+ * How the agent is attached to the test JVMs of one module or task. All paths are absolute.
+ *
+ * @param jar {@code postage.jar}
+ * @param jdk the home of the JDK that runs the tests
+ * @param classCache a folder that only these JVMs use
+ * @param options further options as the agent takes them, such as {@code tree=on}; may be empty
+ */
+public record TestAgent(Path jar, Path jdk, CountsFolder counts, Path classCache, String options) {
+    /**
+     * Creates the folder of the class cache, and deletes the caches of other versions of Postage, JDKs and options from it.
+     *
+     * @throws PostageException if the agent cannot run on this JDK or from this jar, or if the folder cannot be changed
+     */
+    public void prepare() throws PostageException {
+        requireUsable();
+        try (DirectoryStream<Path> files = Files.newDirectoryStream(ScenarioCommands.create(classCache))) {
+            Path current = cacheFile();
+            for (Path file : files) {
+                if (!file.equals(current)) {
+                    Files.deleteIfExists(file);
+                }
+            }
+        } catch (IOException e) {
+            throw new PostageException("Could not delete the old class caches in " + classCache + ": " + e, e);
+        }
+    }
+
+    private void requireUsable() throws PostageException {
+        Optional<Integer> tooOld = MeasuredJdk.releaseIfTooOld(jdk);
+        if (tooOld.isPresent()) {
+            throw new PostageException("The tests run on Java " + tooOld.get() + ", but Postage's agent needs Java "
+                    + MeasuredJdk.OLDEST + " or newer. Run them on a newer toolchain, or set postage.skip.");
+        }
+        if (jar.toString().contains("=")) {
+            throw new PostageException("The JVM cannot load the agent " + jar + ", because its path contains an equals"
+                    + " sign. Move the build tool's repository or cache to another folder.");
+        }
+    }
+
+    /** The argument for {@code java}, not quoted. */
+    public String argument() {
+        return "-javaagent:" + jar + "=out=" + escaped(counts.template()) + ",woven="
+                + escaped(cacheFile().toString()) + (options.isBlank() ? "" : "," + options.strip());
+    }
+
+    /** The agent ignores a cache that was made under other conditions and never replaces it, so they are part of the name. */
+    private Path cacheFile() {
+        String conditions = String.join("\n", stamp(jar), stamp(jdk.resolve("release")), options);
+        return classCache.resolve(UUID.nameUUIDFromBytes(conditions.getBytes(StandardCharsets.UTF_8)) + ".classes");
+    }
+
+    private static String stamp(Path path) {
+        File file = path.toFile();
+        return file + " " + file.length() + " " + file.lastModified();
+    }
+
+    private static String escaped(String value) {
+        return value.replace(",", ",,");
+    }
+}
