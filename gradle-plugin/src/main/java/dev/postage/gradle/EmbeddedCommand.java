@@ -23,9 +23,14 @@ final class EmbeddedCommand {
      * @throws UncheckedIOException if it cannot be unpacked
      */
     static PostageCommand in(Directory cache, Path workingDirectory, Logger logger) {
+        BuildLog log = new BuildLog(logger::quiet, logger::lifecycle, logger::warn);
+        return new PostageCommand(jar(cache.getAsFile().toPath()), workingDirectory, log);
+    }
+
+    /** The jar itself, which is also the agent; unpacked in the same way. */
+    static Path jar(Path cache) {
         try {
-            BuildLog log = new BuildLog(logger::quiet, logger::lifecycle, logger::warn);
-            return new PostageCommand(unpack(cache.getAsFile().toPath()), workingDirectory, log);
+            return unpack(cache);
         } catch (IOException e) {
             throw new UncheckedIOException("Could not unpack postage.jar into " + cache, e);
         }

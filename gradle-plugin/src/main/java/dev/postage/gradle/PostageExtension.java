@@ -17,4 +17,16 @@ public interface PostageExtension {
 
     /** Extra arguments for the command, such as {@code --limit} and {@code *:objects<=12}. */
     ListProperty<String> getArguments();
+
+    /** Counts the tests in every build, and makes {@code check} run {@code postageCheckTests}. Default: {@code false}. */
+    Property<Boolean> getCountTests();
+
+    /** The names of the test tasks that are counted. Default: {@code test}. */
+    ListProperty<String> getTestTasks();
+
+    /** Further options for the agent in the test JVMs, separated by commas, such as {@code tree=on}. */
+    Property<String> getAgentOptions();
+
+    /** Extra arguments for {@code postage read} when the tests are checked, such as {@code --limit} and {@code *:objects<=900}. */
+    ListProperty<String> getTestArguments();
 }

@@ -2,7 +2,6 @@ package dev.postage.gradle;
 
 import java.io.File;
 import java.util.List;
-import java.util.function.BiConsumer;
 import org.gradle.api.Plugin;
 import org.gradle.api.Project;
 import org.gradle.api.Task;
@@ -17,7 +16,7 @@ import org.gradle.api.tasks.testing.Test;
 import org.gradle.jvm.toolchain.JavaToolchainService;
 import org.gradle.language.base.plugins.LifecycleBasePlugin;
 
-/** Adds the tasks for {@code postage.yaml} to a project, and prepares its test tasks for {@code @MessageCost}. */
+/** Adds the tasks for {@code postage.yaml} and for the test suite to a project, and prepares its test tasks for {@code @MessageCost}. */
 public final class PostagePlugin implements Plugin<Project> {
     static final String SAVE_BASELINE = "postageSaveBaseline";
     private static final String FLAME = "postageFlame";
@@ -35,6 +34,7 @@ public final class PostagePlugin implements Plugin<Project> {
         tasks.withType(CheckTask.class).configureEach(PostagePlugin::configureCheck);
         tasks.withType(Test.class).configureEach(PostagePlugin::configureTest);
         registerTasks(tasks);
+        new SuiteTasks(project, extension).register();
     }
 
     private static void registerTasks(TaskContainer tasks) {
@@ -54,17 +54,10 @@ public final class PostagePlugin implements Plugin<Project> {
         Project project = task.getProject();
         Directory directory = project.getLayout().getProjectDirectory();
         task.setGroup(LifecycleBasePlugin.VERIFICATION_GROUP);
-        task.getSkip()
-                .convention(option(project, "skip")
-                        .map(value -> value.isEmpty() || Boolean.parseBoolean(value))
-                        .orElse(extension.getSkip())
-                        .orElse(false));
+        task.getSkip().convention(flag(project, "skip", extension.getSkip()));
         task.getConfig().convention(directory.file(option(project, "config")).orElse(extension.getConfig()));
         task.getBaseline().convention(option(project, "baseline").orElse(extension.getBaseline()));
-        task.getArguments()
-                .convention(option(project, "arguments")
-                        .map(value -> value.isEmpty() ? List.<String>of() : List.of(value.split(",", -1)))
-                        .orElse(extension.getArguments()));
+        task.getArguments().convention(list(project, "arguments", extension.getArguments()));
         task.getCacheDirectory().set(cacheDirectory(project));
         task.onlyIf(
                 "postage.skip is not set",
@@ -126,11 +119,12 @@ public final class PostagePlugin implements Plugin<Project> {
     }
 
     /** Each task has its own folder, so that Gradle can track, cache and restore it. */
-    private static Provider<Directory> results(Task task) {
+    static Provider<Directory> results(Task task) {
         return task.getProject().getLayout().getBuildDirectory().dir("postage/" + task.getName());
     }
 
-    private static Provider<? extends BiConsumer<String, File>> report(Task task) {
+    /** The service may come from another class loader, so callers use it only through the interfaces of the JDK. */
+    static Provider<ReportService> report(Task task) {
         Project root = task.getProject().getRootProject();
         Provider<ReportService> report = root.getGradle()
                 .getSharedServices()
@@ -145,11 +139,24 @@ public final class PostagePlugin implements Plugin<Project> {
         return report;
     }
 
-    private static File cacheDirectory(Project project) {
+    static File cacheDirectory(Project project) {
         return new File(project.getGradle().getGradleUserHomeDir(), "caches/postage");
     }
 
-    private static Provider<String> option(Project project, String name) {
+    static Provider<Boolean> flag(Project project, String name, Provider<Boolean> inScript) {
+        return option(project, name)
+                .map(value -> value.isEmpty() || Boolean.parseBoolean(value))
+                .orElse(inScript)
+                .orElse(false);
+    }
+
+    static Provider<List<String>> list(Project project, String name, Provider<List<String>> inScript) {
+        return option(project, name)
+                .map(value -> value.isEmpty() ? List.<String>of() : List.of(value.split(",", -1)))
+                .orElse(inScript);
+    }
+
+    static Provider<String> option(Project project, String name) {
         ProviderFactory providers = project.getProviders();
         return providers.systemProperty("postage." + name).orElse(providers.gradleProperty("postage." + name));
     }

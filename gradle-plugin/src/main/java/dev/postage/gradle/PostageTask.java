@@ -68,10 +68,15 @@ public abstract class PostageTask extends DefaultTask {
         try {
             run(scenarios());
         } catch (PostageException e) {
-            throw e.isVerdict()
-                    ? new VerificationException(e.getMessage())
-                    : new GradleException(e.getMessage(), e.getCause());
+            throw failure(e);
         }
+    }
+
+    /** The exception that fails a task. */
+    static RuntimeException failure(PostageException e) {
+        return e.isVerdict()
+                ? new VerificationException(e.getMessage())
+                : new GradleException(e.getMessage(), e.getCause());
     }
 
     abstract void run(ScenarioCommands scenarios) throws PostageException;

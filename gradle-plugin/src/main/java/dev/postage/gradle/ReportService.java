@@ -5,8 +5,10 @@ import dev.postage.plugin.PostageException;
 import java.io.File;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.BiConsumer;
+import java.util.function.Function;
 import org.gradle.api.GradleException;
 import org.gradle.api.file.Directory;
 import org.gradle.api.file.DirectoryProperty;
@@ -20,7 +22,10 @@ import org.gradle.api.services.BuildServiceParameters;
  * folder, from any thread.
  */
 public abstract class ReportService
-        implements BuildService<ReportService.Parameters>, BiConsumer<String, File>, AutoCloseable {
+        implements BuildService<ReportService.Parameters>,
+                BiConsumer<String, File>,
+                Function<String, Optional<File>>,
+                AutoCloseable {
     private final Map<String, File> folders = new ConcurrentSkipListMap<>();
 
     /** The service's configuration. */
@@ -38,6 +43,12 @@ public abstract class ReportService
     @Override
     public void accept(String taskPath, File results) {
         folders.put(taskPath, results);
+    }
+
+    /** The results folder of the task with this path; empty if its results are not valid in this build. */
+    @Override
+    public Optional<File> apply(String taskPath) {
+        return Optional.ofNullable(folders.get(taskPath));
     }
 
     @Override

@@ -7,6 +7,7 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -123,6 +124,35 @@ final class PostagePluginIT {
         assertThat(folder.resolve("shop/build/postage/row.html")).content().contains("\"Till\"", "\"add()\"");
         assertThat(gradle.fails("postageFlame", "-Ppostage.scenario=column"))
                 .contains("has a scenario named 'column'. Available scenarios: row (in :shop).");
+    }
+
+    @Test
+    void checksPlainTestsAgainstTheirBaseline() throws Exception {
+        Files.writeString(
+                folder.resolve("till/build.gradle"),
+                """
+                layout.buildDirectory = file('build, too')
+                apply plugin: 'jacoco'
+                dependencies { jacocoAgent %s }
+                test.jacoco.destinationFile = file('test.exec')
+                """.formatted(GradleBuild.jars("org.jacoco.agent")),
+                StandardOpenOption.APPEND);
+        gradle.write("till/src/test/java/TillTest.java", """
+                class TillTest {
+                    @org.junit.jupiter.api.Test void adds() { for (int i = 0; i < 100; i++) Till.add(); }
+                }""");
+        assertThat(gradle.passes("postageSaveTestBaseline")).contains("Nothing to do: no tests ran in [:shop:test]");
+        assertThat(folder.resolve("till/baselines/main.tests")).content().contains("TillTest.adds", "jacoco");
+        assertThat(folder.resolve("till/test.exec")).isNotEmptyFile();
+        assertThat(gradle.passes("clean", ":till:check", "-Ppostage.countTests"))
+                .contains(":till:test FROM-CACHE", ":till:postageCheckTests", "(exit code 0)");
+
+        writeTill("kept = new byte[64];");
+        assertThat(gradle.fails("clean", ":till:check", "-Ppostage.countTests"))
+                .contains("Reusing configuration cache", "A test costs more than its limit");
+        assertThat(report()).contains("TillTest");
+        assertThat(gradle.passes(":till:postageCheckTests", "-x", "test"))
+                .contains("Nothing to do: no tests ran in [:till:test]");
     }
 
     @Test

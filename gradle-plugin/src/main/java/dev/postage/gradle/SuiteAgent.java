@@ -1,0 +1,80 @@
+package dev.postage.gradle;
+
+import dev.postage.plugin.CountsFolder;
+import dev.postage.plugin.PostageException;
+import dev.postage.plugin.StackSize;
+import dev.postage.plugin.TestAgent;
+import java.io.File;
+import java.nio.file.Path;
+import java.util.List;
+import org.gradle.api.Action;
+import org.gradle.api.Task;
+import org.gradle.api.file.Directory;
+import org.gradle.api.provider.Provider;
+import org.gradle.api.tasks.Input;
+import org.gradle.api.tasks.testing.Test;
+import org.gradle.jvm.toolchain.JavaLauncher;
+import org.gradle.process.CommandLineArgumentProvider;
+
+/**
+ * Attaches the agent to the JVMs of a test task. The counts go to the task's results folder, which is one of its outputs and is
+ * emptied before each run. Paths are not inputs, so the task can come from the build cache of another machine; the agent's jar is
+ * an input through the plugin's class path.
+ */
+final class SuiteAgent implements CommandLineArgumentProvider {
+    private final File jarCache;
+    private final Provider<JavaLauncher> launcher;
+    private final Provider<Directory> counts;
+    private final Provider<Directory> classCache;
+    private final Provider<String> options;
+    private final String stackSize;
+
+    private SuiteAgent(Test test, Provider<String> options) {
+        this.jarCache = PostagePlugin.cacheDirectory(test.getProject());
+        this.launcher = test.getJavaLauncher();
+        this.counts = PostagePlugin.results(test);
+        this.classCache = test.getProject().getLayout().getBuildDirectory().dir("tmp/postage/" + test.getName());
+        this.options = options;
+        this.stackSize = StackSize.option(String.valueOf(test.getJvmArgs()));
+    }
+
+    static void attach(Test test, Provider<String> options) {
+        SuiteAgent agent = new SuiteAgent(test, options);
+        test.getJvmArgumentProviders().add(agent);
+        test.doFirst("Prepare Postage's agent", agent.new Prepare());
+    }
+
+    @Input
+    public Provider<String> getOptions() {
+        return options;
+    }
+
+    @Override
+    public Iterable<String> asArguments() {
+        return List.of(agent().argument(), stackSize);
+    }
+
+    private TestAgent agent() {
+        return new TestAgent(
+                EmbeddedCommand.jar(jarCache.toPath()),
+                path(launcher.get().getMetadata().getInstallationPath()),
+                new CountsFolder(path(counts.get())),
+                path(classCache.get()),
+                options.get());
+    }
+
+    private static Path path(Directory directory) {
+        return directory.getAsFile().toPath();
+    }
+
+    private final class Prepare implements Action<Task> {
+        @Override
+        public void execute(Task task) {
+            try {
+                agent().prepare();
+            } catch (PostageException e) {
+                throw PostageTask.failure(e);
+            }
+        }
+    }
+}
