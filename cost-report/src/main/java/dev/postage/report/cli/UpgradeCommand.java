@@ -13,6 +13,7 @@ import dev.postage.report.session.Requests;
 import dev.postage.report.upgrade.run.RangeSearch;
 import dev.postage.report.upgrade.run.UpgradeRun;
 import dev.postage.report.upgrade.run.UpgradeWriter;
+import dev.postage.report.verdict.LimitException;
 import dev.postage.report.verdict.ScopedLimit;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -72,8 +73,13 @@ final class UpgradeCommand extends LaunchingCommand {
             paramLabel = "COMMIT",
             description =
                     "Compare the Maven or Gradle project in this folder with this commit of it: the scenarios of its"
-                            + " postage.yaml and its tests with @MessageCost.")
+                            + " postage.yaml and its tests with @MessageCost, or its ordinary tests if it has neither.")
     private Optional<String> base = Optional.empty();
+
+    @Option(
+            names = "--tests",
+            description = "With --base: compare the project's ordinary unit tests instead, as 'postage read' does.")
+    private boolean tests;
 
     @Option(
             names = "--history",
@@ -136,7 +142,8 @@ final class UpgradeCommand extends LaunchingCommand {
     }
 
     @Override
-    public Integer call() throws ConfigurationException, LaunchException, IOException, InterruptedException {
+    public Integer call()
+            throws ConfigurationException, LimitException, LaunchException, IOException, InterruptedException {
         console.requireWritable(List.of(json, markdown, page, chart));
         requireFitting();
         Invocation typed = Invocation.of(
@@ -163,6 +170,10 @@ final class UpgradeCommand extends LaunchingCommand {
                 .toList();
         refuse(given, "--history", List.of("--base", "--bisect", "--flame", "--limit", "--timed", "--verbose"));
         refuse(given, "--base", List.of("--bisect", "--flame", "--with", "--sources", "--prepare"));
+        refuse(given, "--tests", List.of("--timed", "--at"));
+        if (tests && base.isEmpty()) {
+            throw new UsageException("--tests needs --base: it compares the tests of two commits");
+        }
         if (given.contains("--chart") && !history) {
             throw new UsageException("--chart needs --history: it draws several releases side by side");
         }
@@ -220,13 +231,15 @@ final class UpgradeCommand extends LaunchingCommand {
     }
 
     private int compareWithCommit(UpgradeRun run, String commit)
-            throws ConfigurationException, LaunchException, IOException, InterruptedException {
+            throws ConfigurationException, LimitException, LaunchException, IOException, InterruptedException {
         if (!words.isEmpty()) {
             throw new UsageException("--base cannot be combined with a library or a program: the project's"
                     + " postage.yaml says what is measured");
         }
         program.requireNone();
-        return run.compareWithCommit(commit, limits(List.of()));
+        // only validates, before anything is built
+        limits(List.of());
+        return run.compareWithCommit(commit, limits, tests);
     }
 
     private List<ScopedLimit> limits(List<String> scenarios) {

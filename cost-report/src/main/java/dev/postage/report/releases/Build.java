@@ -41,4 +41,13 @@ public interface Build {
      */
     TestResults test(List<BuiltModule> modules, Collection<String> classes, String mode)
             throws LaunchException, IOException, InterruptedException;
+
+    /**
+     * Runs all unit tests with the agent and without JaCoCo, and carries on after failures. Tests with {@code @MessageCost} are
+     * skipped.
+     *
+     * @throws LaunchException if the build cannot be started
+     */
+    TestResults countTests(List<BuiltModule> modules, SuiteAgent agent)
+            throws LaunchException, IOException, InterruptedException;
 }

@@ -79,7 +79,17 @@ record GradleBuild(Optional<BuildWrapper> wrapper, Path folder, Path exchange, C
     public TestResults test(List<BuiltModule> modules, Collection<String> classes, String mode)
             throws LaunchException, IOException, InterruptedException {
         Files.write(exchange.resolve("classes"), classes);
-        ExternalTool.Result result = run("--continue", "-Dpostage.cost=" + mode, "postageUpgradeTest");
+        return results(run("--continue", "-Dpostage.cost=" + mode, "postageUpgradeTest"));
+    }
+
+    @Override
+    public TestResults countTests(List<BuiltModule> modules, SuiteAgent agent)
+            throws LaunchException, IOException, InterruptedException {
+        Files.write(exchange.resolve("agent"), List.of(agent.argument("{project}"), SuiteAgent.STACK_SIZE));
+        return results(run("--continue", "-Dpostage.skip", "-Dpostage.cost=skip", "postageUpgradeCount"));
+    }
+
+    private TestResults results(ExternalTool.Result result) throws IOException {
         List<Outcome> outcomes = rows("outcomes").stream()
                 .map(row -> new Outcome(
                         Path.of(row.get(0)), row.get(1), row.get(2), Status.valueOf(row.get(3)), row.get(4)))

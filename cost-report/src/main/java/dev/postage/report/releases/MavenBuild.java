@@ -72,23 +72,57 @@ record MavenBuild(Maven maven, Cleanup cleanup) implements Build {
     }
 
     private static Set<String> declared(Path pom) throws IOException {
-        String text = Files.isRegularFile(pom) ? Files.readString(pom, StandardCharsets.ISO_8859_1) : "";
-        return ARTIFACT.matcher(text).results().map(found -> found.group(1)).collect(Collectors.toSet());
+        return ARTIFACT.matcher(text(pom))
+                .results()
+                .map(found -> found.group(1))
+                .collect(Collectors.toSet());
+    }
+
+    private static String text(Path pom) throws IOException {
+        return Files.isRegularFile(pom) ? Files.readString(pom, StandardCharsets.ISO_8859_1) : "";
     }
 
     @Override
     public TestResults test(List<BuiltModule> modules, Collection<String> classes, String mode)
             throws LaunchException, IOException, InterruptedException {
-        ExternalTool.Result result = maven.run(
-                List.of(
-                        "-Dtest=" + String.join(",", classes),
-                        "-DfailIfNoTests=false",
-                        "-Dsurefire.failIfNoSpecifiedTests=false",
-                        "-Dsurefire.skipAfterFailureCount=0",
-                        "-Dmaven.test.failure.ignore=true",
-                        "-Dpostage.cost=" + mode,
-                        "test"),
-                cleanup);
+        return test(
+                modules,
+                "-Dtest=" + String.join(",", classes),
+                "-Dsurefire.failIfNoSpecifiedTests=false",
+                "-Dpostage.cost=" + mode);
+    }
+
+    /** Surefire appends its debug options to {@code argLine}, whereas {@code -DargLine} is ignored if the POM sets its own. */
+    @Override
+    public TestResults countTests(List<BuiltModule> modules, SuiteAgent agent)
+            throws LaunchException, IOException, InterruptedException {
+        String options = '"' + agent.argument("${basedir}") + '"';
+        return test(
+                modules,
+                "-Dmaven.surefire.debug=" + options + (setsStackSize(modules) ? "" : " " + SuiteAgent.STACK_SIZE),
+                "-Djacoco.skip=true",
+                "-Dpostage.skip",
+                "-Dpostage.cost=skip");
+    }
+
+    private static boolean setsStackSize(List<BuiltModule> modules) throws IOException {
+        for (BuiltModule module : modules) {
+            if (text(module.folder().resolve("pom.xml")).contains("-Xss")) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private TestResults test(List<BuiltModule> modules, String... properties)
+            throws LaunchException, IOException, InterruptedException {
+        List<String> arguments = new ArrayList<>(List.of(properties));
+        arguments.addAll(List.of(
+                "-DfailIfNoTests=false",
+                "-Dsurefire.skipAfterFailureCount=0",
+                "-Dmaven.test.failure.ignore=true",
+                "test"));
+        ExternalTool.Result result = maven.run(arguments, cleanup);
         List<Outcome> outcomes = new ArrayList<>();
         for (BuiltModule module : modules) {
             for (Path report : FileTree.files(module.output(), "TEST-*.xml")) {

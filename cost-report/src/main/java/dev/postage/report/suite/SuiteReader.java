@@ -185,7 +185,7 @@ public final class SuiteReader {
                     + " is left out, because " + leftOut.get(test));
         }
         if (tests.isEmpty()) {
-            throw new IOException("the counts files have no test and no listener. Name yours with the agent option"
+            throw new NoTestsException("the counts files have no test and no listener. Name yours with the agent option"
                     + " test=package.Class#method or delivery=package.Class#method. With apart=off or pin=on, the agent"
                     + " does not count tests separately");
         }

@@ -37,6 +37,22 @@ final class ProjectUpgradeIT {
             </project>
             """;
 
+    private static final String WITH_TESTS = """
+            <project>
+              <modelVersion>4.0.0</modelVersion>
+              <groupId>com.acme</groupId><artifactId>till</artifactId><version>1</version>
+              <properties><maven.compiler.source>17</maven.compiler.source><maven.compiler.target>17</maven.compiler.target></properties>
+              <dependencies><dependency><groupId>junit</groupId><artifactId>junit</artifactId><version>4.13.2</version></dependency></dependencies>
+              <build><plugins><plugin>
+                <artifactId>maven-surefire-plugin</artifactId><version>3.5.4</version>
+                <configuration><argLine>-XX:TieredStopAtLevel=1</argLine></configuration>
+              </plugin></plugins></build>
+            </project>
+            """;
+
+    private static final String TILL =
+            "class Till { static Object kept; static void add() { for (int i = 0; i < %d; i++) kept = new int[4]; } }";
+
     private static final String GRADLE = """
             plugins { id 'java' }
             repositories { mavenLocal(); mavenCentral() }
@@ -151,6 +167,49 @@ final class ProjectUpgradeIT {
                 .contains("app, postage.yaml:8")
                 .containsPattern("calls\\(com.acme.Notes#write\\) +1\\.0 +1\\.0 +none")
                 .contains("Against baseline HEAD");
+    }
+
+    @Test
+    void comparesTheOrdinaryTestsOfAProjectWithoutScenarios() throws Exception {
+        git("rm", "--quiet", "-r", "app", "text");
+        write("pom.xml", WITH_TESTS);
+        commitTestsAndChangeTheCode();
+        String out =
+                CommandLineRun.of(project, "upgrade", "--base", "HEAD").ends(3).out();
+        assertThat(out)
+                .contains(
+                        "TillTest.adds",
+                        "Tests that fail at HEAD are counted only up to their failure: TillTest.fails.");
+    }
+
+    @Test
+    void comparesTheTestsOfAGradleProjectOnRequest() throws Exception {
+        git("rm", "--quiet", "-r", "pom.xml", "app", "text");
+        write("gradle.properties", "org.gradle.jvmargs=-XX:TieredStopAtLevel=1 -XX:+UseSerialGC");
+        write("settings.gradle", "");
+        write("build.gradle", GRADLE.formatted("'junit:junit:4.13.2'") + "test.jvmArgs '-XX:TieredStopAtLevel=1'");
+        commitTestsAndChangeTheCode();
+        write(
+                "src/test/java/NewTest.java",
+                "public class NewTest { @org.junit.Test public void breaks() { throw new Error(\"no\"); } }");
+        git("add", ".");
+        String out = CommandLineRun.of(project, "upgrade", "--base", "HEAD", "--tests")
+                .ends(1)
+                .out();
+        assertThat(out)
+                .contains("TillTest.adds", "1 over a limit", "NewTest.breaks", "the test fails: java.lang.Error: no");
+    }
+
+    private void commitTestsAndChangeTheCode() throws Exception {
+        write("src/main/java/Till.java", TILL.formatted(100));
+        write("src/test/java/TillTest.java", """
+                public class TillTest {
+                    @org.junit.Test public void adds() { Till.add(); }
+                    @org.junit.Test public void fails() { throw new Error(); }
+                }""");
+        git("add", ".");
+        git("commit", "--quiet", "--message", "Test a till");
+        write("src/main/java/Till.java", TILL.formatted(1000));
     }
 
     @Test

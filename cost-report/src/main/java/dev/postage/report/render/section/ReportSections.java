@@ -22,8 +22,9 @@ public final class ReportSections {
 
     /** The report with links to flame graphs, which {@code flameLinks} looks up by scenario name. */
     public static Page page(ReportDocument report, Function<String, List<Text>> flameLinks, Verbosity verbosity) {
-        List<Section> sections =
-                report.hasOnlySuites() ? new ArrayList<>() : scenarios(report, flameLinks, verbosity.verbose());
+        List<Section> sections = report.hasOnlySuites()
+                ? new ArrayList<>(List.of(UpgradeSections.jars(report), UpgradeSections.warnings(report)))
+                : scenarios(report, flameLinks, verbosity.verbose());
         report.suites().forEach(suite -> sections.addAll(new SuiteSections(suite).sections(verbosity)));
         return new Page(
                 ReportSummary.headline(report),

@@ -27,6 +27,7 @@ import dev.postage.report.upgrade.MeasuredRelease;
 import dev.postage.report.upgrade.ReleaseComparison;
 import dev.postage.report.upgrade.ReleaseHistory;
 import dev.postage.report.upgrade.ReleaseMeasurements;
+import dev.postage.report.verdict.LimitException;
 import dev.postage.report.verdict.ScopedLimit;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -128,18 +129,23 @@ public record UpgradeRun(Session session, UpgradeWriter writer, List<Long> at, b
     /**
      * Compares the project in the working directory with another of its commits.
      *
+     * @param limits as the user wrote them
+     * @param byTests whether to compare the ordinary tests even if there are scenarios or tests with {@code @MessageCost}
      * @throws ConfigurationException if its configuration is invalid
+     * @throws LimitException if a limit cannot apply
      * @throws LaunchException if a side cannot be built or measured
      * @throws IOException if a file cannot be read or written
      */
-    public int compareWithCommit(String commit, List<ScopedLimit> limits)
-            throws ConfigurationException, LaunchException, IOException, InterruptedException {
+    public int compareWithCommit(String commit, List<String> limits, boolean byTests)
+            throws ConfigurationException, LimitException, LaunchException, IOException, InterruptedException {
         session.console().err().println("Building and measuring the project at " + commit + " and as it stands");
         Cleanup cleanup = session.cleanup();
         Path folder = TempFolder.make(cleanup).toRealPath();
-        ReportDocument document = new CommitComparison(
-                        new WorkingCopy(session.console().directory(), folder, cleanup), folder, cleanup)
-                .since(
+        CommitComparison comparison =
+                new CommitComparison(new WorkingCopy(session.console().directory(), folder, cleanup), folder, cleanup);
+        ReportDocument document = byTests
+                ? comparison.testsSince(commit, limits)
+                : comparison.since(
                         commit,
                         new UpgradeMeter(session, new RunSeries(at, false, 1), timed),
                         limits,

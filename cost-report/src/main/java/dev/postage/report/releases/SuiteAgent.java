@@ -1,0 +1,28 @@
+package dev.postage.report.releases;
+
+import java.nio.file.Path;
+
+/**
+ * The agent in the test JVMs of a build.
+ *
+ * @param jar an absolute path
+ * @param classCache a file in an existing folder, which all modules and commits share
+ */
+public record SuiteAgent(Path jar, Path classCache) {
+    /** Instrumented methods have larger frames. Only for builds that set no stack size themselves. */
+    static final String STACK_SIZE = "-Xss8m";
+
+    /** Where a module's counts go, relative to its folder. */
+    private static final String COUNTS = ".postage-counts";
+
+    /** The folder to which the module's test JVMs write their counts; it does not exist if none was started. */
+    public static Path counts(BuiltModule module) {
+        return module.folder().resolve(COUNTS);
+    }
+
+    /** @param moduleFolder a placeholder for the module's folder, which the build replaces */
+    String argument(String moduleFolder) {
+        return "-javaagent:" + jar + "=out=" + moduleFolder + "/" + COUNTS + "/{pid}.counts,woven="
+                + classCache.toString().replace(",", ",,");
+    }
+}
