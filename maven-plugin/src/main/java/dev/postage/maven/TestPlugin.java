@@ -25,6 +25,10 @@ enum TestPlugin {
     FAILSAFE;
 
     private static final String AGENT = "-javaagent:";
+
+    /** The agent writes its counts at exit. With call paths that can take longer than the 30 seconds after which a JVM is killed. */
+    private static final String EXIT_TIMEOUT_SECONDS = "300";
+
     private static final Pattern PLACEHOLDER = Pattern.compile("[@$]\\{([^}]+)}");
 
     private final String id = name().toLowerCase(Locale.ROOT);
@@ -33,6 +37,7 @@ enum TestPlugin {
     void attach(MavenSession session, MavenProject module, String argument) {
         module.getProperties()
                 .setProperty(property(), quoted(argument) + " " + StackSize.option(argLines(session, module)));
+        module.getProperties().putIfAbsent(id + ".exitTimeout", EXIT_TIMEOUT_SECONDS);
     }
 
     /** All JVM options that the user may have given, as far as they are known before the tests run. */

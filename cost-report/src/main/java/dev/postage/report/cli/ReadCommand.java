@@ -10,8 +10,10 @@ import dev.postage.report.output.DocumentWriter;
 import dev.postage.report.output.SuiteFlame;
 import dev.postage.report.render.section.ReportSections;
 import dev.postage.report.session.Requests;
+import dev.postage.report.suite.NoTestsException;
 import dev.postage.report.suite.SuiteGate;
 import dev.postage.report.suite.SuiteReader;
+import dev.postage.report.verdict.ExitCode;
 import dev.postage.report.verdict.JudgedSuite;
 import dev.postage.report.verdict.LimitException;
 import dev.postage.report.verdict.ScopedLimit;
@@ -116,6 +118,10 @@ final class ReadCommand implements Callable<Integer> {
             description = "The metric that the widths of the flame graph show. Default: instructions.")
     private MetricId metric = Metric.INSTRUCTIONS;
 
+    /** For build plugins: a filter may leave a module without tests, and its JVM still starts. */
+    @Option(names = "--allow-empty", hidden = true)
+    private boolean allowEmpty;
+
     @Mixin
     private VerboseOption verbose = new VerboseOption();
 
@@ -125,6 +131,18 @@ final class ReadCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws LimitException, IOException {
+        try {
+            return read();
+        } catch (NoTestsException e) {
+            if (!allowEmpty) {
+                throw e;
+            }
+            console.note("NOTHING WAS CHECKED OR SAVED, because " + e.getMessage());
+            return ExitCode.WITHIN_LIMITS.code();
+        }
+    }
+
+    private int read() throws LimitException, IOException {
         requireNoTime();
         Optional<SuiteFlame> graph = flame.isPresent()
                 ? Optional.of(new SuiteFlame(console.directory().resolve(flame.get()), metric))

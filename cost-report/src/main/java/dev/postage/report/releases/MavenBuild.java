@@ -100,6 +100,8 @@ record MavenBuild(Maven maven, Cleanup cleanup) implements Build {
         return test(
                 modules,
                 "-Dmaven.surefire.debug=" + options + (setsStackSize(modules) ? "" : " " + SuiteAgent.STACK_SIZE),
+                // the counts are written at exit, and Surefire kills a JVM that takes 30 seconds to end
+                "-Dsurefire.exitTimeout=300",
                 "-Djacoco.skip=true",
                 "-Dpostage.skip",
                 "-Dpostage.cost=skip");

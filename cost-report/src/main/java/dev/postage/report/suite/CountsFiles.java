@@ -46,17 +46,24 @@ final class CountsFiles {
         for (String name : named.isEmpty() ? defaultFolders() : named) {
             List<Path> found = find(name);
             if (found.isEmpty()) {
-                throw new IOException("no counts file matches " + name + ". " + ADVICE);
+                throw new IOException("no counts file matches " + name + ". "
+                        + advice(directory.resolve(name.replaceAll("[*?]", "_"))));
             }
             files.addAll(found);
         }
         return files;
     }
 
+    private static String advice(Path folder) throws IOException {
+        return in(folder, new Glob("*" + ENDING + OWNER)).isEmpty()
+                ? ADVICE
+                : "A JVM started with the agent, but it is still running or was killed before it wrote its file";
+    }
+
     private List<String> defaultFolders() throws IOException {
         List<String> existing = new ArrayList<>();
         for (String folder : DEFAULT_FOLDERS) {
-            if (!find(folder).isEmpty()) {
+            if (!in(directory.resolve(folder), new Glob("*" + ENDING + "*")).isEmpty()) {
                 existing.add(folder);
             }
         }

@@ -184,6 +184,11 @@ public final class SuiteReader {
             throw new IOException("no test or listener could be counted. " + test.className() + "." + test.name()
                     + " is left out, because " + leftOut.get(test));
         }
+        if (tests.isEmpty() && !CountsFiles.unfinished(files).isEmpty()) {
+            throw new IOException("the counts files have no test, and "
+                    + CountsFiles.unfinished(files).get(0)
+                    + " is missing because its JVM is still running or was killed. Run the tests again");
+        }
         if (tests.isEmpty()) {
             throw new NoTestsException("the counts files have no test and no listener. Name yours with the agent option"
                     + " test=package.Class#method or delivery=package.Class#method. With apart=off or pin=on, the agent"
