@@ -32,6 +32,9 @@ public final class PostageExecution {
     /** The thread's totals on entry, when counting by call path; otherwise null. Opaque to this package. */
     public Object counted;
 
+    /** The class whose paths {@link #counted} covers. */
+    public int firstClass;
+
     /** The call of a suspend function that this is one slice of; null for an ordinary method. */
     public PostageSuspendCall call;
 

@@ -54,6 +54,15 @@ public final class PostagePathTracker {
         overflowDepth = 0;
     }
 
+    /** The class with which all paths begin while a method of this class runs, if it is entered next. Overflow paths aside. */
+    public int firstClass(int classNumber) {
+        int first = classNumber;
+        for (PostageTreeNode node = current; node.caller != null; node = node.caller) {
+            first = node.classNumber;
+        }
+        return first;
+    }
+
     /** Called when the thread leaves that test or listener. */
     public void endsPoint(PostageExecution point) {
         current = point.path;

@@ -30,4 +30,14 @@ public final class PostageTreeNode {
         this.counts = counts;
         this.depth = caller == null ? 0 : caller.depth + 1;
     }
+
+    /** One of the children, or null. This and {@link #nextSibling} only hold while the tree's thread enters no method. */
+    public PostageTreeNode firstChild() {
+        return recent;
+    }
+
+    /** The next child of the same parent; null after the last. Not for the root. */
+    public PostageTreeNode nextSibling() {
+        return next == caller.recent ? null : next;
+    }
 }

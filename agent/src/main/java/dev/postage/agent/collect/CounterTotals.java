@@ -16,6 +16,9 @@ final class CounterTotals {
     /** Totals start with instructions, objects and bytes; the extra metrics follow. */
     static final int STANDARD = 3;
 
+    /** In place of a class number. */
+    static final int ALL_CLASSES = Integer.MIN_VALUE;
+
     private static final String CLASS_GONE = "it allocated objects of a class that was unloaded before it ended";
 
     private final Instrumentation vm;
@@ -54,22 +57,42 @@ final class CounterTotals {
         return all.with(new InvocationDetails(once.totals, code(own), 0, sizeMissing ? CLASS_GONE : ""));
     }
 
-    /** The cost of all paths of a tree, which its thread is not changing. */
-    synchronized InvocationCost of(PostageTree tree) {
-        long[][] own = {};
-        long[][] oneTime = {};
-        boolean[] belowOneTime = new boolean[tree.number];
-        for (int i = 0; i < belowOneTime.length; i++) {
-            PostageTreeNode node = tree.nodes[i];
-            belowOneTime[i] = (node.caller != null && belowOneTime[PostageTree.numberOf(node.caller)])
-                    || (node.counts.length > 1 && slots(node.classNumber).isOneTime(node.method));
-            if (belowOneTime[i]) {
-                oneTime = CallTreeSnapshot.added(oneTime, node, node.counts, 1);
-            } else {
-                own = CallTreeSnapshot.added(own, node, node.counts, 1);
+    /**
+     * The totals of the calling thread's overflow paths, and of its paths that begin in one class. A test changes no others, and
+     * adding up a million paths before and after each of thousands of tests would take minutes.
+     *
+     * @param firstClass a class number, or {@link #ALL_CLASSES}
+     */
+    synchronized InvocationCost of(PostageTree tree, int firstClass) {
+        long[][][] sums = {{}, {}};
+        for (PostageTreeNode top = tree.nodes[0].firstChild(); top != null; top = top.nextSibling()) {
+            if (firstClass == ALL_CLASSES
+                    || top.classNumber == firstClass
+                    || top.classNumber == PostageTree.LIMIT_REACHED) {
+                addPaths(top, sums);
             }
         }
-        return of(own, oneTime);
+        return of(sums[0], sums[1]);
+    }
+
+    /** Walks a subtree without recursion, and adds to the second pages at and below a method that does one-time work. */
+    private void addPaths(PostageTreeNode top, long[][][] sums) {
+        int oneTimeDepth = 0;
+        PostageTreeNode node = top;
+        while (node != null) {
+            if (oneTimeDepth > 0
+                    || (node.counts.length > 1 && slots(node.classNumber).isOneTime(node.method))) {
+                oneTimeDepth++;
+            }
+            int kind = oneTimeDepth > 0 ? 1 : 0;
+            sums[kind] = CallTreeSnapshot.added(sums[kind], node, node.counts, 1);
+            PostageTreeNode next = node.firstChild();
+            for (; next == null && node != top; node = node.caller) {
+                oneTimeDepth = Math.max(0, oneTimeDepth - 1);
+                next = node.nextSibling();
+            }
+            node = next;
+        }
     }
 
     private InvocationCost totals(long[][] pages) {

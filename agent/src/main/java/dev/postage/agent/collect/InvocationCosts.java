@@ -52,7 +52,7 @@ public final class InvocationCosts {
                 // a program that is run from any jar; an inherited test may come from a library
                 location.own = true;
             }
-            enters(state, point, call);
+            enters(state, classNumber, point, call);
         }
     }
 
@@ -63,7 +63,7 @@ public final class InvocationCosts {
             point = points.generated(classNumber, method, self);
         } finally {
             if (point != null) {
-                enters(state, point, null);
+                enters(state, classNumber, point, null);
             } else if (state.execution != null) {
                 // the method will report its end, which must not end the enclosing invocation
                 state.execution = new PostageExecution(null, state.execution);
@@ -71,7 +71,7 @@ public final class InvocationCosts {
         }
     }
 
-    private void enters(PostageThread state, InvocationStatistics point, PostageSuspendCall call) {
+    private void enters(PostageThread state, int classNumber, InvocationStatistics point, PostageSuspendCall call) {
         PostageExecution execution = new PostageExecution(point, state.execution);
         if (state.tree != null && state.execution == null) {
             state.paths.beginsPoint(execution);
@@ -85,7 +85,9 @@ public final class InvocationCosts {
             run(call, point).sliceBegins();
         }
         if (state.tree != null) {
-            execution.counted = sums.of(state.tree);
+            // a slice of a suspend function may begin in any continuation
+            execution.firstClass = call == null ? state.paths.firstClass(classNumber) : CounterTotals.ALL_CLASSES;
+            execution.counted = sums.of(state.tree, execution.firstClass);
         } else {
             execution.before = PostagePages.setAside(state);
         }
@@ -115,7 +117,7 @@ public final class InvocationCosts {
             state.paths.endsPoint(execution);
         }
         if (execution.counted != null) {
-            InvocationCost cost = sums.of(state.tree).minus((InvocationCost) execution.counted);
+            InvocationCost cost = sums.of(state.tree, execution.firstClass).minus((InvocationCost) execution.counted);
             state.execution = execution.around;
             add(execution, cost, thrown);
         } else if (execution.before != null) {
