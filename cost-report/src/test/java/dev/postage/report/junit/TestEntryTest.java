@@ -1,12 +1,15 @@
 package dev.postage.report.junit;
 
+import static dev.postage.report.sample.Samples.counts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.postage.report.baseline.Recorded;
 import dev.postage.report.cost.Figures;
+import dev.postage.report.lines.RecordedLine;
 import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.Fingerprint;
 import dev.postage.report.runs.MethodKey;
+import dev.postage.report.sample.SampleLines;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -52,6 +55,24 @@ final class TestEntryTest {
         TestEntry refunds = entry("shop.TillTest#refunds", 990, "refund");
         assertThat(renamed("", 1_000, "add", "log").among(List.of(refunds, adds)))
                 .contains(adds);
+    }
+
+    @Test
+    void theSourceLinesOfARenamedTestGetItsNewName() throws Exception {
+        String old = "shop.Tariff#fee";
+        Recorded recorded = Recorded.of(SampleLines.tariff()
+                .cost(
+                        old,
+                        program -> program.method("shop.Tariff", "fee", "()V", counts(0, 0, 0), counts(1, 0, 0))
+                                .fingerprint(Fingerprint.INSIDE, old)
+                                .fingerprint(Fingerprint.PACKAGES, "shop")));
+        String body = "shop.TillTest#sums";
+
+        assertThat(new TestEntry("main", old, recorded)
+                        .under(conditions(body, OWN_FLAGS), body)
+                        .lines())
+                .map(RecordedLine::method)
+                .containsExactly("TillTest.sums");
     }
 
     @Test
