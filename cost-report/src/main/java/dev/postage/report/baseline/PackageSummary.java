@@ -15,6 +15,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BinaryOperator;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /**
  * Shortens thousands of methods and types to what people can review: the program's own keep their names, and all others
@@ -27,6 +28,9 @@ final class PackageSummary {
 
     /** Deeper packages are added to their ancestor at this depth, so that a large library takes only a few lines. */
     private static final int DEPTH = 3;
+
+    /** With more sums than this, as in a service with several frameworks, they are made one level higher. */
+    private static final int MOST_SUMS = 60;
 
     /** What a summary keeps about the program, besides its places. The rest changes with every build. */
     private static final Set<String> STABLE = Set.of(Fingerprint.PACKAGES, Fingerprint.EXPECT, Observations.DATE);
@@ -55,18 +59,26 @@ final class PackageSummary {
             return stable;
         }
         PackageSummary summary = new PackageSummary(entry);
+        Recorded narrow = summary.by(PackageSummary::packageOf, stable);
+        long sums = narrow.methods().keySet().stream()
+                .filter(PackageSummary::isPackage)
+                .count();
+        return sums <= MOST_SUMS ? narrow : summary.by(PackageSummary::familyOf, stable);
+    }
+
+    private Recorded by(UnaryOperator<String> group, Recorded stable) {
         return stable.with(
-                sums(entry.methods(), summary::method, Counts::plus),
-                sums(entry.types(), summary::type, Allocation::plus));
+                sums(entry.methods(), method -> method(method, group), Counts::plus),
+                sums(entry.types(), type -> type(type, group), Allocation::plus));
     }
 
-    private MethodKey method(MethodKey method) {
-        return keepsName(method.className()) ? method : ofPackage(packageOf(method.className()));
+    private MethodKey method(MethodKey method, UnaryOperator<String> group) {
+        return keepsName(method.className()) ? method : ofPackage(group.apply(method.className()));
     }
 
-    private String type(String type) {
+    private String type(String type, UnaryOperator<String> group) {
         boolean basic = type.startsWith(JAVA_LANG) && type.indexOf('.', JAVA_LANG.length()) < 0;
-        return basic || keepsName(type) ? type : packageOf(type) + ALL_TYPES;
+        return basic || keepsName(type) ? type : group.apply(type) + ALL_TYPES;
     }
 
     /** If an entry does not say which code is its own, only that of well-known libraries and the JDK is added up. */
@@ -77,8 +89,21 @@ final class PackageSummary {
     }
 
     private static String packageOf(String className) {
+        return leadingNames(className, DEPTH);
+    }
+
+    /** Such as {@code org.hibernate.*}. The star tells it from the sum of a package that has no more than these names. */
+    private static String familyOf(String className) {
+        return leadingNames(className, DEPTH - 1) + ".*";
+    }
+
+    private static String leadingNames(String className, int most) {
         List<String> names = List.of(className.split("\\."));
-        return String.join(".", names.subList(0, Math.min(DEPTH, names.size() - 1)));
+        return String.join(".", names.subList(0, Math.min(most, names.size() - 1)));
+    }
+
+    private static Stream<String> groupsOf(String className) {
+        return Stream.of(packageOf(className), familyOf(className));
     }
 
     /** The key for all methods of a package and its subpackages. No real method has an empty descriptor and this name. */
@@ -118,10 +143,12 @@ final class PackageSummary {
         if (own.declares(method)) {
             return SourceNames.stable(method);
         }
-        MethodKey sum = ofPackage(packageOf(method.className()));
-        return entry.methods().containsKey(sum) && !entry.methods().containsKey(method) && !isPackage(method)
-                ? sum
-                : method;
+        return groupsOf(method.className())
+                .map(PackageSummary::ofPackage)
+                .filter(sum ->
+                        entry.methods().containsKey(sum) && !entry.methods().containsKey(method) && !isPackage(method))
+                .findFirst()
+                .orElse(method);
     }
 
     /** The same for a type. */
@@ -129,8 +156,11 @@ final class PackageSummary {
         if (own.contains(type)) {
             return SourceNames.stable(type);
         }
-        String sum = packageOf(type) + ALL_TYPES;
-        return entry.types().containsKey(sum) && !entry.types().containsKey(type) && !isPackage(type) ? sum : type;
+        return groupsOf(type)
+                .map(group -> group + ALL_TYPES)
+                .filter(sum -> entry.types().containsKey(sum) && !entry.types().containsKey(type) && !isPackage(type))
+                .findFirst()
+                .orElse(type);
     }
 
     /** Adds up the own methods that have the same {@linkplain SourceNames stable name}. */
