@@ -13,10 +13,8 @@ import java.util.function.ToIntFunction;
  * @param wholeSuite whether every test of the baseline ran
  */
 record NoiseFilter(List<OwnGrowth> unaffected, boolean wholeSuite) {
-    /** How likely it may be that chance explains the growth, for a change that does more work and for any other. */
-    private static final double CHANCE_IF_HEAVIER = 0.05;
-
-    private static final double CHANCE_OTHERWISE = 0.005;
+    /** How likely it may be that chance explains the growth. */
+    private static final double CHANCE = 0.02;
 
     /** In a part of a suite, tests inherit the caches of those that did not run, and none becomes cheaper in return. */
     private static final double RATE_IN_A_PART = 0.02;
@@ -25,31 +23,35 @@ record NoiseFilter(List<OwnGrowth> unaffected, boolean wholeSuite) {
     private static final double SLIGHT = 0.01;
 
     boolean confirms(Suspect suspect) {
+        List<OwnGrowth> tests = suspect.tests();
         List<OwnGrowth> grown =
-                suspect.tests().stream().filter(test -> !test.grown().isEmpty()).toList();
+                tests.stream().filter(test -> !test.grown().isEmpty()).toList();
         boolean heavier = suspect.isHeavier(grown);
-        if (suspect.accountsFor(grown, 0.5)
-                || (heavier && 2 * grown.size() > suspect.tests().size())) {
+        if (suspect.accountsFor(grown, 0.5) || (heavier && 2 * grown.size() > tests.size())) {
             return true;
         }
-        double leastRate = !wholeSuite && grown.stream().allMatch(OwnGrowth::hasMoreOneTimeWork) ? RATE_IN_A_PART : 0;
-        double chance = Math.min(
-                chance(suspect, leastRate, NoiseFilter::beyondLimits),
-                chance(suspect, leastRate, NoiseFilter::slightly));
-        return chance <= (heavier ? CHANCE_IF_HEAVIER : CHANCE_OTHERWISE);
+        double least = !wholeSuite && grown.stream().allMatch(OwnGrowth::hasMoreOneTimeWork) ? RATE_IN_A_PART : 0;
+        double rate = Math.max(least, noiseRate(tests, NoiseFilter::beyondLimits));
+        long rose = count(tests, NoiseFilter::slightly, 1);
+        if (rate > 0 && !heavier && 2 * rose <= tests.size()) {
+            // noise clusters in the tests of one feature, so its rate alone can't convict code that looks no heavier
+            return false;
+        }
+        return atLeast(grown.size(), tests.size(), rate) <= CHANCE
+                || atLeast(rose, tests.size(), Math.max(least, noiseRate(tests, NoiseFilter::slightly))) <= CHANCE;
     }
 
     /**
-     * The probability that noise alone makes so many of the suspect's tests rise.
+     * The share of a suspect's tests that would rise without any change. Noise makes about as many tests fall as rise. This
+     * is the highest of three estimates: from the suspect's tests, from the unaffected ones, and from both.
      *
      * @param direction is 1 for a test that rose, -1 for one that fell, and else 0
      */
-    private double chance(Suspect suspect, double leastRate, ToIntFunction<OwnGrowth> direction) {
-        int tests = suspect.tests().size();
-        double rose = count(unaffected, direction, 1);
-        double moved = rose + count(unaffected, direction, -1) + count(suspect.tests(), direction, -1);
-        double rate = Math.max(moved / (2 * unaffected.size() + tests), rose / (unaffected.size() + 1));
-        return atLeast(count(suspect.tests(), direction, 1), tests, Math.max(rate, leastRate));
+    private double noiseRate(List<OwnGrowth> tests, ToIntFunction<OwnGrowth> direction) {
+        double fell = count(tests, direction, -1);
+        double othersRose = count(unaffected, direction, 1);
+        double both = (fell + othersRose + count(unaffected, direction, -1)) / (tests.size() + 2 * unaffected.size());
+        return Math.max(both, Math.max(fell / tests.size(), othersRose / (unaffected.size() + 1)));
     }
 
     private static long count(List<OwnGrowth> tests, ToIntFunction<OwnGrowth> direction, int wanted) {

@@ -149,6 +149,13 @@ final class ReadCausesTest extends ReadCommandFixture {
     }
 
     @Test
+    void aClusterOfNoiseDoesNotConvictAnEditThatCallsNothingNew() throws IOException {
+        counts(reworded, TESTS, test -> test < 8 ? 1_500 : test == 21 ? 500 : 1_000, 0);
+
+        check(0);
+    }
+
+    @Test
     void aRegressionIsFoundAmongMovingCaches() throws IOException {
         counts(rewordedAndSlower, TESTS, test -> test < 4 || test == 20 ? 1_500 : test == 21 ? 500 : 1_000, 0);
 
