@@ -6,7 +6,7 @@ import dev.postage.plugin.StackSize;
 import dev.postage.plugin.TestAgent;
 import java.io.File;
 import java.nio.file.Path;
-import java.util.List;
+import java.util.stream.Stream;
 import org.gradle.api.Action;
 import org.gradle.api.Task;
 import org.gradle.api.file.Directory;
@@ -51,7 +51,8 @@ final class SuiteAgent implements CommandLineArgumentProvider {
 
     @Override
     public Iterable<String> asArguments() {
-        return List.of(agent().argument(), stackSize);
+        return Stream.concat(Stream.of(agent().argument(), stackSize), TestAgent.JIT_OPTIONS.stream())
+                .toList();
     }
 
     private TestAgent agent() {

@@ -1,6 +1,7 @@
 package dev.postage.maven;
 
 import dev.postage.plugin.StackSize;
+import dev.postage.plugin.TestAgent;
 import java.io.File;
 import java.nio.file.Path;
 import java.util.List;
@@ -36,7 +37,10 @@ enum TestPlugin {
     /** Passes the agent's argument to the JVMs that this plugin forks in a module. */
     void attach(MavenSession session, MavenProject module, String argument) {
         module.getProperties()
-                .setProperty(property(), quoted(argument) + " " + StackSize.option(argLines(session, module)));
+                .setProperty(
+                        property(),
+                        quoted(argument) + " " + StackSize.option(argLines(session, module)) + " "
+                                + String.join(" ", TestAgent.JIT_OPTIONS));
         module.getProperties().putIfAbsent(id + ".exitTimeout", EXIT_TIMEOUT_SECONDS);
     }
 

@@ -9,15 +9,17 @@ import java.util.regex.Pattern;
  * with the agent although it passes without. The agent itself starts too late to enlarge the main thread's stack.
  */
 public final class StackSize {
-    private static final int FACTOR = 4;
+    /** No more, because a test may rely on overflowing a small stack that its project asks for. */
+    private static final int FACTOR = 2;
+
     private static final long KILOBYTE = 1024;
-    private static final long USUAL_KB = 2 * KILOBYTE;
+    private static final long USUAL_KB = 4 * KILOBYTE;
     private static final long LARGEST_KB = KILOBYTE * KILOBYTE;
     private static final Pattern OPTION = Pattern.compile("-X(ss|X:ThreadStackSize=)(\\d{1,10})([kKmMgG]?)");
 
     private StackSize() {}
 
-    /** An option that goes after the user's own JVM options, and gives four times the largest stack that they ask for. */
+    /** An option that goes after the user's own JVM options, and gives twice the largest stack that they ask for, or 8 MB. */
     public static String option(String userOptions) {
         long kilobytes = OPTION.matcher(userOptions)
                 .results()

@@ -6,6 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 
@@ -18,6 +19,13 @@ import java.util.UUID;
  * @param options further options as the agent takes them, such as {@code tree=on}; may be empty
  */
 public record TestAgent(Path jar, Path jdk, CountsFolder counts, Path classCache, String options) {
+    /** A hundred times the JVM's defaults: optimising instrumented code that is only warm takes longer than it saves. */
+    public static final List<String> JIT_OPTIONS = List.of(
+            "-XX:Tier4InvocationThreshold=500000",
+            "-XX:Tier4MinInvocationThreshold=60000",
+            "-XX:Tier4CompileThreshold=1500000",
+            "-XX:Tier4BackEdgeThreshold=4000000");
+
     /**
      * Creates the folder of the class cache, and deletes the caches of other versions of Postage, JDKs and options from it.
      *

@@ -6,11 +6,11 @@ import org.junit.jupiter.api.Test;
 
 final class StackSizeTest {
     @Test
-    void isFourTimesWhatTheUserAsksFor() {
+    void isTwiceWhatTheUserAsksFor() {
         assertThat(StackSize.option("-Xmx1g")).isEqualTo("-Xss8192k");
-        assertThat(StackSize.option("-Xss256k")).isEqualTo("-Xss1024k");
-        assertThat(StackSize.option("-Xss16M -ea -Xss1048576")).isEqualTo("-Xss65536k");
-        assertThat(StackSize.option("-XX:ThreadStackSize=512")).isEqualTo("-Xss2048k");
+        assertThat(StackSize.option("-Xss256k")).isEqualTo("-Xss512k");
+        assertThat(StackSize.option("-Xss16M -ea -Xss1048576")).isEqualTo("-Xss32768k");
+        assertThat(StackSize.option("-XX:ThreadStackSize=512")).isEqualTo("-Xss1024k");
     }
 
     @Test
