@@ -1,6 +1,7 @@
 package dev.postage.agent;
 
 import dev.postage.agent.heap.DiagnosticCommands;
+import dev.postage.agent.instrument.ClassFilter;
 import java.io.File;
 import java.io.FileOutputStream;
 import java.io.IOException;
@@ -14,7 +15,8 @@ import java.nio.file.Path;
  * instrumented JDK into them, which takes far more processor time than the faster code saves in a test run.
  */
 final class AgentCompilation {
-    private static final String DIRECTIVES = "[{match: \"dev/postage/agent/*.*\", c2: {Exclude: true}}]";
+    /** The beginnings of the names of those classes in the root package that run often. */
+    private static final String[] ROOT_CLASSES = {"Agent", "Counting"};
 
     private AgentCompilation() {}
 
@@ -23,7 +25,7 @@ final class AgentCompilation {
         File file = new File(out.toString().concat(".directives"));
         try {
             try (OutputStream text = new FileOutputStream(file)) {
-                text.write(DIRECTIVES.getBytes(StandardCharsets.US_ASCII));
+                text.write(directives().getBytes(StandardCharsets.US_ASCII));
             }
             new DiagnosticCommands(vm).run("Compiler.directives_add \"" + file.getPath() + "\"");
         } catch (IOException | ReflectiveOperationException | RuntimeException | LinkageError e) {
@@ -32,5 +34,17 @@ final class AgentCompilation {
         } finally {
             var unused = file.delete();
         }
+    }
+
+    /** One pattern for the root package would also match counted code in other packages below it. */
+    private static String directives() {
+        StringBuilder patterns = new StringBuilder();
+        for (String name : ROOT_CLASSES) {
+            patterns.append(", \"" + ClassFilter.AGENT + name + "*.*\"");
+        }
+        for (String name : ClassFilter.PACKAGES) {
+            patterns.append(", \"" + ClassFilter.AGENT + name + "/*.*\"");
+        }
+        return "[{match: [" + patterns.substring(2) + "], c2: {Exclude: true}}]";
     }
 }

@@ -23,8 +23,11 @@ public final class ClassFilter {
             "jdk/internal/vm/Continuation",
             "jdk/internal/misc/CarrierThread");
 
-    private static final String AGENT = "dev/postage/agent/";
-    private static final List<String> PACKAGES = List.of(
+    /** The agent's root package, as the beginning of an internal name. */
+    public static final String AGENT = "dev/postage/agent/";
+
+    /** The packages below it that belong to the agent. */
+    public static final List<String> PACKAGES = List.of(
             "boot",
             "contact",
             "determinism",
