@@ -140,7 +140,7 @@ public final class LineGrowth {
     private Stream<Match> editsAbove(Match line) {
         LineCost place = line.now().place();
         return byMethod.get(line.method()).stream()
-                .filter(other -> other.changed() && other.now().place().line() < place.line())
+                .filter(other -> isEdited(other) && other.now().place().line() < place.line())
                 .sorted(Comparator.comparingInt(other -> -other.now().place().line()));
     }
 

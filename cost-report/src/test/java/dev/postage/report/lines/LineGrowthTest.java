@@ -154,6 +154,16 @@ final class LineGrowthTest {
     }
 
     @Test
+    void theLinesOfANewMethodThatNoChangedLineCallsAnswerForThemselves() {
+        assertThat(grown(
+                        List.of(FIRST),
+                        FIRST,
+                        new Line("audit", 8, "bbbb", 2),
+                        new Line("audit", 9, "cccc", 3).calling("String.format", 800)))
+                .containsExactly("9 calls String.format +803", "8  +2");
+    }
+
+    @Test
     void methodsThatCallEachOtherEndTheSearch() {
         assertThat(grown(
                         List.of(new Line("even", 1, "aaaa", 1), new Line("odd", 2, "bbbb", 1)),
