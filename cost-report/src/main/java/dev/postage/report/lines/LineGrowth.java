@@ -19,9 +19,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Finds the lines that made a cost grow. A line answers for its own growth, unless it is unchanged and merely runs more often.
+ * Finds the lines that made a cost grow. A line is blamed for its own growth, unless it is unchanged and merely runs more often.
  * Its growth then goes to the line that makes it do so: a changed line in its method, such as the head of a loop, or a caller.
- * Likewise, a new step of a lazy pipeline answers for the unchanged line that runs the pipeline.
+ * Likewise, a new step of a lazy pipeline is blamed in place of the unchanged line that runs the pipeline.
  */
 public final class LineGrowth {
     private static final String REPEATS = "makes other lines run more often";
@@ -29,7 +29,7 @@ public final class LineGrowth {
     private final Map<MethodKey, List<Match>> byMethod;
     private final Map<MethodKey, List<Match>> callers = new HashMap<>();
 
-    /** A line that answers for growth, with its description if that growth is another line's. */
+    /** A line that is blamed for growth, with its description if that growth is another line's. */
     private record Cause(Match line, String description) {}
 
     /** A line's growth and its cause. */

@@ -16,7 +16,7 @@ import java.util.stream.IntStream;
 final class MovedWork {
     private final List<Match> lines;
 
-    /** By action, what edited and deleted lines no longer do. */
+    /** By action, the cost that edited and deleted lines have in the baseline but not in this run. */
     private final Map<String, Counts> released = new HashMap<>();
 
     private MovedWork(List<Match> lines) {

@@ -73,7 +73,7 @@ final class LineGrowthTest {
     }
 
     @Test
-    void anEditedLineAnswersOnlyForWhatItAdds() {
+    void blamesAnEditedLineOnlyForWhatItAdds() {
         Line before = new Line("fee", 2, "bbbb", 3).calling("Map.get", 900);
         Line now = new Line("fee", 2, "cccc", 4).calling("Map.get", 900).calling("String.trim", 50);
 
@@ -95,7 +95,7 @@ final class LineGrowthTest {
     }
 
     @Test
-    void aNewStepOfAPipelineAnswersForTheLineThatRunsIt() {
+    void blamesANewStepOfAPipelineAndNotTheLineThatRunsIt() {
         Line end = new Line("fee", 4, "bbbb", 3);
 
         assertThat(grown(
@@ -129,7 +129,7 @@ final class LineGrowthTest {
     }
 
     @Test
-    void aCallbackThatALibraryRunsMoreOftenAnswersForItself() {
+    void blamesACallbackThatALibraryRunsMoreOften() {
         Line caller = new Line("fee", 2, "bbbb", 3).reaching("each", "Channel.write", 300);
 
         assertThat(grown(
@@ -154,7 +154,7 @@ final class LineGrowthTest {
     }
 
     @Test
-    void theLinesOfANewMethodThatNoChangedLineCallsAnswerForThemselves() {
+    void blamesTheLinesOfANewMethodThatNoChangedLineCalls() {
         assertThat(grown(
                         List.of(FIRST),
                         FIRST,
