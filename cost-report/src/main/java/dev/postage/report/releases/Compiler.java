@@ -31,6 +31,8 @@ public record Compiler(Path home, Path directory) {
         Path javac = home.resolve("bin").resolve("javac");
         List<String> command = new ArrayList<>(List.of(
                 javac.toString(),
+                // javac ends before the optimising compiler pays off
+                "-J-XX:TieredStopAtLevel=1",
                 "-nowarn",
                 "-encoding",
                 "UTF-8",
