@@ -36,7 +36,7 @@ public enum Work {
     ALLOCATED_BYTE("allocated-byte", "bytes allocated and zeroed", "bytes"),
     COPIED_BYTE("copied-byte", "bytes copied", "bytes.copied"),
     FILLED_BYTE("filled-byte", "bytes filled by Unsafe"),
-    MONITOR("monitor", "monitors entered"),
+    MONITOR("monitor", "locks taken with synchronized"),
     ATOMIC("atomic", "atomic operations and fences"),
     EXCEPTION("exception", "exceptions", "exceptions"),
     STACK_FRAME("stack-frame", "stack frames captured", "exceptions.frames"),

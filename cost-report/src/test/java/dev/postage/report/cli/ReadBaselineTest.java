@@ -22,7 +22,7 @@ final class ReadBaselineTest extends ReadCommandFixture {
     void comparesWithABaseline() throws IOException {
         read(0, "--save-baseline", "main");
         Golden.matches("cli/read-baseline.txt", Files.readString(folder.resolve("baselines/main.tests")));
-        assertThat(read(0, "--baseline", "main").out()).contains("since main", "same", "within limits");
+        assertThat(read(0, "--baseline", "main").out()).contains("vs. main", "same", "within limits");
 
         write("two.counts", "17.0.15+6", List.of(), again(640), once("removes", "()V", 73), once("isNew", "()V", 5));
         assertThat(read(3, "--baseline", "main").out())

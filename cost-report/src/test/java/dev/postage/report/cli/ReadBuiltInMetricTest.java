@@ -35,7 +35,7 @@ final class ReadBuiltInMetricTest extends ReadCommandFixture {
 
         assertThat(out)
                 .contains(
-                        "\nshop.CartTest.orders  21 SQL statements, 4 locks taken; since main: SQL statements 1 -> 21\n")
+                        "\nshop.CartTest.orders  21 SQL statements, 4 locks taken; compared with main: SQL statements 1 -> 21\n")
                 .contains("Could not count waits: the agent cannot see waits here.\n")
                 .containsOnlyOnce("shop.CartTest.adds")
                 .doesNotContain("sync");

@@ -85,7 +85,7 @@ final class ReadOutputTest extends ReadCommandFixture {
                 .out();
 
         assertThat(table)
-                .contains("What one message costs", "Broken limits of tests and listeners (21)")
+                .contains("What one message costs", "Broken limits, by test or listener (21)")
                 .endsWith("4 scenarios: 4 within limits; 4 tests and listeners (good): no limits;"
                         + " 4 tests and listeners (21): 1 over a limit (exit code 3)\n");
         assertThat(TerminalReport.render(ReportDocument.read(text("all.json")), false))

@@ -47,7 +47,7 @@ final class CountIT {
         assertThat(scenario.at("/runs")).hasSize(3);
         assertThat(scenario.at("/runs/1/deliveries").asLong()).isEqualTo(100);
         assertThat(run.err())
-                .startsWith("What one message costs over 100 messages")
+                .startsWith("What one message costs, averaged over 100 messages")
                 // the table shortens a long name in its middle; the JSON above has it whole
                 .contains("\ndev.postage.report.....programs.Messages          ")
                 .doesNotContain("handled");

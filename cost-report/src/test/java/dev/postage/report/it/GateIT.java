@@ -114,8 +114,8 @@ final class GateIT {
         assertThat(one.judged(folder, "--json", JSON).ends(0).out())
                 .containsPattern(" exact +pass")
                 .contains(
-                        "exact: the same in the first 9 messages of 3 fresh JVMs and in all 20 messages of two of them,"
-                                + " method by method.");
+                        "exact: each method's counts were identical in the first 9 messages of 3 fresh JVMs and in all 20"
+                                + " messages of two of them.");
         assertThat(efforts.scenario().at("/proof").toString())
                 .isEqualTo("{\"measurements\":1,\"jvms\":3,\"deliveries\":9,\"controlled\":[20]}");
         assertThat(efforts.scenario().at("/runs").findValuesAsText("deliveries"))
@@ -123,7 +123,8 @@ final class GateIT {
 
         assertThat(efforts.count("10,20", "10", 1).ends(0).out())
                 .containsPattern(" exact +pass")
-                .contains("exact: the same in the runs of 10 and 20 messages, each in 2 fresh JVMs, method by method.");
+                .contains(
+                        "exact: each method's counts were identical in the runs of 10 and 20 messages, each in 2 fresh JVMs.");
         assertThat(efforts.scenario().at("/exact").asBoolean()).isTrue();
 
         efforts.count("10,20", "10", 1, "--delivery", POINT, "--repeat", "2").ends(0);

@@ -56,12 +56,12 @@ final class ProveIT {
                         "1,10,20", VERIFIED, "even", "--prove", "--verbose", "--delivery", PROGRAM + "#even")
                 .ends(0);
         assertThat(run.out())
-                .contains("What one message costs over 10 messages, unit: instructions\n")
+                .contains("What one message costs, averaged over 10 messages (unit: instructions)\n")
                 .containsPattern("Growing +24\\.0 +1\\.0 +16\\.0 .* proved x2 +pass")
                 .contains(
-                        "proved: linear (messages 11 to 20 cost the same as messages 21 to 30) and repeatable (runs of"
-                                + " 1, 10, 20 and 30 messages, each in 2 fresh JVMs), method by method.\n")
-                .containsPattern("Growing +20 +20 +[0-9,]+ +[0-9,]+ +[0-9,]+ +0\\.000\n");
+                        "proved: the cost of each method is linear (messages 11 to 20 cost the same as messages 21 to 30)"
+                                + " and repeatable (runs of 1, 10, 20 and 30 messages, each in 2 fresh JVMs).\n")
+                .containsPattern("Growing +20 +20 +[0-9,]+ +[0-9,]+ +[0-9,]+ +0\n");
         assertThat(scenario().at("/exact").asBoolean()).isTrue();
         assertThat(scenario().at("/proof/repeated").asText()).isEqualTo("identical");
         assertThat(scenario().at("/proof/runs").toString()).isEqualTo("[1,10,20,30]");

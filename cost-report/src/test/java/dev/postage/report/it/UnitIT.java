@@ -47,12 +47,12 @@ final class UnitIT {
         assertThat(count("-XX:+UseParallelGC", "--save-baseline", "main")
                         .ends(0)
                         .out())
-                .startsWith("What one message costs over 4 messages, unit: instructions\n");
+                .startsWith("What one message costs, averaged over 4 messages (unit: instructions)\n");
         assertRanWith("fast", "instructions");
         String[] judged = {"--baseline", "main", "--limit", "*:instructions<=1000000"};
         CommandLineRun run = count(WITH_C2, judged).ends(4);
         assertThat(run.out())
-                .startsWith("What one message costs over 4 messages, unit: " + OUTSIDE + "\n")
+                .startsWith("What one message costs, averaged over 4 messages (unit: " + OUTSIDE + ")\n")
                 .contains("  Limits are in instructions, but this run counted " + OUTSIDE + ". ")
                 .contains("  Baseline main counts instructions, but this run counts " + OUTSIDE
                         + ". Run both with the same JIT flags.\n");

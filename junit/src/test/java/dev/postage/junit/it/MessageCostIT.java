@@ -56,7 +56,7 @@ class MessageCostIT {
         Console.Ended ended = Console.onBuildServer(project)
                 .run(List.of(), "--select-class=" + SAMPLES + "FrameCosts$Inner", "--include-classname=.*");
         assertThat(ended.exitCode()).as(ended.out()).isEqualTo(1);
-        assertThat(ended.bytesOf(SAMPLES + "FrameCosts$Inner#named")).isEqualTo("0.000");
+        assertThat(ended.bytesOf(SAMPLES + "FrameCosts$Inner#named")).isEqualTo("0");
         assertThat(ended.out()).contains("No baseline to compare with", "the variable TF_BUILD");
         assertThat(project.resolve("src/test")).isEmptyDirectory();
     }

@@ -39,11 +39,7 @@ final class Cells {
 
     /** A cost per message in the unit of {@link MetricWords#scaledName}. */
     static String cost(MetricId metric, Amount amount) {
-        if (amount.difference() == 0 && metric.type().isBuiltIn()) {
-            // these are zero so often that 0.000 would draw the eye from the values that are not
-            return "0";
-        }
-        if (metric.type().isTime()) {
+        if (metric.type().isTime() && amount.difference() != 0) {
             return Durations.of(amount);
         }
         // retained memory is the one metric that a message can lower

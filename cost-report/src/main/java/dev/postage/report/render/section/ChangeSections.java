@@ -32,7 +32,7 @@ final class ChangeSections {
                 .collect(Collectors.groupingBy(ChangeSections::baseline, LinkedHashMap::new, Collectors.toList()));
         return byBaseline.entrySet().stream()
                 .map(entry -> since(entry.getValue())
-                        .toSection("Since baseline " + entry.getKey(), Tone.STRONG, Prominence.FINDING))
+                        .toSection("Changes since baseline " + entry.getKey(), Tone.STRONG, Prominence.FINDING))
                 .toList();
     }
 

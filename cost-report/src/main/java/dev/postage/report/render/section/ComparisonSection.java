@@ -42,7 +42,7 @@ final class ComparisonSection {
                     .paragraph(unchanged(unchanged, byShown.get(true).isEmpty())));
         }
         String title = byShown.get(true).isEmpty()
-                ? "Since baseline " + baselines(unchanged)
+                ? "Compared with baseline " + baselines(unchanged)
                 : "Before and after, per message";
         return content.toSection(title, Tone.STRONG, Prominence.LEAD);
     }

@@ -50,7 +50,7 @@ final class CostSection {
     private static String title(ReportDocument report) {
         List<Long> messages =
                 report.measured().stream().map(Measured::messages).distinct().toList();
-        String over = messages.size() == 1 ? " over " + PlainText.counted(messages.get(0), "message") : "";
+        String over = messages.size() == 1 ? ", averaged over " + PlainText.counted(messages.get(0), "message") : "";
         return "What one message costs" + over + UnitNotes.title(report);
     }
 

@@ -77,7 +77,8 @@ final class SuiteMetrics {
         String words = inWords(test).isEmpty() ? "nothing" : inWords(test);
         String changes = changes(test).isEmpty()
                 ? ""
-                : "; since " + suite.baseline().map(TestSuite.Comparison::name).orElse("the baseline") + ": "
+                : "; compared with "
+                        + suite.baseline().map(TestSuite.Comparison::name).orElse("the baseline") + ": "
                         + changes(test);
         table.row()
                 .add(Cell.text(test.later().isEmpty() ? name : name.then(", later runs")))

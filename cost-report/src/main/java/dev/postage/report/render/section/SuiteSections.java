@@ -47,9 +47,9 @@ final class SuiteSections {
         top.add(new SuiteMetrics(suite, tables).table(complete)).add(statements.mostFrequent());
         MetricFormatter.primary(suite.extraMetrics()).forEach(metric -> addCosts(List.of(metric), maxTests, top, rest));
         SuiteCauses causes = new SuiteCauses(suite, tables, complete);
-        String title = suite.withLabel("Cost per run of each test and listener") + ", in "
-                + PlainText.counted(suite.jvms(), "JVM") + ", unit: "
-                + suite.unit().label();
+        String title = suite.withLabel("What each test or listener costs per run") + ", measured in "
+                + PlainText.counted(suite.jvms(), "JVM") + " (unit: "
+                + suite.unit().label() + ")";
         boolean passed = suite.outcome() == ExitCode.WITHIN_LIMITS;
         return List.of(
                 top.toSection(title, Tone.STRONG, passed ? Prominence.LEAD : Prominence.OVERVIEW),
@@ -70,8 +70,7 @@ final class SuiteSections {
                                 Prominence.OVERVIEW),
                 causes.broken()
                         .add(statements.ofBreaches())
-                        .toSection(
-                                suite.withLabel("Broken limits of tests and listeners"), Tone.BAD, Prominence.FINDING),
+                        .toSection(suite.withLabel("Broken limits, by test or listener"), Tone.BAD, Prominence.FINDING),
                 rest.orElseGet(Content::new)
                         .toSection(
                                 suite.withLabel("Tests and listeners that cost less"),

@@ -58,7 +58,7 @@ final class SuiteTables {
         if (showsOneTime(metrics)) {
             table.header().numbers("one-time");
         }
-        comparedWith.ifPresent(baseline -> table.header().numbers("since " + baseline));
+        comparedWith.ifPresent(baseline -> table.header().numbers("vs. " + baseline));
         table.header().numbers("runs").text(NAME);
         for (Test test : tests) {
             Text name = name(test.name(), test.method().descriptor());

@@ -27,6 +27,8 @@ public final class ExactnessFormatter {
     private static final String PROVED = "proved";
     private static final String NOT_LINEAR = "not linear";
 
+    private static final String IDENTICAL = "each method's counts were identical in ";
+
     private ExactnessFormatter() {}
 
     /** The word for a scenario in the {@code stability} column. */
@@ -82,9 +84,9 @@ public final class ExactnessFormatter {
     public static List<String> oneJvmMeanings(ReportDocument report) {
         return report.measured().stream()
                 .filter(ExactnessFormatter::isFromOneJvm)
-                .map(measured -> ONE_JVM + ": the same in "
+                .map(measured -> ONE_JVM + ": " + IDENTICAL
                         + compared(measured.certainty().proof())
-                        + ", method by method; no second JVM has confirmed it.")
+                        + ". No second JVM has confirmed them.")
                 .distinct()
                 .toList();
     }
@@ -97,8 +99,10 @@ public final class ExactnessFormatter {
     /** The legend for the words that the report uses, one line each. */
     public static List<String> meanings(ReportDocument report) {
         List<String> lines = new ArrayList<>();
-        add(lines, report, EXACT, proof -> "the same in " + compared(proof));
-        add(lines, report, PROVED, ExactnessFormatter::proof);
+        evidence(report, EXACT, ExactnessFormatter::compared, ", or in ")
+                .ifPresent(runs -> lines.add(EXACT + ": " + IDENTICAL + runs + "."));
+        evidence(report, PROVED, ExactnessFormatter::proof, " or ")
+                .ifPresent(proof -> lines.add(PROVED + ": the cost of each method is " + proof + "."));
         lines.addAll(oneJvmMeanings(report));
         varies(report).ifPresent(lines::add);
         if (any(report, NOT_LINEAR)) {
@@ -146,15 +150,15 @@ public final class ExactnessFormatter {
         return report.measured().stream().anyMatch(measured -> word(measured).equals(word));
     }
 
-    private static void add(List<String> lines, ReportDocument report, String word, Function<Proof, String> meaning) {
+    /** The different proofs of the scenarios that are labelled with a word; empty if none is. */
+    private static Optional<String> evidence(
+            ReportDocument report, String word, Function<Proof, String> meaning, String separator) {
         String meanings = report.measured().stream()
                 .filter(measured -> word(measured).equals(word))
                 .map(measured -> meaning.apply(measured.certainty().proof()))
                 .distinct()
-                .collect(Collectors.joining(" or "));
-        if (!meanings.isEmpty()) {
-            lines.add(word + ": " + meanings + ", method by method.");
-        }
+                .collect(Collectors.joining(separator));
+        return Optional.of(meanings).filter(text -> !text.isEmpty());
     }
 
     private static String proof(Proof proof) {

@@ -27,7 +27,7 @@ public final class LimitFormatter {
         if (origin instanceof Origin.ConfigurationLine line) {
             return line.file() + ":" + line.line();
         }
-        return "the defaults for baselines";
+        return "default";
     }
 
     /** Counts the limits, with the default ones apart: {@code 3 limits and 2 default limits}. */

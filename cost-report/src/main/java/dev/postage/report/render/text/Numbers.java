@@ -28,9 +28,9 @@ public final class Numbers {
         return lowest == highest ? whole(lowest) : whole(lowest) + " to " + whole(highest);
     }
 
-    /** A number per message. */
+    /** A number per message. Only an exact zero is written as {@code 0}, without decimals. */
     public static String perMessage(Amount amount) {
-        return decimal(value(amount));
+        return amount.difference() == 0 ? "0" : decimal(value(amount));
     }
 
     /** A cost per message. A negative one is {@code unknown}: it shows only that the noise exceeds the cost. */

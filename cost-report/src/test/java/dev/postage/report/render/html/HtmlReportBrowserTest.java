@@ -26,7 +26,7 @@ final class HtmlReportBrowserTest {
     private static String perMessage(JsonNode amount) {
         BigDecimal difference = amount.path("difference").decimalValue();
         BigDecimal value = difference.divide(amount.path("messages").decimalValue(), 1, RoundingMode.HALF_UP);
-        return difference.signum() == 0 ? "0.000" : String.format(Locale.ROOT, "%,.1f", value);
+        return difference.signum() == 0 ? "0" : String.format(Locale.ROOT, "%,.1f", value);
     }
 
     @Test
