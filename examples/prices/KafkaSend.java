@@ -5,8 +5,11 @@ import org.apache.kafka.common.serialization.StringSerializer;
 
 /** Kafka's client takes a message of 100 bytes into its batch, which is what it costs the thread that sends it. */
 public class KafkaSend {
+    /** With the current time instead, the length of each timestamp in the batch would depend on the speed of the machine. */
+    private static final Long TIMESTAMP = 1_800_000_000_000L;
+
     static void message(KafkaProducer<String, String> producer, String order) {
-        producer.send(new ProducerRecord<>("orders", "acme", order));
+        producer.send(new ProducerRecord<>("orders", null, TIMESTAMP, "acme", order));
     }
 
     public static void main(String[] arguments) {
