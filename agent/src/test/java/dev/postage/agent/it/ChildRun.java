@@ -129,6 +129,7 @@ record ChildRun(
     private List<String> allFlags() {
         List<String> all = new ArrayList<>(flags);
         all.addAll(COMMON_FLAGS);
+        all.addAll(HugePages.FLAGS);
         if (!verified) {
             all.remove(VERIFY_ALL);
         }

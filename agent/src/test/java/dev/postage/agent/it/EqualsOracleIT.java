@@ -104,8 +104,9 @@ class EqualsOracleIT {
     }
 
     private AgentWindow run(Mode mode, Subject subject, int units, Path woven) throws IOException {
-        RawCounts counts = ChildRun.ofProgram(jdk, mode, subject.program(), units)
-                .beforehand()
+        ChildRun run = ChildRun.ofProgram(jdk, mode, subject.program(), units);
+        // that first run also verifies the classes that the later ones load
+        RawCounts counts = (Files.exists(woven) ? run.quick() : run.beforehand())
                 .keeping(woven)
                 .counts(newFolder());
         assertThat(counts.fingerprint())

@@ -21,17 +21,20 @@ final class TimeIT {
     private static final String CLASSES =
             Path.of("target", "test-classes").toAbsolutePath().toString();
 
+    /** Checks the instrumented classes of the JDK too. {@link UnfixedIT} does that for the real clock. */
+    private static final String VERIFIED = "-Xverify:all";
+
     @TempDir
     private Path folder;
 
     @Test
     void timeFollowsTheWork() throws Exception {
-        count(List.of("--exact", "--save-baseline", "timed"), List.of()).ends(0);
+        count(List.of("--exact", "--save-baseline", "timed"), List.of(VERIFIED)).ends(0);
         JsonNode timed = result();
         assertThat(timed.at("/fingerprint/clock").asText()).isEqualTo("work");
         assertThat(timed.at("/fingerprint/pinned").asText()).contains("clock", "thread-locals");
 
-        count(List.of("--exact", "--baseline", "timed", "--limit", "*:instructions<=+0%"), List.of())
+        count(List.of("--exact", "--baseline", "timed", "--limit", "*:instructions<=+0%"), List.of(VERIFIED))
                 .ends(0);
         assertThat(result().at("/scenarios/0/steady")).isEqualTo(timed.at("/scenarios/0/steady"));
     }
@@ -54,7 +57,7 @@ final class TimeIT {
     @Test
     void aProgramWithClassesOfJavaBaseHasTheMachinesClockAndTheReportSaysSo() throws Exception {
         Path own = Files.createDirectories(folder.resolve("own"));
-        Measurement run = count(List.of("--varies"), List.of("--patch-module=java.base=" + own))
+        Measurement run = count(List.of("--varies"), List.of(VERIFIED, "--patch-module=java.base=" + own))
                 .ends(0);
         assertThat(run.out())
                 .contains("The clock of " + PROGRAM
@@ -69,7 +72,7 @@ final class TimeIT {
         words.addAll(options);
         words.add("--");
         words.addAll(flags);
-        words.addAll(List.of("-Xverify:all", "-cp", CLASSES, PROGRAM, "milliseconds", "{n}"));
+        words.addAll(List.of("-cp", CLASSES, PROGRAM, "milliseconds", "{n}"));
         return Measurement.of(folder, words);
     }
 
