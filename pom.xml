@@ -51,8 +51,8 @@
     <excluded.tags>ci,by-hand</excluded.tags>
     <!-- The JDK on which programs are counted in tests. -->
     <jdk>17</jdk>
-    <!-- Test JVMs live for seconds, in which the second compiler costs more than it gains. -->
-    <test.jvm>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</test.jvm>
+    <!-- Test JVMs live for seconds, too short for the optimising compiler or for unloading classes to pay off. -->
+    <test.jvm>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:MetaspaceSize=512m</test.jvm>
     <!-- JVMs that run a module's process tests at the same time. .ci/run runs several modules at once, with one each. -->
     <it.forks>2</it.forks>
     <!-- Runs on different JDKs need a folder each if they overlap. -->

@@ -53,7 +53,7 @@ final class PostagePluginIT {
                 org.gradle.caching=true
                 org.gradle.configuration-cache=true
                 org.gradle.warning.mode=fail
-                org.gradle.jvmargs=-XX:TieredStopAtLevel=1 -XX:+UseSerialGC
+                org.gradle.jvmargs=-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:MetaspaceSize=512m
                 """);
         gradle.write("till/build.gradle", script("", """
                 dependencies { testImplementation %s }

@@ -59,6 +59,9 @@ final class ProjectUpgradeIT {
             dependencies { implementation %s }
             """;
 
+    private static final String GRADLE_PROPERTIES =
+            "org.gradle.jvmargs=-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:MetaspaceSize=512m";
+
     private static final String TEXT = """
             package com.acme;
             public class Text {
@@ -153,7 +156,7 @@ final class ProjectUpgradeIT {
     void comparesAGradleProjectToo() throws Exception {
         git("rm", "--quiet", "pom.xml", "text/pom.xml", "app/pom.xml");
         write("settings.gradle", "include 'text', 'app'");
-        write("gradle.properties", "org.gradle.jvmargs=-XX:TieredStopAtLevel=1 -XX:+UseSerialGC");
+        write("gradle.properties", GRADLE_PROPERTIES);
         write("app/build.gradle", GRADLE.formatted("project(':text')"));
         write("text/build.gradle", GRADLE.formatted("'org.yaml:snakeyaml:2.2'"));
         git("add", ".");
@@ -185,7 +188,7 @@ final class ProjectUpgradeIT {
     @Test
     void comparesTheTestsOfAGradleProjectOnRequest() throws Exception {
         git("rm", "--quiet", "-r", "pom.xml", "app", "text");
-        write("gradle.properties", "org.gradle.jvmargs=-XX:TieredStopAtLevel=1 -XX:+UseSerialGC");
+        write("gradle.properties", GRADLE_PROPERTIES);
         write("settings.gradle", "");
         write("build.gradle", GRADLE.formatted("'junit:junit:4.13.2'") + "test.jvmArgs '-XX:TieredStopAtLevel=1'");
         commitTestsAndChangeTheCode();
