@@ -155,6 +155,7 @@ final class CountingMethodVisitor extends MethodVisitor {
 
     @Override
     public void visitIntInsn(int opcode, int operand) {
+        metrics.beforeInstruction(opcode);
         if (opcode == Opcodes.NEWARRAY) {
             countAndSettle(1);
             mv.visitIntInsn(opcode, operand);
@@ -169,6 +170,7 @@ final class CountingMethodVisitor extends MethodVisitor {
 
     @Override
     public void visitVarInsn(int opcode, int variable) {
+        metrics.beforeInstruction(opcode);
         count(1);
         if (opcode == Opcodes.RET) {
             settle();
@@ -179,12 +181,14 @@ final class CountingMethodVisitor extends MethodVisitor {
 
     @Override
     public void visitIincInsn(int variable, int increment) {
+        metrics.beforeInstruction(Opcodes.IINC);
         count(1);
         mv.visitIincInsn(variable, increment);
     }
 
     @Override
     public void visitTypeInsn(int opcode, String type) {
+        metrics.beforeInstruction(opcode);
         int offset = labelOffset;
         countAndSettle(1);
         if (opcode == Opcodes.NEW) {
@@ -202,6 +206,7 @@ final class CountingMethodVisitor extends MethodVisitor {
 
     @Override
     public void visitMultiANewArrayInsn(String descriptor, int dimensions) {
+        metrics.beforeInstruction(Opcodes.MULTIANEWARRAY);
         countAndSettle(1);
         mv.visitMultiANewArrayInsn(descriptor, dimensions);
         CounterCalls.made(mv, plan, "arrays", plan.sites().measured(ArrayTypes.readable(descriptor)));
@@ -209,6 +214,7 @@ final class CountingMethodVisitor extends MethodVisitor {
 
     @Override
     public void visitFieldInsn(int opcode, String owner, String name, String descriptor) {
+        metrics.beforeInstruction(opcode);
         if (opcode == Opcodes.GETFIELD && afterThis) {
             count(1);
         } else {
@@ -219,6 +225,7 @@ final class CountingMethodVisitor extends MethodVisitor {
 
     @Override
     public void visitMethodInsn(int opcode, String owner, String name, String descriptor, boolean isInterface) {
+        metrics.beforeInstruction(opcode);
         boolean initialises = superCall.initialised(opcode, owner, name);
         count(1 + UninstrumentedCallee.instructions(opcode, owner, name, descriptor));
         settle();
@@ -233,18 +240,21 @@ final class CountingMethodVisitor extends MethodVisitor {
 
     @Override
     public void visitInvokeDynamicInsn(String name, String descriptor, Handle bootstrap, Object... arguments) {
+        metrics.beforeInstruction(Opcodes.INVOKEDYNAMIC);
         countAndSettle(1);
         mv.visitInvokeDynamicInsn(name, descriptor, bootstrap, arguments);
     }
 
     @Override
     public void visitJumpInsn(int opcode, Label label) {
+        metrics.beforeInstruction(opcode);
         countAndSettle(1);
         mv.visitJumpInsn(opcode, label);
     }
 
     @Override
     public void visitLdcInsn(Object value) {
+        metrics.beforeInstruction(Opcodes.LDC);
         if (ThrowingInstructions.constant(value)) {
             countAndSettle(1);
         } else {
@@ -255,12 +265,14 @@ final class CountingMethodVisitor extends MethodVisitor {
 
     @Override
     public void visitTableSwitchInsn(int min, int max, Label dflt, Label... labels) {
+        metrics.beforeInstruction(Opcodes.TABLESWITCH);
         countAndSettle(1);
         mv.visitTableSwitchInsn(min, max, dflt, labels);
     }
 
     @Override
     public void visitLookupSwitchInsn(Label dflt, int[] keys, Label[] labels) {
+        metrics.beforeInstruction(Opcodes.LOOKUPSWITCH);
         countAndSettle(1);
         mv.visitLookupSwitchInsn(dflt, keys, labels);
     }

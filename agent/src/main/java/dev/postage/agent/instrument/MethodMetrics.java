@@ -66,7 +66,9 @@ final class MethodMetrics {
 
     void beforeInstruction(int opcode) {
         for (int i = 0; i < count; i++) {
-            emitters[i].beforeInstruction(code[i], opcode);
+            if (!code[i].skipsInstructions) {
+                emitters[i].beforeInstruction(code[i], opcode);
+            }
         }
     }
 

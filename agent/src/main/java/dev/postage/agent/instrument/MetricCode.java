@@ -13,6 +13,9 @@ public final class MetricCode {
     private final MethodVisitor mv;
     private final int requested;
 
+    /** Set once it is known that the emitter does not override {@link MetricEmitter#beforeInstruction}. */
+    boolean skipsInstructions;
+
     MetricCode(MetricMethod method, int requested) {
         this.method = method;
         this.mv = method.mv;

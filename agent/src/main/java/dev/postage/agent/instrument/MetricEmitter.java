@@ -22,8 +22,15 @@ public interface MetricEmitter {
     /** Emits code that runs after a call has returned, with its result on the stack. */
     default void afterCall(MetricCode code, Call call) {}
 
-    /** Emits code that runs before an instruction without operands, such as {@code monitorenter}. */
-    default void beforeInstruction(MetricCode code, int opcode) {}
+    /**
+     * Emits code that runs before any instruction.
+     *
+     * @param opcode as ASM reports it, without short and wide forms: {@code aload_0} is {@code ALOAD}
+     */
+    default void beforeInstruction(MetricCode code, int opcode) {
+        // few emitters override this, and asking all of them at every instruction would slow instrumenting down
+        code.skipsInstructions = true;
+    }
 
     /** Emits code that runs when the method returns or throws. The method's local variables may be gone by then. */
     default void onExit(MetricCode code, boolean thrown) {}

@@ -1,5 +1,7 @@
 package dev.postage.agent.instrument;
 
+import net.bytebuddy.jar.asm.Handle;
+import net.bytebuddy.jar.asm.Label;
 import net.bytebuddy.jar.asm.MethodVisitor;
 import net.bytebuddy.jar.asm.Opcodes;
 
@@ -29,7 +31,74 @@ final class ProbeSlotScan extends MethodVisitor {
     }
 
     @Override
+    public void visitIntInsn(int opcode, int operand) {
+        metrics.beforeInstruction(opcode);
+        super.visitIntInsn(opcode, operand);
+    }
+
+    @Override
+    public void visitVarInsn(int opcode, int variable) {
+        metrics.beforeInstruction(opcode);
+        super.visitVarInsn(opcode, variable);
+    }
+
+    @Override
+    public void visitIincInsn(int variable, int increment) {
+        metrics.beforeInstruction(Opcodes.IINC);
+        super.visitIincInsn(variable, increment);
+    }
+
+    @Override
+    public void visitTypeInsn(int opcode, String type) {
+        metrics.beforeInstruction(opcode);
+        super.visitTypeInsn(opcode, type);
+    }
+
+    @Override
+    public void visitMultiANewArrayInsn(String descriptor, int dimensions) {
+        metrics.beforeInstruction(Opcodes.MULTIANEWARRAY);
+        super.visitMultiANewArrayInsn(descriptor, dimensions);
+    }
+
+    @Override
+    public void visitFieldInsn(int opcode, String owner, String name, String descriptor) {
+        metrics.beforeInstruction(opcode);
+        super.visitFieldInsn(opcode, owner, name, descriptor);
+    }
+
+    @Override
+    public void visitInvokeDynamicInsn(String name, String descriptor, Handle bootstrap, Object... arguments) {
+        metrics.beforeInstruction(Opcodes.INVOKEDYNAMIC);
+        super.visitInvokeDynamicInsn(name, descriptor, bootstrap, arguments);
+    }
+
+    @Override
+    public void visitJumpInsn(int opcode, Label label) {
+        metrics.beforeInstruction(opcode);
+        super.visitJumpInsn(opcode, label);
+    }
+
+    @Override
+    public void visitLdcInsn(Object value) {
+        metrics.beforeInstruction(Opcodes.LDC);
+        super.visitLdcInsn(value);
+    }
+
+    @Override
+    public void visitTableSwitchInsn(int min, int max, Label dflt, Label... labels) {
+        metrics.beforeInstruction(Opcodes.TABLESWITCH);
+        super.visitTableSwitchInsn(min, max, dflt, labels);
+    }
+
+    @Override
+    public void visitLookupSwitchInsn(Label dflt, int[] keys, Label[] labels) {
+        metrics.beforeInstruction(Opcodes.LOOKUPSWITCH);
+        super.visitLookupSwitchInsn(dflt, keys, labels);
+    }
+
+    @Override
     public void visitMethodInsn(int opcode, String owner, String name, String descriptor, boolean isInterface) {
+        metrics.beforeInstruction(opcode);
         MetricEmitter.Call call = new MetricEmitter.Call(opcode, owner, name, descriptor, false);
         metrics.beforeCall(call);
         metrics.afterCall(call);
