@@ -8,8 +8,11 @@ public final class Actions {
     /** The line's own instructions. */
     static final String NONE = "";
 
-    /** Entering a monitor is the only thing besides calls and allocations that counts in a further metric. */
+    /** Entering a monitor. */
     static final String MONITOR = "synchronized";
+
+    /** Any other instruction that counts in a further metric, besides calls and allocations. */
+    static final String OTHER = "other";
 
     private static final String NEW = "new:";
     private static final String CONSTRUCTOR = "#<init>";
@@ -38,13 +41,13 @@ public final class Actions {
         return SourceNames.stable(className.substring(className.lastIndexOf('.') + 1));
     }
 
-    /** Words that can follow the name of a line, such as {@code calls String.matches}; empty for {@link #NONE}. */
+    /** Words that can follow the name of a line, such as {@code calls String.matches}; empty if there are none. */
     static String describe(String action) {
         if (action.startsWith(NEW)) {
             return "allocates " + action.substring(NEW.length()).replaceFirst("\\$N$", "'s anonymous class");
         }
         return switch (action) {
-            case NONE -> "";
+            case NONE, OTHER -> "";
             case MONITOR -> "enters a synchronized block";
             case SourceSite.CONCATENATION -> "concatenates strings";
             case SourceSite.LAMBDA -> "creates a lambda";

@@ -20,6 +20,8 @@ public final class LineCollector {
     /** The bodies of lambdas, as javac and Kotlin name them. */
     private static final Pattern LAMBDA = Pattern.compile("lambda\\$(.+)\\$[0-9]+|(.+?)\\$lambda[$-].*");
 
+    private static final String LOCKS = "locks";
+
     private final Map<LineCost, Sums> lines = new LinkedHashMap<>();
 
     /** What a line has been charged so far. */
@@ -96,7 +98,8 @@ public final class LineCollector {
         Counts further = TimeEstimate.removedFrom(self).minus(new Counts(self.instructions(), 0, 0));
         Counts own = further.equals(Counts.ZERO) ? self : new Counts(self.instructions(), 0, 0);
         site.line.own = site.line.own.plus(own);
-        new Payer(site.line, site.action.equals(Actions.NONE) ? Actions.MONITOR : site.action).charge(self.minus(own));
+        String withoutCall = further.extra(LOCKS) == 0 ? Actions.OTHER : Actions.MONITOR;
+        new Payer(site.line, site.action.equals(Actions.NONE) ? withoutCall : site.action).charge(self.minus(own));
     }
 
     private Sums line(MethodKey method, SourceSite site) {
