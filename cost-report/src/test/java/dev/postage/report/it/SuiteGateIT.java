@@ -21,7 +21,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The gate over a suite, with real JVMs: one saves the baseline, one runs unchanged code and the others edited programs. */
 @Tag("ci")
-@Tag("each-jdk")
 final class SuiteGateIT {
     private static final Path PROGRAM = Path.of("src/test/resources/suite/program");
     private static final String LIBRARIES = System.getProperty("java.class.path");

@@ -32,7 +32,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Real JVMs charge a program's cost to its lines. One edited version holds all regressions, each in a line of its own. */
 @Tag("ci")
-@Tag("each-jdk")
 final class LinesIT {
     private static final int MESSAGES = 200;
 
