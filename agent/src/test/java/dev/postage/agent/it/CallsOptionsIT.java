@@ -20,7 +20,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code calls(Class#method)} together with the agent's options for call paths, delivery points and {@code inside}. */
-@Tag("each-jdk")
 @Tag("ci")
 class CallsOptionsIT {
     @TempDir

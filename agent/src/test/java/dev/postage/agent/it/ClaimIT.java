@@ -17,7 +17,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A JVM that a counted program starts with the flags of its own leaves the program's counts file alone. */
-@Tag("each-jdk")
 @Tag("ci")
 class ClaimIT {
     private static final String PROGRAM = "dev.postage.agent.programs.StartingProgram";

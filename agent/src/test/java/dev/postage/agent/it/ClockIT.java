@@ -12,7 +12,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Time follows the work of threads that handle deliveries, and passes for all others. */
-@Tag("each-jdk")
 @Tag("ci")
 class ClockIT {
     private static final String PROGRAM = "dev.postage.agent.traces.ClockProgram";
@@ -30,6 +29,7 @@ class ClockIT {
     @TempDir
     private Path folder;
 
+    @Tag("each-jdk")
     @Test
     void deliveriesAreAMillisecondApartFromADateThatIsAlwaysTheSame() throws IOException {
         List<String> dates = List.of(
@@ -40,6 +40,7 @@ class ClockIT {
         assertThat(printed("300", "date", "date", "date")).isEqualTo(dates);
     }
 
+    @Tag("each-jdk")
     @ParameterizedTest
     @ValueSource(strings = {"sleep", "units", "monitor", "park", "queue"})
     void aWaitThatReachesItsLimitTakesJustThat(String way) throws IOException {
@@ -48,6 +49,7 @@ class ClockIT {
         assertThat(times.elsewhere()).isBetween(30 * MILLISECOND, 5_000 * MILLISECOND);
     }
 
+    @Tag("each-jdk")
     @ParameterizedTest
     @ValueSource(strings = {"until", "condition"})
     void waitsUntilADateOfTheProgram(String way) throws IOException {

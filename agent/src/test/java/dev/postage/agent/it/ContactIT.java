@@ -25,7 +25,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A program has the fixed date only as long as it keeps to itself. */
-@Tag("each-jdk")
 @Tag("ci")
 class ContactIT {
     private static final String PROGRAM = "dev.postage.agent.traces.ContactProgram";
@@ -53,6 +52,7 @@ class ContactIT {
         unixPeer.close();
     }
 
+    @Tag("each-jdk")
     @Test
     void aProgramThatKeepsToItselfHasTheFixedDateInEveryClass() throws IOException {
         ChildJvm.Ended ended = run(program(List.of(), true, "date own-socket own-files text read list random")
@@ -67,6 +67,7 @@ class ContactIT {
                         "random " + PROGRAM.replace('.', '/'));
     }
 
+    @Tag("each-jdk")
     @ParameterizedTest
     @CsvSource({
         "socket stream last-modified mac tls start-time method, connect write file-time token certificate start-time reflection",
@@ -87,6 +88,7 @@ class ContactIT {
         assertRealDates(ended, beforeMs);
     }
 
+    @Tag("each-jdk")
     @Test
     void theJvmIsHaltedBeforeTheFixedDateCanReachAPeer() throws IOException {
         ChildJvm.Ended ended = run(program(List.of(), true, "date socket").withJdkCache());
@@ -96,6 +98,7 @@ class ContactIT {
         assertThatThrownBy(peer::accept).isInstanceOf(SocketTimeoutException.class);
     }
 
+    @Tag("each-jdk")
     @Test
     void theJvmIsHaltedBeforeTheFixedDateCanReachAFile() throws IOException {
         assertThat(run(program(List.of(), true, "date nio").quick()).exitCode()).isEqualTo(75);
@@ -112,6 +115,7 @@ class ContactIT {
         assertRealDates(ended, beforeMs);
     }
 
+    @Tag("each-jdk")
     @Test
     void secureRandomSeedGivesEveryGeneratorAnotherSeedInEachJvm() throws IOException {
         List<String> fresh = List.of("-Djava.util.secureRandomSeed=true");

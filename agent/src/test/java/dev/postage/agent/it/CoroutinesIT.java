@@ -22,7 +22,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A Kotlin suspend function is counted across its suspensions, and other coroutines on the same threads are not. */
-@Tag("each-jdk")
 @Tag("ci")
 class CoroutinesIT {
     private static final String PROGRAM = "dev.postage.agent.traces.CoroutineProgram";

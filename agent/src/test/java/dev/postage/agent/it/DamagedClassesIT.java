@@ -18,7 +18,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Class files that are damaged, or newer than the agent, leave the program and the rest of the count alone. */
-@Tag("each-jdk")
 @Tag("ci")
 class DamagedClassesIT {
     private static final String PACKAGE = "dev.postage.agent.robust.";

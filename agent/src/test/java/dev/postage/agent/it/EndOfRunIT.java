@@ -21,7 +21,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** However a run ends, its counts file is complete or not there, and the ending is the program's own. */
-@Tag("each-jdk")
 @Tag("ci")
 class EndOfRunIT {
     private static final int TERMINATED = 128 + 15;
@@ -36,6 +35,7 @@ class EndOfRunIT {
     @TempDir
     private Path folder;
 
+    @Tag("each-jdk")
     @ParameterizedTest(name = "{0}")
     @CsvSource({"return, 0", "exit, 3", "interrupted, 5", "no properties, 0", "throwing properties, 0"})
     void writesTheFileAndKeepsTheExitCode(String way, int exitCode) throws Exception {
@@ -44,6 +44,7 @@ class EndOfRunIT {
         assertComplete(CountsReader.read(countsFile()));
     }
 
+    @Tag("each-jdk")
     @Test
     void writesTheFileWhenTerminated() throws Exception {
         assertThat(run("wait", Process::destroy)).isEqualTo(TERMINATED);

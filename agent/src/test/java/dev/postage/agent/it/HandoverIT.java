@@ -19,7 +19,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** What a method hands to other threads counts where it runs, and what others hand to the same threads does not. */
 @Tag("ci")
-@Tag("each-jdk")
 class HandoverIT {
     private static final String PROGRAM = "dev.postage.agent.traces.HandoverProgram";
     private static final long WORK = 7;
@@ -30,6 +29,7 @@ class HandoverIT {
     @TempDir
     private Path folder;
 
+    @Tag("each-jdk")
     @Test
     void countsWhatTheMethodHandsOver() throws IOException {
         // "cold" only works as the first way
@@ -44,6 +44,7 @@ class HandoverIT {
         assertThat(counts.fingerprint()).doesNotContainKey("program.pendingTasks");
     }
 
+    @Tag("each-jdk")
     @Test
     void followsPoolsTimersAndVirtualThreads() throws IOException {
         List<String> ways = furtherWays();
@@ -55,6 +56,7 @@ class HandoverIT {
         assertThat(handovers(counts)).isEqualTo(Handovers.NONE);
     }
 
+    @Tag("each-jdk")
     @Test
     void countsNoneOfItOtherwiseAndSaysHowManyTasksThereWere() throws IOException {
         List<String> ways = furtherWays();

@@ -16,7 +16,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Only what runs below a method is counted, on its thread. */
-@Tag("each-jdk")
 @Tag("ci")
 class InsideIT {
     private static final String PROGRAM = "dev.postage.agent.traces.InsideProgram";

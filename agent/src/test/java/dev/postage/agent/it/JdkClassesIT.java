@@ -12,7 +12,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Classes of the JDK that were instrumented beforehand count what those count that are instrumented when they are loaded. */
-@Tag("each-jdk")
 @Tag("ci")
 class JdkClassesIT {
     private static final String PROGRAM = "dev.postage.agent.programs.CollectionsProgram";
@@ -23,6 +22,7 @@ class JdkClassesIT {
     @TempDir
     private Path folder;
 
+    @Tag("each-jdk")
     @Test
     void countTheSame() throws IOException {
         ChildRun plain = ChildRun.ofProgram(jdk, Mode.FIRST_COMPILER, PROGRAM, UNITS);

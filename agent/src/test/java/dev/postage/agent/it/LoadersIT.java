@@ -21,7 +21,6 @@ import org.junit.jupiter.api.io.TempDir;
  * with the loaded class left uninstrumented: nothing of the agent is then asked for.
  */
 @Tag("ci")
-@Tag("each-jdk")
 class LoadersIT {
     private static final String PROGRAMS = "dev.postage.agent.traces.";
     private static final String COUNTED = "counted.counts";
@@ -35,6 +34,7 @@ class LoadersIT {
     private Path folder;
 
     /** All kinds share the JVMs. Each prints its own sum, and has its own thread for the units that are compared. */
+    @Tag("each-jdk")
     @TestFactory
     Stream<DynamicTest> costWhatTheyCostWithoutTheAgent() throws IOException {
         printedAnywhere(new Program(List.of(), "LoadersProgram", Integer.toString(SETTLED)), "PlugIn");
@@ -61,6 +61,7 @@ class LoadersIT {
     }
 
     /** The VM lets the module of an instrumented class read those in which agents may have their classes. */
+    @Tag("each-jdk")
     @Test
     void runScriptsInALayerOfTheirOwnAsWithoutTheAgent() throws IOException {
         compare(List.of(), "SandboxProgram", "LAYER", "Script");

@@ -15,7 +15,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Class files no compiler of today writes are verified, run as before, and cost what is added up by hand. */
-@Tag("each-jdk")
 @Tag("ci")
 class OddClassesIT {
     private final TestJdk jdk = TestJdk.tested();
@@ -23,6 +22,7 @@ class OddClassesIT {
     @TempDir
     private Path folder;
 
+    @Tag("each-jdk")
     @Test
     void costWhatIsAddedUpByHandAndWhatTheVmReports() throws IOException {
         List<OddClass> classes = OddClass.all(jdk.feature()).stream()

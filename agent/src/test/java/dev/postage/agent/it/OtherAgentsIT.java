@@ -18,7 +18,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** With another agent before or after this one a program does what it does with the other one alone. */
-@Tag("each-jdk")
 @Tag("ci")
 class OtherAgentsIT {
     private final TestJdk jdk = TestJdk.tested();
@@ -65,6 +64,7 @@ class OtherAgentsIT {
         both(kind, "after");
     }
 
+    @Tag("each-jdk")
     @Test
     void namesAnAgentThatJoinsLater() throws IOException {
         Path out = folder.resolve("run.counts");

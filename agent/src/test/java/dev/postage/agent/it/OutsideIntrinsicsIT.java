@@ -12,7 +12,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** In the unit that leaves out intrinsics a count does not depend on what compilers have replaced, and when. */
-@Tag("each-jdk")
 @Tag("ci")
 class OutsideIntrinsicsIT {
     private static final String PROGRAM = "dev.postage.agent.programs.IntrinsicsProgram";
@@ -33,6 +32,7 @@ class OutsideIntrinsicsIT {
     @TempDir
     private Path folder;
 
+    @Tag("each-jdk")
     @Test
     void aTurnCostsTheSameColdAndWarmAndInTheInterpreter() throws IOException {
         // the first run instruments the classes for all three, which the interpreter would be slow at

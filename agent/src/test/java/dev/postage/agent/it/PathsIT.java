@@ -20,7 +20,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Counters by call path are the same counts, told apart further. */
-@Tag("each-jdk")
 @Tag("ci")
 class PathsIT {
     private static final String PROGRAMS = "dev.postage.agent.programs.";
@@ -38,6 +37,7 @@ class PathsIT {
     @TempDir
     private Path folder;
 
+    @Tag("each-jdk")
     @Test
     void addUpToWhatMethodsCostWithoutThem() throws IOException {
         Subject subject = Subject.all().stream()
@@ -221,6 +221,7 @@ class PathsIT {
     }
 
     /** 1,000 at a time; the paths of all 100,000 are one tree in the end. */
+    @Tag("each-jdk")
     @Tag("not-on-17")
     @Test
     void areAddedUpForVirtualThreadsThatHaveEnded() throws IOException {

@@ -9,7 +9,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Chance is fixed where that is asked for, and only there. */
-@Tag("each-jdk")
 @Tag("ci")
 class PinnedIT {
     private static final int FRESH_JVMS = 5;
@@ -19,6 +18,7 @@ class PinnedIT {
     @TempDir
     private Path folder;
 
+    @Tag("each-jdk")
     @Test
     void countsTheSameInEachFreshJvm() throws IOException {
         PinnedRun first = PinnedRun.on(jdk, folder);

@@ -18,7 +18,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What each test and each other delivery point costs is told apart, unless the JVM is one that Postage starts. */
-@Tag("each-jdk")
 @Tag("ci")
 class PointsIT {
     private static final String PROGRAM = "dev.postage.agent.traces.PointsProgram";

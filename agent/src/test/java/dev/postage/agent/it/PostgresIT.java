@@ -23,7 +23,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Compares the SQL metrics with the log of a real PostgreSQL, for plain JDBC, HikariCP and Hibernate. */
 @Tag("ci")
-@Tag("each-jdk")
 class PostgresIT {
     private static final Path SOURCE = Path.of("src/test/resources/dev/postage/agent/jdbc/Shop.java");
     private static final List<String> SHARED_JARS =

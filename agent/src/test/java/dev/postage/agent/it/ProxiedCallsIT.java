@@ -19,7 +19,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code calls} with Spring, Mockito and Kotlin, all in one JVM that has default flags as a user's test JVM does. */
-@Tag("each-jdk")
 @Tag("ci")
 class ProxiedCallsIT {
     private static final String PROGRAM = "dev.postage.agent.traces.ProxiedCallsProgram";

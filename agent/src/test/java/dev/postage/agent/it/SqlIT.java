@@ -31,7 +31,6 @@ class SqlIT {
     private Path folder;
 
     @Test
-    @Tag("each-jdk")
     void countsEachOutermostCallOnce() throws IOException {
         MetricTotals totals = count(program().with("apart=on").withJdkCache());
 

@@ -10,7 +10,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Where the agent cannot start, the JVM ends before the program begins, and a sentence says why and what to do. */
-@Tag("each-jdk")
 @Tag("ci")
 class StartIT {
     private final TestJdk jdk = TestJdk.tested();
@@ -18,6 +17,7 @@ class StartIT {
     @TempDir
     private Path folder;
 
+    @Tag("each-jdk")
     @Test
     void namesTheModuleThatIsMissing() {
         ChildJvm.Ended ended = ended("--limit-modules", "java.base");
@@ -28,6 +28,7 @@ class StartIT {
                         + " --limit-modules, or use a runtime that has it\n");
     }
 
+    @Tag("each-jdk")
     @Test
     void startsWithTheModuleAdded() {
         ChildJvm.Ended ended = ended("--limit-modules", "java.base,jdk.management");

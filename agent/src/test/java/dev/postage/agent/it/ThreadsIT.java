@@ -16,7 +16,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Each thread is charged what it did, however many there are and whether they are still there at the end. */
-@Tag("each-jdk")
 class ThreadsIT {
     private static final String PROGRAM = "dev.postage.agent.programs.ThreadsProgram";
     private static final int OBJECT_BYTES = 32;
@@ -27,6 +26,7 @@ class ThreadsIT {
     @TempDir
     private Path folder;
 
+    @Tag("each-jdk")
     @Tag("ci")
     @ParameterizedTest(name = "{0}")
     @ValueSource(strings = {"ended", "alive", "daemons"})
@@ -43,6 +43,7 @@ class ThreadsIT {
     }
 
     /** The thread that ends the VM comes from native code, and runs its constructor before it has a number. */
+    @Tag("each-jdk")
     @Test
     void chargesThePoolThatSharesTheTasksAndNamesTheThreadThatEndsTheVmOnce() throws IOException {
         ThreadsRun run = run(program("pool", "1000").withJdkCache());
@@ -54,6 +55,7 @@ class ThreadsIT {
     }
 
     /** 1,000 are alive at a time; the counters of all 100,000 would take many times the heap there is. */
+    @Tag("each-jdk")
     @Tag("not-on-17")
     @Test
     void chargesVirtualThreadsAndKeepsNoneThatHasEnded() throws IOException {
@@ -64,6 +66,7 @@ class ThreadsIT {
     }
 
     /** Builders and factories of threads are counted, and must not keep those they make from ending. */
+    @Tag("each-jdk")
     @Tag("not-on-17")
     @Test
     void chargesVirtualThreadsOfAFactory() throws IOException {

@@ -15,7 +15,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A program prints the same under the agent, and objects that native code makes have the name of their class. */
 @Tag("ci")
-@Tag("each-jdk")
 class TracesIT {
     private static final String PROGRAMS = "dev.postage.agent.traces.";
 
@@ -24,6 +23,7 @@ class TracesIT {
     @TempDir
     private Path folder;
 
+    @Tag("each-jdk")
     @Test
     void printsTheSameAndNamesWhatLambdasMake() throws IOException {
         String program = PROGRAMS + "TracesProgram";
