@@ -62,23 +62,20 @@ class ApartIT {
         assertThat(printed(program("0", "expect=12"), folder).get(0)).isEqualTo(flat);
     }
 
-    private static ChildRun program(String threads, String option) {
+    private static ChildRun program(String threads, String option) throws IOException {
         TestJdk jdk = TestJdk.tested();
+        List<String> flags = new ArrayList<>(Mode.FIRST_COMPILER.flags(jdk.feature()));
+        flags.add(PinnedBase.flag(jdk));
         return new ChildRun(
-                jdk,
-                Mode.FIRST_COMPILER.flags(jdk.feature()),
-                List.of("delivery=" + PROGRAM + "#delivery", "pin=on", option),
-                PROGRAM,
-                List.of(threads));
+                jdk, flags, List.of("delivery=" + PROGRAM + "#delivery", "pin=on", option), PROGRAM, List.of(threads));
     }
 
-    private static List<String> printed(ChildRun run, Path folder) throws IOException {
+    private static List<String> printed(ChildRun run, Path folder) {
         TestJdk jdk = run.jdk();
         List<String> command = new ArrayList<>(run.command(folder.resolve("run.counts")));
         // behind the common flags, the last one wins: hash codes in sequence
         command.addAll(
-                command.indexOf("-cp"),
-                List.of("-XX:hashCode=3", PinnedBase.flag(jdk), "--add-opens=java.base/java.lang=ALL-UNNAMED"));
+                command.indexOf("-cp"), List.of("-XX:hashCode=3", "--add-opens=java.base/java.lang=ALL-UNNAMED"));
         ChildJvm.Ended ended = ChildJvm.run(jdk, command, folder);
         assertThat(ended.exitCode()).as(ended.err()).isZero();
         return ended.out().lines().toList();

@@ -78,8 +78,17 @@ record ChildRun(
      */
     ChildRun withJdkCache() throws IOException {
         JdkCache cache = JdkCache.of(jdk, allFlags(), agentOptions);
-        return new ChildRun(jdk, cache.withStartupClasses(flags), agentOptions, program, arguments, verified)
+        return new ChildRun(jdk, cache.withStartupClasses(patchedFlags()), agentOptions, program, arguments, verified)
                 .with(cache.option());
+    }
+
+    /** The startup classes come with the patch of {@code java.base}; without it the agent would retransform them all. */
+    private List<String> patchedFlags() throws IOException {
+        List<String> all = new ArrayList<>(flags);
+        if (agentOptions.contains("pin=on") && !all.contains(PinnedBase.flag(jdk))) {
+            all.add(PinnedBase.flag(jdk));
+        }
+        return all;
     }
 
     /**

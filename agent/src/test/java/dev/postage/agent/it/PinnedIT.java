@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Chance is fixed where that is asked for, and only there. */
+/** Seeds and hash codes are fixed with {@code pin=on}, and only then. */
 @Tag("ci")
 class PinnedIT {
     private static final int FRESH_JVMS = 5;
@@ -36,7 +36,7 @@ class PinnedIT {
     }
 
     @Test
-    void leavesChanceAloneWhenOff() throws IOException {
+    void fixesNoSeedsWithPinOff() throws IOException {
         PinnedRun first = PinnedRun.off(jdk, folder);
         assertThat(first.counts().fingerprint()).containsEntry("pinned", "nothing");
         // four numbers below 1,000 drawn anew: equal by chance once in a million million times

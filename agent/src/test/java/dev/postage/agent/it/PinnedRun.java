@@ -23,10 +23,9 @@ record PinnedRun(RawCounts counts, String printed) {
     /** As users' programs have them; runs that are compared with another count do without. */
     private static final String NUMBERED_HASH_CODES = "-XX:hashCode=3";
 
-    /** Runs it with everything fixed. */
+    /** Runs it with everything fixed. Runs in the same folder share their instrumented classes, as in a measurement. */
     static PinnedRun on(TestJdk jdk, Path folder) throws IOException {
-        List<String> flags = List.of(NUMBERED_HASH_CODES, PinnedBase.flag(jdk));
-        return run(program(jdk, "pin=on").withJdkCache(), flags, folder);
+        return run(program(jdk, "pin=on").withJdkCache(), List.of(NUMBERED_HASH_CODES), folder);
     }
 
     /** Runs it as it is. */
@@ -42,7 +41,8 @@ record PinnedRun(RawCounts counts, String printed) {
 
     private static PinnedRun run(ChildRun run, List<String> more, Path folder) throws IOException {
         Path out = folder.resolve("run.counts");
-        List<String> command = new ArrayList<>(run.command(out));
+        List<String> command =
+                new ArrayList<>(run.keeping(folder.resolve("classes")).command(out));
         // behind the common flags: the last one wins
         command.addAll(command.indexOf("-cp"), more);
         ChildJvm.Ended ended = ChildJvm.run(run.jdk(), command, folder);
