@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.postage.agent.counts.CountsReader;
 import dev.postage.agent.counts.Mark;
 import dev.postage.agent.io.InstantiatingProgram;
+import dev.postage.agent.io.IoProgram;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -37,9 +38,10 @@ class IoIT {
 
     @BeforeAll
     static void countInAMeasuredJvm(@TempDir Path folder) throws IOException {
-        List<String> flags = pinnedFlags();
+        ChildRun cached = pinned(IoProgram.class, List.of()).withJdkCache();
+        List<String> flags = new ArrayList<>(cached.flags());
         flags.addAll(ChildRun.COMMON_FLAGS);
-        measured = IoRun.of(flags, "pin=on", folder);
+        measured = IoRun.of(flags, String.join(",", cached.agentOptions()), folder);
     }
 
     @Test
@@ -113,20 +115,18 @@ class IoIT {
         }
         Path out = folder.resolve("run.counts");
         TestJdk jdk = TestJdk.tested();
-        ChildRun run =
-                new ChildRun(jdk, pinnedFlags(), List.of("pin=on"), InstantiatingProgram.class.getName(), classes);
-        List<String> command = run.quick().command(out);
+        List<String> command =
+                pinned(InstantiatingProgram.class, classes).quick().command(out);
         command.set(command.indexOf("-cp") + 1, stubs + File.pathSeparator + ChildRun.programClassPath());
         ChildJvm.Ended ended = ChildJvm.run(jdk, command, folder);
         assertThat(ended.exitCode()).as(ended.err()).isZero();
         return new MetricTotals(CountsReader.read(out));
     }
 
-    private static List<String> pinnedFlags() throws IOException {
+    private static ChildRun pinned(Class<?> program, List<String> arguments) {
         TestJdk jdk = TestJdk.tested();
-        List<String> flags = new ArrayList<>(Mode.FIRST_COMPILER.flags(jdk.feature()));
-        flags.add(PinnedBase.flag(jdk));
-        return flags;
+        return new ChildRun(
+                jdk, Mode.FIRST_COMPILER.flags(jdk.feature()), List.of("pin=on"), program.getName(), arguments);
     }
 
     private static void assertEqualToStrace(IoRun run) {

@@ -50,14 +50,15 @@ class OutsideIntrinsicsIT {
         List<String> flags = new ArrayList<>(Mode.FIRST_COMPILER.flags(jdk.feature()));
         flags.add(PinnedBase.flag(jdk));
         ChildRun run = new ChildRun(
-                jdk,
-                flags,
-                List.of(
-                        "pin=on",
-                        "unit=outside-intrinsics",
-                        JdkCache.pinned(jdk, true).option()),
-                PROGRAM,
-                List.of("1"));
+                        jdk,
+                        flags,
+                        List.of(
+                                "pin=on",
+                                "unit=outside-intrinsics",
+                                JdkCache.pinned(jdk, false).option()),
+                        PROGRAM,
+                        List.of("1"))
+                .unverified();
         ChildJvm.Ended ended = ChildJvm.run(jdk, run.command(folder.resolve("run.counts")), folder);
         assertThat(ended.exitCode()).as(ended.err()).isZero();
         assertThat(ended.err())

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code calls} with Spring, Mockito and Kotlin, all in one JVM that has default flags as a user's test JVM does. */
+/** {@code calls} with Spring, Mockito and Kotlin, all in one JVM that keeps its intrinsics, as a user's test JVM does. */
 @Tag("ci")
 class ProxiedCallsIT {
     private static final String PROGRAM = "dev.postage.agent.traces.ProxiedCallsProgram";
@@ -42,9 +42,8 @@ class ProxiedCallsIT {
                 .forEach(label -> options.add("metrics=" + label));
         options.add(JdkCache.of(TestJdk.tested(), List.of(), options).option());
         List<String> command = List.of(
-                // C2 gives up at once on the instrumenter, where it would spend most of the run's processor time
-                "-XX:CompileCommand=MaxNodeLimit,dev.postage.agent.*::*,1",
-                "-XX:CompileCommand=MaxNodeLimit,dev.postage.agent.traces.*::*,80000",
+                "-XX:TieredStopAtLevel=1",
+                "-XX:+UseSerialGC",
                 "-javaagent:" + ChildRun.AGENT + "=" + String.join(",", options),
                 "-cp",
                 System.getProperty("java.class.path"),
