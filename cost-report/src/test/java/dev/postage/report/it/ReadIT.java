@@ -28,12 +28,16 @@ final class ReadIT {
     /** What a JVM has left that ran the tests once. */
     private static Path once;
 
+    /** The agent option for a class cache, which spares the second JVM the instrumenting and C2's work on the instrumenter. */
+    private static String classCache;
+
     @TempDir
     private Path folder;
 
     @BeforeAll
     static void runTestsOnce(@TempDir Path shared) throws Exception {
-        once = runTests(shared, List.of(), "", "once");
+        classCache = ",woven=" + shared.resolve("classes");
+        once = runTests(shared, List.of(), classCache, "once");
     }
 
     /** Run by the launcher in another JVM. */
@@ -132,12 +136,12 @@ final class ReadIT {
     }
 
     @Test
-    void forksAreAddedUpAndHeldAgainstLimitsAndABaseline() throws Exception {
+    void sumsForksAndChecksThemAgainstLimitsAndABaseline() throws Exception {
         add(once);
         CommandLineRun first = read(0, "--baseline", "main", "--save-baseline", "main", "--limit", "*:blocks<=+0%");
         assertThat(first.err()).contains("growth was NOT CHECKED", "Saved baselines/main.tests");
         assertThat(first.out()).endsWith(": 2 not checked (exit code 0)\n");
-        add(runTests(folder, List.of(), "", "once", "again"));
+        add(runTests(folder, List.of(), classCache, "once", "again"));
 
         assertThat(json(read(0, "--json", "-", "--baseline", "main"))
                         .at("/points/0/first/runs")
