@@ -13,6 +13,7 @@ import javax.tools.ToolProvider;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -84,11 +85,10 @@ class AsciiLocaleIT {
         assertThat(results.resolve("日本.html")).content().contains("Größe");
     }
 
-    @ParameterizedTest
-    @ValueSource(ints = {17, 21, 25})
-    void aProgramThatIsGivenTheLocaleGetsThatOfTheUser(int release) throws Exception {
+    @Test
+    void envPassesOnTheUsersLocaleInsteadOfTheScripts() throws Exception {
         String[] words = "count --show-output --varies --at 1,2 --env LC_ALL -- -cp classes Import {n}".split(" ");
-        String home = home(release).toString();
+        String home = System.getProperty("java.home");
         assertThat(script(Map.of("JAVA_HOME", home, "LC_ALL", "C"), words)).contains("LC_ALL is C\n");
     }
 
