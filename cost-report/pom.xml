@@ -13,8 +13,8 @@
   <properties>
     <module.name>dev.postage.report</module.name>
     <maven-artifact.version>3.9.11</maven-artifact.version>
-    <!-- These tests run the agent's own jar. A cache holds six sets of JDK classes, too few for all JDKs. -->
-    <test.cache>${maven.multiModuleProjectDirectory}/target/postage-cache/agent-${jdk}</test.cache>
+    <!-- These tests run the agent's own jar, and share its instrumented classes. -->
+    <test.cache>${maven.multiModuleProjectDirectory}/target/postage-cache/agent</test.cache>
   </properties>
 
   <dependencies>
