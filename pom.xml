@@ -53,8 +53,8 @@
     <jdk>17</jdk>
     <!-- Test JVMs live for seconds, too short for the optimising compiler or for unloading classes to pay off. -->
     <test.jvm>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:MetaspaceSize=512m</test.jvm>
-    <!-- JVMs that run a module's process tests at the same time. .ci/run runs several modules at once, with one each. -->
-    <it.forks>2</it.forks>
+    <!-- JVMs that run a module's tests at the same time. .ci/run runs several modules at once, with one each. -->
+    <test.forks>2</test.forks>
     <!-- Runs on different JDKs need a folder each if they overlap. -->
     <it.reports>${project.build.directory}/failsafe-reports</it.reports>
     <!-- Instrumented classes depend on the agent's jar, so the modules that run postage.jar share them. -->
@@ -267,7 +267,7 @@
           <artifactId>maven-surefire-plugin</artifactId>
           <version>${surefire.version}</version>
           <configuration>
-            <forkCount>2</forkCount>
+            <forkCount>${test.forks}</forkCount>
             <argLine>${test.jvm}</argLine>
             <excludedGroups>${excluded.tags}</excludedGroups>
             <skipTests>${skip.unit.tests}</skipTests>
@@ -288,7 +288,7 @@
           <configuration>
             <!-- The jar is the default only in the Maven run that packages it, and .ci/run tests in a later one. -->
             <classesDirectory>${project.build.directory}/${project.build.finalName}.jar</classesDirectory>
-            <forkCount>${it.forks}</forkCount>
+            <forkCount>${test.forks}</forkCount>
             <reportsDirectory>${it.reports}</reportsDirectory>
             <summaryFile>${it.reports}/failsafe-summary.xml</summaryFile>
             <tempDir>failsafe-${jdk}</tempDir>
