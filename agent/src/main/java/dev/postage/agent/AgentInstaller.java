@@ -143,7 +143,7 @@ final class AgentInstaller {
                 new RuntimeTypeRegistry(registry),
                 new StatementRegistry(registry),
                 FixedDateGuard.contacts(options),
-                new SharedJvm(instrumentation, deliveries, marks, exit)));
+                new SharedJvm(instrumentation, deliveries, marks, exit, cache)));
         if (options.pinned()) {
             ContentionClasses.initialise();
         }

@@ -19,7 +19,8 @@ import java.util.zip.ZipEntry;
  * <p>This class itself comes from the application class loader, so every JDK class that it uses changes those counts.
  */
 final class AgentLoader extends ClassLoader {
-    private static final String START = "dev.postage.agent.AgentStart";
+    private static final String PACKAGE = "dev.postage.agent.";
+    private static final String START = PACKAGE + "AgentStart";
 
     static {
         registerAsParallelCapable();
@@ -68,15 +69,29 @@ final class AgentLoader extends ClassLoader {
         return new File(source.getLocation().toURI());
     }
 
+    /** Saves each of some 400 classes the search in the JDK. */
+    @Override
+    protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
+        if (!name.startsWith(PACKAGE)) {
+            return super.loadClass(name, resolve);
+        }
+        synchronized (getClassLoadingLock(name)) {
+            Class<?> loaded = findLoadedClass(name);
+            return loaded == null ? findClass(name) : loaded;
+        }
+    }
+
     @Override
     protected Class<?> findClass(String name) throws ClassNotFoundException {
         try (InputStream in = getResourceAsStream(name.replace('.', '/').concat(".class"))) {
             if (in == null) {
                 throw new ClassNotFoundException(name);
             }
-            byte[] classFile = in.readAllBytes();
+            // a jar's stream knows the size of its entry
+            byte[] classFile = new byte[in.available()];
+            int length = in.readNBytes(classFile, 0, classFile.length);
             keep(classFile);
-            return defineClass(name, classFile, 0, classFile.length, domain);
+            return defineClass(name, classFile, 0, length, domain);
         } catch (IOException e) {
             throw new ClassNotFoundException(name, e);
         }

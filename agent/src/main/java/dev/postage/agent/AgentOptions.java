@@ -75,17 +75,15 @@ record AgentOptions(
     }
 
     /**
-     * Describes the options that affect instrumentation. Built by hand, because a record's {@code toString} uses method
-     * handles.
+     * Describes the options that may affect the instrumentation of any class. A method that is named with its class is part of that
+     * class's own key instead. Built by hand, because a record's {@code toString} uses method handles.
      */
     String cacheKey(CountingUnit counted) {
         StringBuilder text = new StringBuilder(jdkCacheKey(counted));
-        for (DeliveryPoint delivery : deliveries) {
-            text.append(", ").append(delivery.text());
-        }
-        for (DeliveryPoint method : inside) {
-            text.append(", inside ").append(method.text());
-        }
+        // they replace the known listeners
+        text.append(deliveries.isEmpty() ? "" : ", delivery points");
+        appendAnnotations(deliveries, ", ", text);
+        appendAnnotations(inside, ", inside ", text);
         if (apart) {
             text.append(", tests");
         }
@@ -93,6 +91,14 @@ record AgentOptions(
             text.append(", test ").append(test.text());
         }
         return text.toString();
+    }
+
+    private static void appendAnnotations(List<DeliveryPoint> points, String prefix, StringBuilder text) {
+        for (DeliveryPoint point : points) {
+            if (point.isAnnotation()) {
+                text.append(prefix).append(point.text());
+            }
+        }
     }
 
     /** Describes the options that affect the instrumentation of classes without delivery points. */

@@ -176,7 +176,8 @@ final class CountingTransformer implements ClassFileTransformer {
         if (type == null
                 || filter.excluded(className).isPresent()
                 || lines.contains(className)
-                || ClassMetrics.of(metrics, className, type.classFile()) != ClassMetrics.NONE) {
+                || (!metrics.isEmpty()
+                        && ClassMetrics.of(metrics, className, startup.original(className)) != ClassMetrics.NONE)) {
             return;
         }
         // Retransforming would link the class, which takes an identity hash code. It must not take one of the program's
@@ -207,7 +208,6 @@ final class CountingTransformer implements ClassFileTransformer {
                     : uncounted(className, classFile);
         }
         try {
-            instrumenter.inspect(className, classFile);
             InstrumentedClass instrumented = fromCacheOrInstrument(className, classFile);
             if (source == Source.STARTUP && startupWriter.isPresent()) {
                 startupWriter.get().add(className, classFile, instrumented);
@@ -232,14 +232,15 @@ final class CountingTransformer implements ClassFileTransformer {
     }
 
     private InstrumentedClass fromCacheOrInstrument(String className, byte[] classFile) {
+        String points = instrumenter.inspect(className, classFile);
         ClassMetrics extra = ClassMetrics.of(metrics, className, classFile);
         boolean byLine = lines.contains(className);
-        byte[] key = byLine ? LineClasses.cacheKey(extra.cacheKey(classFile)) : extra.cacheKey(classFile);
-        InstrumentedClassCache usable = instrumenter.isCacheable(classFile) ? cache : InstrumentedClassCache.NONE;
-        InstrumentedClass instrumented = usable.find(key).orElse(null);
+        byte[] key = extra.cacheKey(classFile, byLine ? points.concat(" by line") : points);
+        InstrumentedClass instrumented = cache.find(key).orElse(null);
         if (instrumented == null) {
+            long before = PostageThreads.allocatedBytes();
             instrumented = instrumenter.instrument(patcher.patch(className, classFile), extra, byLine);
-            usable.put(key, instrumented);
+            cache.put(key, instrumented, PostageThreads.allocatedBytes() - before);
         }
         extra.instrumented(instrumented.sites());
         return instrumented;

@@ -3,9 +3,13 @@ package dev.postage.agent;
 import dev.postage.agent.boot.PostageContacts;
 import dev.postage.agent.boot.PostageDeliveries;
 import dev.postage.agent.boot.PostageTasks;
+import dev.postage.agent.boot.PostageThread;
+import dev.postage.agent.boot.PostageThreads;
+import dev.postage.agent.cache.InstrumentedClassCache;
 import dev.postage.agent.collect.ExitWriter;
 import dev.postage.agent.collect.SnapshotRecorder;
 import dev.postage.agent.instrument.DeliveryPoints;
+import java.io.IOException;
 import java.lang.instrument.Instrumentation;
 import java.lang.instrument.UnmodifiableClassException;
 import java.util.ArrayList;
@@ -16,7 +20,14 @@ import java.util.List;
  * themselves are never reset, so only differences between the snapshots of one test mean anything. Not thread-safe; the
  * caller must be muted.
  */
-record SharedJvm(Instrumentation vm, DeliveryPoints points, SnapshotRecorder marks, ExitWriter counts) {
+record SharedJvm(
+        Instrumentation vm,
+        DeliveryPoints points,
+        SnapshotRecorder marks,
+        ExitWriter counts,
+        InstrumentedClassCache cache) {
+    /** Instrumenting fewer classes again is quicker than writing the whole cache. */
+    private static final int WORTH_SAVING = 500;
 
     /**
      * Prepares for the deliveries of the next test.
@@ -46,7 +57,23 @@ record SharedJvm(Instrumentation vm, DeliveryPoints points, SnapshotRecorder mar
         // the files that the agent writes are not the program's
         PostageContacts.end();
         counts.run();
+        saveClasses();
         PostageContacts.begin(true);
+    }
+
+    /** The test may need a JVM of its own next, which can then reuse them. */
+    private void saveClasses() {
+        PostageThread state = PostageThreads.mute();
+        try {
+            if (cache.unsaved() >= WORTH_SAVING) {
+                cache.save();
+            }
+        } catch (IOException e) {
+            // it is tried again at exit, where a failure is reported
+            return;
+        } finally {
+            PostageThreads.unmute(state);
+        }
     }
 
     private void addNamedClasses(List<Class<?>> affected) {

@@ -50,7 +50,7 @@ class LayersTest {
                             ".probe.sql",
                             ".sites")),
             entry(".boot", List.of("java.lang", "java.lang.ref", UNSAFE, "jdk.internal.vm.annotation")),
-            entry(".cache", List.of(JDK, UNSAFE, ".instrument", ".sites")),
+            entry(".cache", List.of(JDK, UNSAFE, ".boot", ".instrument", ".sites")),
             entry(".collect", List.of(JDK, "com.sun.management", ".boot", ".counts", ".heap", ".library", ".sites")),
             entry(".contact", List.of(JDK)),
             entry(".counts", List.of(JDK)),

@@ -122,6 +122,11 @@ public final class PostageThreads {
         last = state;
     }
 
+    /** The bytes that the current thread has allocated so far; the same number every time if that is not known. */
+    public static long allocatedBytes() {
+        return hooks == null ? 0 : hooks.allocated();
+    }
+
     /** Forgets a thread that has ended. */
     static void forget(PostageThread state) {
         PostageThreadTable.remove(state.thread);

@@ -1,23 +1,47 @@
 package dev.postage.agent.cache;
 
+import dev.postage.agent.instrument.InstrumentedClass;
+import dev.postage.agent.sites.SiteSource;
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
 
 /**
- * Reads values from a cache file that is in memory. Each lookup has its own instance, so threads share no position.
+ * Decodes a part of a cache file. Each lookup has its own instance, so threads share no position.
  * {@code ByteBuffer} is avoided because it is instrumented, and so slow.
  */
 final class CacheInput {
     private final byte[] file;
     private int position;
 
-    /** @param offset at most the length of the file */
-    CacheInput(byte[] file, int offset) {
+    CacheInput(byte[] file) {
         this.file = file;
-        this.position = offset;
     }
 
-    int position() {
-        return position;
+    /** Reads what {@link CacheOutput#withoutSites} has written. */
+    InstrumentedClass instrumentedClass(SiteSource sites) throws IOException {
+        byte[] classFile = bytes();
+        int numberOffset = number();
+        InstrumentedClass.Extent extent = new InstrumentedClass.Extent(number(), number());
+        return new InstrumentedClass(classFile, numberOffset, extent, sites, texts(), gaps());
+    }
+
+    private List<String> texts() throws IOException {
+        int number = number();
+        List<String> texts = number == 0 ? List.of() : new ArrayList<>();
+        for (int i = 0; i < number; i++) {
+            texts.add(text());
+        }
+        return texts;
+    }
+
+    private List<InstrumentedClass.Gap> gaps() throws IOException {
+        int number = number();
+        List<InstrumentedClass.Gap> gaps = number == 0 ? List.of() : new ArrayList<>();
+        for (int i = 0; i < number; i++) {
+            gaps.add(new InstrumentedClass.Gap(number(), text()));
+        }
+        return gaps;
     }
 
     int number() throws IOException {

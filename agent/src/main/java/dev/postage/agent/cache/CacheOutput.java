@@ -77,6 +77,18 @@ final class CacheOutput {
 
     /** Writes a class, and flushes if the buffer is full. */
     void instrumentedClass(InstrumentedClass instrumented) throws IOException {
+        int start = filled;
+        number(0);
+        withoutSites(instrumented);
+        int sites = filled;
+        filled = start;
+        number(sites - start);
+        filled = sites;
+        sites(instrumented.sites().sites());
+        flushIfFull();
+    }
+
+    void withoutSites(InstrumentedClass instrumented) {
         bytes(instrumented.classFile());
         if (instrumented.numberOffset() >= 0) {
             // the class number varies between JVMs, and an unchanged program should leave its cache file unchanged
@@ -95,15 +107,13 @@ final class CacheOutput {
             number(gap.metric());
             text(gap.method());
         }
-        sites(instrumented.sites().sites());
-        flushIfFull();
     }
 
     /** Writes bytes as they are, such as a class of another cache file, and flushes if the buffer is full. */
-    void encoded(byte[] file, int offset, int length) throws IOException {
-        room(length);
-        System.arraycopy(file, offset, buffer, filled, length);
-        filled += length;
+    void encoded(byte[] bytes) throws IOException {
+        room(bytes.length);
+        System.arraycopy(bytes, 0, buffer, filled, bytes.length);
+        filled += bytes.length;
         flushIfFull();
     }
 
@@ -113,9 +123,11 @@ final class CacheOutput {
         }
     }
 
-    private void sites(ClassSites sites) {
+    void sites(ClassSites sites) {
         text(sites.className());
+        number(sites.slots());
         List<MethodSite> methods = sites.methods();
+        number(methods.size());
         for (int i = 0; i < methods.size(); i++) {
             text(methods.get(i).name());
             text(methods.get(i).descriptor());

@@ -15,19 +15,17 @@ import java.util.List;
  * exit.
  */
 final class CachedSites implements SiteSource {
-    private final byte[] file;
-    private final int offset;
-    private final int slots;
-    private final int methods;
+    private final CacheFile file;
+    private final int start;
+    private final int end;
 
     /** Null until it is needed. Threads that race decode the same, and the record is immutable. */
     private ClassSites decoded;
 
-    CachedSites(byte[] file, int offset, int slots, int methods) {
+    CachedSites(CacheFile file, int start, int end) {
         this.file = file;
-        this.offset = offset;
-        this.slots = slots;
-        this.methods = methods;
+        this.start = start;
+        this.end = end;
     }
 
     @Override
@@ -41,18 +39,17 @@ final class CachedSites implements SiteSource {
     }
 
     private ClassSites decode() {
-        CacheInput in = new CacheInput(file, offset);
         try {
-            String className = in.text();
-            return new ClassSites(className, slots, methodSites(in), allocationSites(in), metricSites(in));
+            CacheInput in = file.part(start, end);
+            return new ClassSites(in.text(), in.number(), methodSites(in), allocationSites(in), metricSites(in));
         } catch (IOException e) {
-            throw new UncheckedIOException("the class cache is damaged at byte " + offset, e);
+            throw new UncheckedIOException("the class cache is damaged at byte " + start, e);
         }
     }
 
-    private List<MethodSite> methodSites(CacheInput in) throws IOException {
+    private static List<MethodSite> methodSites(CacheInput in) throws IOException {
         List<MethodSite> sites = new ArrayList<>();
-        for (int i = 0; i < methods; i++) {
+        for (int left = in.number(); left > 0; left--) {
             sites.add(new MethodSite(in.text(), in.text(), in.number(), in.key()));
         }
         return sites;

@@ -21,7 +21,7 @@ public interface InstrumentedClassCache {
         }
 
         @Override
-        public void put(byte[] classFile, InstrumentedClass instrumented) {
+        public void put(byte[] classFile, InstrumentedClass instrumented, long allocatedBytes) {
             // nothing is stored
         }
 
@@ -40,7 +40,7 @@ public interface InstrumentedClassCache {
      * @throws IOException if the file is unreadable, damaged or has another key
      */
     static InstrumentedClassCache at(Path file, String cacheKey) throws IOException {
-        return Files.exists(file) ? FileClassCache.read(file, cacheKey) : new RecordingClassCache(file, cacheKey);
+        return Files.exists(file) ? FileClassCache.open(file, cacheKey) : new RecordingClassCache(file, cacheKey);
     }
 
     /**
@@ -50,14 +50,23 @@ public interface InstrumentedClassCache {
      * @throws IOException if the file is missing, unreadable, damaged or has another key
      */
     default InstrumentedClassCache withJdkCache(Path jdk, String cacheKey) throws IOException {
-        return new LayeredClassCache(this, FileClassCache.read(jdk, cacheKey));
+        return new LayeredClassCache(this, FileClassCache.open(jdk, cacheKey));
     }
 
     /** Returns the instrumented version of a class file. The caller may modify its bytes. */
     Optional<InstrumentedClass> find(byte[] classFile);
 
-    /** Offers a newly instrumented class to the cache. */
-    void put(byte[] classFile, InstrumentedClass instrumented);
+    /**
+     * Offers a newly instrumented class to the cache.
+     *
+     * @param allocatedBytes what instrumenting it has allocated
+     */
+    void put(byte[] classFile, InstrumentedClass instrumented, long allocatedBytes);
+
+    /** How many classes have been put since the cache was last saved; 0 if it is read-only. */
+    default int unsaved() {
+        return 0;
+    }
 
     /**
      * Saves the recorded classes atomically.

@@ -25,8 +25,13 @@ final class LayeredClassCache implements InstrumentedClassCache {
     }
 
     @Override
-    public void put(byte[] classFile, InstrumentedClass instrumented) {
-        program.put(classFile, instrumented);
+    public void put(byte[] classFile, InstrumentedClass instrumented, long allocatedBytes) {
+        program.put(classFile, instrumented, allocatedBytes);
+    }
+
+    @Override
+    public int unsaved() {
+        return program.unsaved();
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.postage.agent.cache;
 
+import dev.postage.agent.boot.PostageThreads;
 import dev.postage.agent.instrument.InstrumentedClass;
 import java.io.FileOutputStream;
 import java.io.IOException;
@@ -13,19 +14,24 @@ import java.util.Optional;
 /**
  * Collects instrumented classes and writes them to a file at exit. Classes that it takes from an earlier cache are
  * written again, so the new file holds exactly what this program loaded.
+ *
+ * <p>The counts must not depend on what the earlier cache has. A garbage collection clears weak references and so changes what the
+ * program does, so taking a class from there allocates as much as instrumenting it did.
  */
 final class RecordingClassCache implements InstrumentedClassCache, CacheLookup {
     private final Path file;
     private final String cacheKey;
     private final Optional<FileClassCache> earlier;
     private final List<Item> items = new ArrayList<>();
+    private int unsaved;
 
     RecordingClassCache(Path file, String cacheKey) {
         this.file = file;
         this.cacheKey = cacheKey;
         this.earlier = earlier(file.resolveSibling(file.getFileName() + InstrumentedClassCache.EARLIER), cacheKey);
-        // initialising its class later would take one of the program's identity hash codes
-        var unused = new Item(0, null);
+        // initialising these classes later would take some of the program's identity hash codes
+        var unused = new Item(0, null, 0);
+        Ballast.allocate(0);
     }
 
     /** An unusable file is ignored silently: that only costs time, and whoever put it there has already checked it. */
@@ -34,7 +40,7 @@ final class RecordingClassCache implements InstrumentedClassCache, CacheLookup {
             return Optional.empty();
         }
         try {
-            return Optional.of(FileClassCache.read(file, cacheKey));
+            return Optional.of(FileClassCache.open(file, cacheKey));
         } catch (IOException e) {
             return Optional.empty();
         }
@@ -50,23 +56,33 @@ final class RecordingClassCache implements InstrumentedClassCache, CacheLookup {
         if (earlier.isEmpty()) {
             return Optional.empty();
         }
+        long before = PostageThreads.allocatedBytes();
         Optional<InstrumentedClass> found = earlier.get().find(key);
         if (found.isPresent()) {
-            add(new Item(key, null));
+            int instrumenting = earlier.get().allocatedBytes(key);
+            Ballast.allocate(instrumenting - (PostageThreads.allocatedBytes() - before));
+            add(new Item(key, null, instrumenting));
         }
         return found;
     }
 
     @Override
-    public void put(byte[] classFile, InstrumentedClass instrumented) {
-        add(new Item(ClassKey.of(classFile), instrumented));
+    public void put(byte[] classFile, InstrumentedClass instrumented, long allocatedBytes) {
+        add(new Item(ClassKey.of(classFile), instrumented, (int) Math.min(allocatedBytes, Integer.MAX_VALUE)));
     }
 
     private synchronized void add(Item item) {
         items.add(item);
+        unsaved += item.instrumented == null ? 0 : 1;
+    }
+
+    @Override
+    public synchronized int unsaved() {
+        return unsaved;
     }
 
     private synchronized List<Item> recorded() {
+        unsaved = 0;
         return new ArrayList<>(items);
     }
 
@@ -88,17 +104,22 @@ final class RecordingClassCache implements InstrumentedClassCache, CacheLookup {
 
     private void write(List<Item> recorded, CacheOutput out) throws IOException {
         out.key(CacheFormat.MAGIC);
-        out.text(cacheKey);
-        int[] offsets = new int[recorded.size()];
-        for (int i = 0; i < offsets.length; i++) {
+        int[] offsets = new int[recorded.size() + 1];
+        for (int i = 0; i < recorded.size(); i++) {
             offsets[i] = out.size();
             write(recorded.get(i), out);
         }
-        for (int i = 0; i < offsets.length; i++) {
+        int index = out.size();
+        offsets[recorded.size()] = index;
+        out.text(cacheKey);
+        out.number(recorded.size());
+        for (int i = 0; i < recorded.size(); i++) {
             out.key(recorded.get(i).key);
             out.number(offsets[i]);
+            out.number(offsets[i + 1]);
+            out.number(recorded.get(i).allocatedBytes);
         }
-        out.number(offsets.length);
+        out.number(index);
         out.checksum();
     }
 
@@ -111,5 +132,5 @@ final class RecordingClassCache implements InstrumentedClassCache, CacheLookup {
     }
 
     /** @param instrumented null for a class of the earlier cache */
-    private record Item(long key, InstrumentedClass instrumented) {}
+    private record Item(long key, InstrumentedClass instrumented, int allocatedBytes) {}
 }

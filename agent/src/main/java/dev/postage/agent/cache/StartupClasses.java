@@ -1,18 +1,17 @@
 package dev.postage.agent.cache;
 
+import dev.postage.agent.instrument.ClassOutliner;
 import dev.postage.agent.instrument.CountingSwitch;
 import dev.postage.agent.instrument.InstrumentedClass;
 import java.io.File;
 import java.io.IOException;
-import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.lang.reflect.Field;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.zip.ZipEntry;
-import java.util.zip.ZipFile;
 import jdk.internal.misc.Unsafe;
 import jdk.internal.misc.VM;
 
@@ -21,12 +20,15 @@ import jdk.internal.misc.VM;
  * time, so the agent only has to switch them on. Retransforming them would take longer than all the rest of its start. Thread-safe.
  */
 public final class StartupClasses {
-    static final String INDEX = "META-INF/postage-index";
+    static final long MAGIC = 0x504f535453544152L;
+
+    /** The bytes of the magic number and the two offsets that follow it. */
+    static final int HEADER = Long.BYTES + 2 * Integer.BYTES;
 
     private static final Unsafe UNSAFE = Unsafe.getUnsafe();
 
-    /** Each with its original bytes, by internal name. */
-    private final Map<String, InstrumentedClass> byName = new HashMap<>();
+    /** By internal name. */
+    private final Map<String, Entry> byName = new HashMap<>();
 
     private final List<InstrumentedClass> usable = new ArrayList<>();
 
@@ -40,7 +42,7 @@ public final class StartupClasses {
         Optional<Field> jar = field(CountingSwitch.PATCH);
         if (jar.isPresent()
                 && UNSAFE.getReference(VM.class, UNSAFE.staticFieldOffset(jar.get())) instanceof String patch) {
-            read(index(patch.substring(patch.indexOf('=') + 1, patch.indexOf(File.pathSeparatorChar))), cacheKey);
+            read(new File(patch.substring(patch.indexOf('=') + 1, patch.indexOf(File.pathSeparatorChar))), cacheKey);
         }
     }
 
@@ -53,48 +55,63 @@ public final class StartupClasses {
         return Optional.empty();
     }
 
-    private static byte[] index(String path) throws IOException {
-        try (ZipFile jar = new ZipFile(path)) {
-            ZipEntry entry = jar.getEntry(INDEX);
-            if (entry == null) {
-                throw new IOException(
-                        path + " is not a jar of startup classes, which must come first in --patch-module");
-            }
-            byte[] index = new byte[(int) entry.getSize()];
-            try (InputStream in = jar.getInputStream(entry)) {
-                FileClassCache.readInPieces(in, index);
-            }
-            return index;
+    private void read(File path, String cacheKey) throws IOException {
+        CacheInput header = new CacheFile(path, HEADER).part(0, HEADER);
+        if (header.key() != MAGIC) {
+            throw new IOException(path + " is not a jar of startup classes, which must come first in --patch-module");
         }
-    }
-
-    private void read(byte[] index, String cacheKey) throws IOException {
-        CacheInput table = new CacheInput(index, new CacheInput(index, index.length - Integer.BYTES).number());
-        boolean sameOptions = table.text().equals(cacheKey);
-        for (int left = table.number(); left > 0; left--) {
-            String name = table.text();
-            InstrumentedClass type = FileClassCache.readClass(index, table.number());
-            byName.put(name, type);
+        int indexStart = header.number();
+        int indexEnd = header.number();
+        CacheFile jar = new CacheFile(path, indexEnd);
+        CacheInput index = jar.part(indexStart, indexEnd);
+        boolean sameOptions = index.text().equals(cacheKey);
+        for (int left = index.number(); left > 0; left--) {
+            String name = index.text();
+            int start = index.number();
+            int sites = index.number();
+            InstrumentedClass outline = index.instrumentedClass(new CachedSites(jar, sites, index.number()));
+            byName.put(name, new Entry(outline, jar, start, sites));
             if (sameOptions) {
-                usable.add(type);
+                usable.add(outline);
             }
         }
     }
 
-    /** The usable classes. The position of each is the class number that its code has. */
+    /** A class, and where its original bytes are. */
+    private record Entry(InstrumentedClass outline, CacheFile jar, int start, int end) {}
+
+    /** The usable classes, each with only its {@linkplain ClassOutliner outline}. The position of each is the class number that its code has. */
     public List<InstrumentedClass> all() {
         return usable;
     }
 
-    /** A usable class by its internal name, with its original bytes. */
+    /** One of {@link #all} by its internal name. */
     public Optional<InstrumentedClass> find(String className) {
-        return Optional.ofNullable(usable.isEmpty() ? null : byName.get(className));
+        Entry known = usable.isEmpty() ? null : byName.get(className);
+        return known == null ? Optional.empty() : Optional.of(known.outline);
     }
 
-    /** Returns the original of a class file that comes from the jar, and any other as it is, such as one that another agent has redefined. */
+    /**
+     * Returns the original of a class file that comes from the jar, and any other as it is, such as one that another agent has redefined.
+     *
+     * @throws UncheckedIOException if the jar is damaged
+     */
     public byte[] original(String className, byte[] classFile) {
-        InstrumentedClass known = byName.get(className);
-        return known != null && hasSwitch(classFile) ? known.classFile() : classFile;
+        return byName.containsKey(className) && hasSwitch(classFile) ? original(className) : classFile;
+    }
+
+    /**
+     * Returns the original of a class of the jar.
+     *
+     * @throws UncheckedIOException if the jar is damaged
+     */
+    public byte[] original(String className) {
+        Entry known = byName.get(className);
+        try {
+            return known.jar.bytes(known.start, known.end);
+        } catch (IOException e) {
+            throw new UncheckedIOException("the jar of startup classes is damaged", e);
+        }
     }
 
     private static boolean hasSwitch(byte[] classFile) {

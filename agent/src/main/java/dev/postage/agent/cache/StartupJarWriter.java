@@ -1,5 +1,6 @@
 package dev.postage.agent.cache;
 
+import dev.postage.agent.instrument.ClassOutliner;
 import dev.postage.agent.instrument.CountingSwitch;
 import dev.postage.agent.instrument.InstrumentedClass;
 import dev.postage.agent.instrument.SwitchedClass;
@@ -9,6 +10,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.zip.CRC32;
 import java.util.zip.ZipEntry;
@@ -17,8 +19,9 @@ import java.util.zip.ZipOutputStream;
 /**
  * Writes the jar of {@link StartupClasses}, uncompressed. Its comment is the CRC-32 with which every cached file ends.
  *
- * <p>Besides the classes it has an index. That holds each class in the {@link CacheFormat}, but with its original bytes; then the cache key,
- * the number of classes, and the name and offset of each; and last the offset of the cache key. Thread-safe.
+ * <p>The agent's own data precede the archive: a magic number and the start and end of the index; the original bytes and the sites of each class;
+ * and the index. That has the cache key, the number of classes, and for each its name, the offsets of its bytes, of its sites and of their
+ * end, and its {@linkplain ClassOutliner outline} in the {@link CacheFormat}. Thread-safe.
  */
 public final class StartupJarWriter {
     private final Path file;
@@ -31,19 +34,13 @@ public final class StartupJarWriter {
         this.cacheKey = cacheKey;
     }
 
-    /** @param original the class file before instrumentation, with the sites of the instrumented one */
+    /** @param original the class file before instrumentation, with the counters of the instrumented one */
     private record Item(String className, InstrumentedClass original, InstrumentedClass instrumented) {}
 
     /** Adds a class of {@code java.base} that the JVM had loaded before the agent started. */
     public synchronized void add(String className, byte[] classFile, InstrumentedClass instrumented) {
-        InstrumentedClass original = new InstrumentedClass(
-                CountingSwitch.addTo(className, classFile),
-                -1,
-                instrumented.extent(),
-                instrumented.sites(),
-                instrumented.tooLarge(),
-                instrumented.gaps());
-        items.add(new Item(className, original, instrumented));
+        items.add(
+                new Item(className, instrumented.describing(CountingSwitch.addTo(className, classFile)), instrumented));
     }
 
     /**
@@ -65,32 +62,11 @@ public final class StartupJarWriter {
                     usable |= switched.takesJar();
                 }
             }
-            store(jar, StartupClasses.INDEX, index(included));
             jar.setComment(" ".repeat(CacheFormat.CHECKSUM));
         }
         if (usable) {
-            writeWithChecksum(bytes.toByteArray());
+            write(included, bytes.toByteArray());
         }
-    }
-
-    private byte[] index(List<Item> included) throws IOException {
-        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        CacheOutput out = new CacheOutput(bytes);
-        int[] offsets = new int[included.size()];
-        for (int i = 0; i < offsets.length; i++) {
-            offsets[i] = out.size();
-            out.instrumentedClass(included.get(i).original);
-        }
-        int table = out.size();
-        out.text(cacheKey);
-        out.number(offsets.length);
-        for (int i = 0; i < offsets.length; i++) {
-            out.text(included.get(i).className);
-            out.number(offsets[i]);
-        }
-        out.number(table);
-        out.flush();
-        return bytes.toByteArray();
     }
 
     private static void store(ZipOutputStream jar, String name, byte[] content) throws IOException {
@@ -104,11 +80,35 @@ public final class StartupJarWriter {
         jar.write(content);
     }
 
-    private void writeWithChecksum(byte[] jar) throws IOException {
+    private void write(List<Item> included, byte[] archive) throws IOException {
+        ByteArrayOutputStream classes = new ByteArrayOutputStream();
+        ByteArrayOutputStream index = new ByteArrayOutputStream();
+        describe(included, new CacheOutput(classes), new CacheOutput(index));
         try (OutputStream stream = new FileOutputStream(file.toFile())) {
             CacheOutput out = new CacheOutput(stream);
-            out.encoded(jar, 0, jar.length - CacheFormat.CHECKSUM);
+            out.key(StartupClasses.MAGIC);
+            out.number(StartupClasses.HEADER + classes.size());
+            out.number(StartupClasses.HEADER + classes.size() + index.size());
+            out.encoded(classes.toByteArray());
+            out.encoded(index.toByteArray());
+            out.encoded(Arrays.copyOf(archive, archive.length - CacheFormat.CHECKSUM));
             out.checksum();
         }
+    }
+
+    private void describe(List<Item> included, CacheOutput classes, CacheOutput index) throws IOException {
+        index.text(cacheKey);
+        index.number(included.size());
+        for (Item item : included) {
+            index.text(item.className);
+            index.number(StartupClasses.HEADER + classes.size());
+            classes.encoded(item.original.classFile());
+            index.number(StartupClasses.HEADER + classes.size());
+            classes.sites(item.instrumented.sites().sites());
+            index.number(StartupClasses.HEADER + classes.size());
+            index.withoutSites(item.instrumented.describing(ClassOutliner.outline(item.original.classFile())));
+        }
+        classes.flush();
+        index.flush();
     }
 }

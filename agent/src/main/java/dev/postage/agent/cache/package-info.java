@@ -1,6 +1,6 @@
 /**
  * A file cache of instrumented classes, which saves later JVMs from instrumenting them again.
  *
- * <p>May import: {@code instrument}, {@code sites}, and the JDK with its internal {@code Unsafe}.
+ * <p>May import: {@code boot}, {@code instrument}, {@code sites}, and the JDK with its internal {@code Unsafe}.
  */
 package dev.postage.agent.cache;

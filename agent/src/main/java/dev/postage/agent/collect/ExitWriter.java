@@ -224,7 +224,7 @@ public final class ExitWriter implements Runnable {
         for (Class<?> type : vm.getAllLoadedClasses()) {
             if (type.isHidden()) {
                 hidden++;
-            } else if (vm.isModifiableClass(type) && !isAgentClass(type) && !coverage.knows(type.getName())) {
+            } else if (!coverage.knows(type.getName()) && vm.isModifiableClass(type) && !isAgentClass(type)) {
                 coverage.failed(
                         type.getName(),
                         "the agent never saw it: it is damaged, or was loaded while another class was being"

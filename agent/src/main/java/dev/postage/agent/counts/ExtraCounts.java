@@ -73,7 +73,7 @@ final class ExtraCounts {
     /** Reads the payload for a table of the given size. */
     static Map<Integer, List<MetricCount>> read(BlockInput payload, int rowCount, int metrics)
             throws CountsFormatException {
-        Map<Integer, List<MetricCount>> rows = new TreeMap<>();
+        Map<Integer, List<MetricCount>> rows = new LinkedHashMap<>();
         int row = -1;
         for (int left = payload.count("rows of extra counts", 2); left > 0; left--) {
             row = payload.nextIndex(row, rowCount, "row", "the step to the next row");
@@ -111,9 +111,16 @@ final class ExtraCounts {
         for (ThreadCounts thread : snapshot.threads()) {
             List<MethodCounts> methods = new ArrayList<>();
             for (MethodCounts method : thread.methods()) {
-                List<MetricCount> extra = rows.getOrDefault(row++, List.of());
-                methods.add(new MethodCounts(
-                        method.method(), method.instructions(), method.blocks(), method.bytes(), extra));
+                List<MetricCount> extra = rows.get(row++);
+                methods.add(
+                        extra == null
+                                ? method
+                                : new MethodCounts(
+                                        method.method(),
+                                        method.instructions(),
+                                        method.blocks(),
+                                        method.bytes(),
+                                        extra));
             }
             threads.add(thread.with(methods, thread.items()));
         }

@@ -1,7 +1,6 @@
 package dev.postage.agent.heap;
 
 import java.lang.instrument.Instrumentation;
-import java.lang.management.ManagementFactory;
 import java.lang.reflect.Method;
 import java.util.Map;
 import java.util.Set;
@@ -20,8 +19,8 @@ public final class DiagnosticCommands {
      * @throws ReflectiveOperationException if this JDK implements the commands differently
      */
     public DiagnosticCommands(Instrumentation vm) throws ReflectiveOperationException {
-        // creating the bean has also loaded the native library of the commands
-        Module module = ManagementFactory.getThreadMXBean().getClass().getModule();
+        // the agent has asked for a bean at its start, which has loaded the native library of the commands
+        Module module = ModuleLayer.boot().findModule("jdk.management").orElseThrow();
         Map<String, Set<Module>> opens = Map.of(PACKAGE, Set.of(DiagnosticCommands.class.getModule()));
         vm.redefineModule(module, Set.of(), Map.of(), opens, Set.of(), Map.of());
         Class<?> type = Class.forName(PACKAGE + ".DiagnosticCommandImpl", true, module.getClassLoader());

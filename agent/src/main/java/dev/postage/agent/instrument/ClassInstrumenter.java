@@ -155,23 +155,20 @@ public final class ClassInstrumenter {
      * Shows a class that is being loaded to the probes, even if it is excluded or comes from the cache.
      *
      * @param className internal name with slashes
+     * @return the delivery points and {@code inside} methods that may be in the class, as text for its cache key; empty if there are none
      * @throws InstrumentationException if the class file is unreadable
      */
-    public void inspect(String className, byte[] classFile) {
+    public String inspect(String className, byte[] classFile) {
         ClassFileHeader.require(classFile);
         try {
             ClassReader reader = new ClassReader(classFile);
             for (int i = 0; i < probes.size(); i++) {
                 probes.get(i).inspect(className, reader);
             }
+            return deliveries.namedIn(reader);
         } catch (RuntimeException e) {
             throw ClassFileHeader.unreadable(e);
         }
-    }
-
-    /** Whether a class is instrumented as the agent's options say, and not for one test of a shared JVM. */
-    public boolean isCacheable(byte[] classFile) {
-        return !deliveries.areReplacedIn(classFile);
     }
 
     private MetricEmitter[] emitters(ClassReader reader) {

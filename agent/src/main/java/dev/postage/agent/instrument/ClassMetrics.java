@@ -59,14 +59,16 @@ public final class ClassMetrics {
     }
 
     /**
-     * The bytes by which the class cache knows the class: the class file, followed by the metrics that affect it. So one cache
-     * serves runs with different metrics, and only the affected classes are instrumented again.
+     * The bytes by which the class cache knows the class: the class file, followed by the options that affect only this class. So one
+     * cache serves runs with different metrics and delivery points, and only the affected classes are instrumented again.
+     *
+     * @param options those besides the metrics; empty if there are none
      */
-    public byte[] cacheKey(byte[] classFile) {
-        if (emitters.length == 0) {
+    public byte[] cacheKey(byte[] classFile, String options) {
+        if (emitters.length == 0 && options.isEmpty()) {
             return classFile;
         }
-        byte[] suffix = identity.getBytes(StandardCharsets.UTF_8);
+        byte[] suffix = identity.concat(options).getBytes(StandardCharsets.UTF_8);
         byte[] key = Arrays.copyOf(classFile, classFile.length + suffix.length);
         System.arraycopy(suffix, 0, key, classFile.length, suffix.length);
         return key;

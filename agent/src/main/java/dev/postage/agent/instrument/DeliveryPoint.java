@@ -42,7 +42,8 @@ public record DeliveryPoint(String internalName, String method) {
         return false;
     }
 
-    boolean isAnnotation() {
+    /** Whether it stands for all methods with an annotation. */
+    public boolean isAnnotation() {
         return method.isEmpty();
     }
 

@@ -47,21 +47,28 @@ public final class DeliveryPoints {
         return replacedClasses;
     }
 
-    /** Whether the last {@link #replace} named this class or one of its direct supertypes. */
-    boolean areReplacedIn(byte[] classFile) {
-        List<String> names = replacedClasses;
-        if (names.isEmpty()) {
-            return false;
+    /** The named methods that may be in this class, as text for its cache key; empty for most classes. */
+    String namedIn(ClassReader type) {
+        return namedIn(points, type, " delivery ").concat(namedIn(inside, type, " inside "));
+    }
+
+    private static String namedIn(List<DeliveryPoint> named, ClassReader type, String role) {
+        String found = "";
+        for (int i = 0; i < named.size(); i++) {
+            if (isOrExtends(type, named.get(i).internalName())) {
+                found = found.concat(role).concat(named.get(i).text());
+            }
         }
-        ClassReader reader = new ClassReader(classFile);
-        for (String implemented : reader.getInterfaces()) {
-            if (names.contains(implemented.replace('/', '.'))) {
+        return found;
+    }
+
+    private static boolean isOrExtends(ClassReader type, String internalName) {
+        for (String implemented : type.getInterfaces()) {
+            if (implemented.equals(internalName)) {
                 return true;
             }
         }
-        return names.contains(reader.getClassName().replace('/', '.'))
-                || (reader.getSuperName() != null
-                        && names.contains(reader.getSuperName().replace('/', '.')));
+        return internalName.equals(type.getClassName()) || internalName.equals(type.getSuperName());
     }
 
     boolean match(ClassContext context, int access, String name, String descriptor, MethodFacts facts) {

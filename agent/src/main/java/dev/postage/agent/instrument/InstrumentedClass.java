@@ -40,6 +40,11 @@ public final class InstrumentedClass {
         return classFile;
     }
 
+    /** The same counters with another class file, which has no placeholder. */
+    public InstrumentedClass describing(byte[] other) {
+        return new InstrumentedClass(other, -1, extent, sites, tooLarge, gaps);
+    }
+
     /** Returns the offset of the placeholder; negative if the class has no code. */
     public int numberOffset() {
         return numberOffset;

@@ -2,7 +2,6 @@ package dev.postage.agent.instrument;
 
 import dev.postage.agent.counts.SourceSite;
 import dev.postage.agent.library.InlinedLines;
-import java.util.Arrays;
 import java.util.List;
 
 /** The classes whose methods are counted by source line. Immutable. */
@@ -44,12 +43,5 @@ public final class LineClasses {
     private static boolean isBelow(String className, String prefix) {
         return className.startsWith(prefix)
                 && (className.length() == prefix.length() || "/$".indexOf(className.charAt(prefix.length())) >= 0);
-    }
-
-    /** Extends a class's key in the class cache, so that one cache can hold it both split and whole. */
-    public static byte[] cacheKey(byte[] whole) {
-        byte[] key = Arrays.copyOf(whole, whole.length + 1);
-        key[whole.length] = 'L';
-        return key;
     }
 }

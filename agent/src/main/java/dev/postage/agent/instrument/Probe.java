@@ -21,7 +21,8 @@ public interface Probe {
 
     /**
      * Sees each class of the program or the JDK before it is defined, even if it is excluded or comes from the cache. It
-     * must be quick, and must not affect the emitted code.
+     * must be quick, and must not affect the emitted code. Of the classes that a JVM starts with, it may see only the name, the
+     * supertypes, and the declarations of static and native methods.
      *
      * @param className internal name with slashes
      */

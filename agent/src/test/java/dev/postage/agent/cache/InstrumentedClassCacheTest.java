@@ -36,7 +36,7 @@ class InstrumentedClassCacheTest {
         file = folder.resolve("woven");
         InstrumentedClassCache recorded = InstrumentedClassCache.at(file, OWNER);
         for (Class<?> type : CLASSES) {
-            recorded.put(bytes(type), instrumented(type));
+            recorded.put(bytes(type), instrumented(type), 0);
         }
         recorded.save();
     }
@@ -67,7 +67,7 @@ class InstrumentedClassCacheTest {
     void staysAsItIsOnceSaved() throws IOException {
         byte[] before = Files.readAllBytes(file);
         InstrumentedClassCache cache = InstrumentedClassCache.at(file, OWNER);
-        cache.put(bytes(Integer.class), instrumented(Integer.class));
+        cache.put(bytes(Integer.class), instrumented(Integer.class), 0);
         cache.save();
         assertThat(file).hasBinaryContent(before);
         assertThat(folder).isDirectoryContaining(path -> path.equals(file));
@@ -81,7 +81,7 @@ class InstrumentedClassCacheTest {
         assertThat(record.find(bytes(String.class)).orElseThrow().withClassNumber(7))
                 .isEqualTo(instrumented(String.class).withClassNumber(7));
         assertThat(record.find(bytes(Integer.class))).isEmpty();
-        record.put(bytes(Integer.class), instrumented(Integer.class));
+        record.put(bytes(Integer.class), instrumented(Integer.class), 0);
         record.save();
         InstrumentedClassCache cache = InstrumentedClassCache.at(later, OWNER);
         assertThat(cache.find(bytes(String.class)).orElseThrow().withClassNumber(3))
@@ -130,7 +130,7 @@ class InstrumentedClassCacheTest {
     private byte[] saveSmallFile() throws IOException {
         Files.delete(file);
         InstrumentedClassCache recorded = InstrumentedClassCache.at(file, OWNER);
-        recorded.put(bytes(Small.class), instrumented(Small.class));
+        recorded.put(bytes(Small.class), instrumented(Small.class), 0);
         recorded.save();
         return Files.readAllBytes(file);
     }
@@ -142,7 +142,7 @@ class InstrumentedClassCacheTest {
         assertThatThrownBy(() -> InstrumentedClassCache.at(file, OWNER))
                 .as(how)
                 .isInstanceOf(IOException.class)
-                .hasMessageMatching("it is damaged: .+|it is not a class cache");
+                .hasMessageMatching("it is damaged: .+|it is not a class cache of this version of Postage");
     }
 
     @Test

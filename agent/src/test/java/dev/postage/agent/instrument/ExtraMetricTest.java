@@ -59,11 +59,11 @@ class ExtraMetricTest {
 
         assertThat(requests)
                 .map(metrics -> ByteBuffer.wrap(
-                        ClassMetrics.of(metrics, NAME, classFile).cacheKey(classFile)))
+                        ClassMetrics.of(metrics, NAME, classFile).cacheKey(classFile, "")))
                 .doesNotHaveDuplicates()
                 .startsWith(ByteBuffer.wrap(classFile));
         assertThat(ClassMetrics.of(List.of(new Locks()), "java/lang/Other", classFile)
-                        .cacheKey(classFile))
+                        .cacheKey(classFile, ""))
                 .isSameAs(classFile);
     }
 

@@ -1,11 +1,16 @@
 package dev.postage.agent.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.withinPercentage;
 
 import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.sun.management.ThreadMXBean;
+import dev.postage.agent.cache.InstrumentedClassCache;
 import dev.postage.agent.counts.CountsReader;
 import dev.postage.agent.counts.RawCounts;
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -62,6 +67,67 @@ class ClassCacheIT {
         Files.delete(folder.resolve("run.counts"));
         assertThat(folder.resolve("cache")).isNotEmptyFile();
         assertThat(ChildJvm.run(jdk, command, folder).out()).matches("\\d+\n").isEqualTo(withEmptyCache);
+    }
+
+    /** Otherwise the collections would come at other points of the program, and clear other weak references. */
+    @Test
+    @Tag("ci")
+    void takingClassesFromAnEarlierCacheAllocatesAsMuchAsInstrumentingThem() throws IOException {
+        Path cache = folder.resolve("cache");
+        long instrumenting = allocatedBytes(cache);
+        long readOnly = allocatedBytes(cache);
+        Files.move(cache, folder.resolve("cache" + InstrumentedClassCache.EARLIER));
+
+        long fromEarlier = allocatedBytes(cache);
+
+        assertThat(readOnly).isLessThan(instrumenting / 2);
+        assertThat(fromEarlier).isCloseTo(instrumenting, withinPercentage(0.2));
+    }
+
+    private long allocatedBytes(Path cache) throws IOException {
+        ChildRun run = new ChildRun(
+                        jdk,
+                        List.of(PinnedBase.flag(jdk), "-XX:TieredStopAtLevel=1"),
+                        List.of("pin=on", "unit=instructions"),
+                        AllocatedBytes.class.getName(),
+                        List.of())
+                .quick()
+                .keeping(cache);
+        Path out = Files.createTempDirectory(folder, "run").resolve("counts");
+        return Long.parseLong(ChildJvm.run(jdk, run.command(out), folder).out().strip());
+    }
+
+    @Test
+    @Tag("ci")
+    void oneCacheServesDifferentDeliveryPoints() throws IOException {
+        ChildRun run = ChildRun.ofProgram(jdk, Mode.FIRST_COMPILER, PROGRAM, UNITS)
+                .quick()
+                .keeping(folder.resolve("cache"));
+        ChildRun ofMain = new ChildRun(
+                jdk,
+                run.flags(),
+                run.agentOptions().stream()
+                        .map(option -> option.replace("#unit", "#main").replace("expect=" + UNITS, "expect=1"))
+                        .toList(),
+                PROGRAM,
+                run.arguments(),
+                false);
+
+        assertThat(ofMain.counts(Files.createDirectory(folder.resolve("main"))).deliveries())
+                .isEqualTo(1);
+        assertThat(run.counts(folder).deliveries()).isEqualTo(UNITS);
+    }
+
+    /** Prints what its thread allocates, including the agent's work, while it loads a library. */
+    static final class AllocatedBytes {
+        private AllocatedBytes() {}
+
+        public static void main(String[] arguments) throws IOException {
+            ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+            long before = threads.getCurrentThreadAllocatedBytes();
+            new ObjectMapper().readTree("{}");
+            System.out.println(threads.getCurrentThreadAllocatedBytes() - before);
+        }
     }
 
     /** Loads a library whose seeds the agent fixes. */

@@ -34,7 +34,7 @@ class SizeLimitsTest {
     void aMethodWithoutRoomLosesOnlyItsProbes(@TempDir Path folder) throws IOException {
         byte[] classFile = calling(5_000, 1);
         InstrumentedClassCache recording = InstrumentedClassCache.at(folder.resolve("cache"), "key");
-        recording.put(classFile, instrumenter.instrument(classFile));
+        recording.put(classFile, instrumenter.instrument(classFile), 0);
         recording.save();
         InstrumentedClass cached = InstrumentedClassCache.at(folder.resolve("cache"), "key")
                 .find(classFile)
