@@ -9,12 +9,9 @@ import java.nio.file.Path;
 
 /**
  * Offers a program's first run the classes that earlier commands instrumented for it. The agent takes those whose content is
- * unchanged. Instrumenting is not counted, so the counts are the same with and without them.
+ * unchanged. Instrumenting is not counted, and the agent allocates as much for a cached class, so the counts are the same with and without them.
  *
- * <p>A JVM that measures a single test with {@code @MessageCost} gets none. Its numbers come from its first run, where a hit can
- * shift the identity hash codes of the test's setup in two ways. Only a miss may load a few of the agent's classes, and each uses up
- * codes. And only a miss leaves the garbage of instrumenting, so collections come earlier and clear other weak references.
- *
+ * @param plan identifies the program; for a test, the plan of the JVM that all tests share
  * @param instrumented the file in which the agent stores the classes that it has instrumented
  */
 public record ProgramClassCache(ChildJvm jvm, ScenarioPlan plan, Path instrumented) {
@@ -32,16 +29,13 @@ public record ProgramClassCache(ChildJvm jvm, ScenarioPlan plan, Path instrument
         } catch (IOException e) {
             throw new LaunchException("cannot delete " + restored() + ": " + e.getMessage());
         }
-        if (!plan.isTest()) {
-            ClassCache.of(jvm.environment()).copy(ClassCache.Key.ofProgram(jvm, plan), restored());
-        }
+        ClassCache.of(jvm.environment()).copy(ClassCache.Key.ofProgram(jvm, plan), restored());
     }
 
     /** Stores the classes of the last run for later commands, unless they are unchanged. */
     public void store() {
         try {
-            if (!plan.isTest()
-                    && Files.exists(instrumented)
+            if (Files.exists(instrumented)
                     && (!Files.exists(restored()) || Files.mismatch(restored(), instrumented) >= 0)) {
                 ClassCache.of(jvm.environment()).store(ClassCache.Key.ofProgram(jvm, plan), instrumented);
             }

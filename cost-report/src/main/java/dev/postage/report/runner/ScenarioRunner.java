@@ -144,7 +144,8 @@ public final class ScenarioRunner {
             return run(plan, deliveries, options, held ? this::releaseWaiting : this::startNow);
         }
         files.deleteInstrumented();
-        ProgramClassCache cache = new ProgramClassCache(shared.jvm(), plan, files.instrumented());
+        ProgramClassCache cache = new ProgramClassCache(
+                shared.jvm(), plan.isTest() ? SharedJvmPlan.hosting(plan) : plan, files.instrumented());
         if (restored.filter(plan::equals).isEmpty()) {
             if (startsAhead && !plan.needsBroker()) {
                 shared.readClassPathAhead(plan);

@@ -108,6 +108,9 @@ final class SharedJvm implements AutoCloseable {
         }
         String outcome = process.request(SharedJvmPlan.request(test, deliveries, files.counts()), "run a test", LIMIT);
         busy = false;
+        // for the JVM of its own that the test may need next
+        cache.store();
+        files.deleteInstrumented();
         try {
             return outcome.equals("passed") ? Optional.of(read(test, deliveries)) : Optional.empty();
         } catch (IOException | RunException e) {
