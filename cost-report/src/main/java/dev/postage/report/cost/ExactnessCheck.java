@@ -20,7 +20,8 @@ import java.util.stream.Stream;
  *
  * <p>A single measurement may also have control runs, which repeat the largest run, or the last two if their first
  * deliveries cannot be compared. A control must match the run that it repeats from the first delivery to the last, or
- * over the whole run if there is no delivery point.
+ * over the whole run if there is no delivery point. Runs without a delivery point need none if their counts are
+ * {@linkplain Proportionality proportional}.
  *
  * <p>Repeated measurements must have the same steady cost. If linearity is being proven, they must also have the same
  * counts in every run.
@@ -45,7 +46,9 @@ final class ExactnessCheck {
         OptionalLong deliveries = commonDeliveries();
         boolean repeated = measurements.size() > 1;
         if (deliveries.isEmpty() && !repeated && measurements.get(0).controls().isEmpty()) {
-            return new Exactness.Once();
+            return Proportionality.holds(measurements.get(0).runs())
+                    ? new Exactness.Identical(new Exactness.Comparison(1, Proportionality.RUNS, OptionalLong.empty()))
+                    : new Exactness.Once();
         }
         return firstDeliveries(deliveries)
                 .or(this::controls)

@@ -1,5 +1,6 @@
 package dev.postage.report.strategy;
 
+import dev.postage.report.cost.Cost;
 import dev.postage.report.cost.OutlierFilter;
 import dev.postage.report.runs.Run;
 import dev.postage.report.runs.RunException;
@@ -79,10 +80,15 @@ public record RetryUntilDecided(
         return jvms >= MAX_JVMS_IF_VARYING || (jvms >= MIN_JVMS_IF_VARYING && isDecided(judge.apply(all)));
     }
 
-    /** A limit that seems to be broken deserves another look, since one more low number may show that it holds. */
+    /**
+     * A limit that seems to be broken deserves another look, since one more low number may show that it holds. There is no such
+     * number if the JVMs differ only outside the messages that are measured.
+     */
     private static boolean isDecided(Judged judged) {
         Verdict verdict = judged.verdict();
-        return judged.cost().exact() || !(verdict instanceof Verdict.Undecided || verdict instanceof Verdict.Breach);
+        Cost cost = judged.cost();
+        boolean agreed = cost.repeatable() && cost.otherWindow().stream().allMatch(Cost::repeatable);
+        return agreed || !(verdict instanceof Verdict.Undecided || verdict instanceof Verdict.Breach);
     }
 
     /** Without a delivery point only the difference of two runs means anything, so both are repeated. */

@@ -1,5 +1,6 @@
 package dev.postage.report.strategy;
 
+import dev.postage.report.cost.Proportionality;
 import dev.postage.report.cost.Segments;
 import dev.postage.report.runs.Run;
 import dev.postage.report.runs.RunException;
@@ -10,7 +11,8 @@ import java.util.stream.IntStream;
 
 /**
  * Makes each run once, and then repeats those that no other JVM has confirmed. With a delivery point, the first half of the
- * run of 2N confirms the run of N, and its second half needs no control either if it costs what the first did.
+ * run of 2N confirms the run of N, and its second half needs no control either if it costs what the first did. Without one, three runs
+ * confirm each other if their counts are proportional.
  */
 public record WithControls(Deliveries deliveries, boolean hasDeliveryPoint) implements RunStrategy {
 
@@ -22,7 +24,7 @@ public record WithControls(Deliveries deliveries, boolean hasDeliveryPoint) impl
             return deliveries.run(deliveries.counts().get(index), index);
         }
         List<Run> runs = made.subList(0, own);
-        List<Long> controls = Segments.confirmEachOther(runs) ? List.of() : controls();
+        List<Long> controls = Segments.confirmEachOther(runs) || Proportionality.holds(runs) ? List.of() : controls();
         int all = own + controls.size();
         return index < all
                 ? deliveries.run(controls.get(index - own), index)
@@ -32,8 +34,8 @@ public record WithControls(Deliveries deliveries, boolean hasDeliveryPoint) impl
     @Override
     public List<Next> following(List<Run> made) {
         List<Long> sizes = new ArrayList<>(deliveries.counts());
-        // only deliveries can make the controls unnecessary, and the first run shows whether the agent finds any
-        if (!made.isEmpty() && made.get(0).window().isEmpty()) {
+        // a JVM that starts early for a control which turns out to be unnecessary would cost as much as its run
+        if (made.size() >= sizes.size()) {
             sizes.addAll(controls());
         }
         return IntStream.range(made.size() + 1, sizes.size())

@@ -6,6 +6,7 @@ import static dev.postage.report.cost.Expectation.VARIES;
 import static dev.postage.report.runner.ScenarioRunner.Start.FRESH;
 import static dev.postage.report.runner.ScenarioRunner.Start.REUSE;
 import static dev.postage.report.sample.Samples.consumer;
+import static dev.postage.report.sample.Samples.counts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.postage.agent.counts.Mark;
@@ -67,8 +68,15 @@ final class StrategiesTest {
         assertThat(runs(new RunSeries(List.of(1L, 2L), false, 1), EXACT, jvm -> 100))
                 .containsExactly(1L, 2L, 1L, 2L);
         hasDeliveryPoint = false;
-        assertThat(runs(new RunSeries(USUAL, false, 1), EXACT, jvm -> 100))
+        assertThat(runs(new RunSeries(USUAL, false, 1), EXACT, disturbed(0)))
                 .containsExactly(1L, 1_000L, 2_000L, 1_000L, 2_000L);
+    }
+
+    @Test
+    void needsNoControlsWithoutADeliveryPointIfTheCountsAreProportional() throws RunException {
+        hasDeliveryPoint = false;
+        assertThat(runs(new RunSeries(List.of(1L, 20L, 40L), false, 1), EXACT, jvm -> 100))
+                .containsExactly(1L, 20L, 40L);
     }
 
     @Test
@@ -79,7 +87,9 @@ final class StrategiesTest {
         assertAnnounced(2, 1, 0, 2, 1, 0);
         hasDeliveryPoint = false;
         runs(new RunSeries(USUAL, false, 1), EXACT, jvm -> 100);
-        assertAnnounced(2, 3, 2, 1, 0);
+        assertAnnounced(2, 1, 0);
+        runs(new RunSeries(USUAL, false, 1), EXACT, disturbed(0));
+        assertAnnounced(2, 1, 0, 1, 0);
     }
 
     private void assertAnnounced(int... beforeEachRun) {
@@ -176,6 +186,40 @@ final class StrategiesTest {
                 .containsExactly(1L, 10L, 20L, 20L, 20L, 20L, 20L, 20L);
     }
 
+    @Test
+    void stopsAtThreeJvmsThatBreakALimitAndOnlyDifferInTheirFirstMessage() throws RunException, LimitException {
+        limits = List.of(Limit.parse("instructions<=50", new Origin.ConfigurationLine("postage.yaml", 1)));
+        RunStrategy strategy = strategy(RunSeries.inOneJvm(1_000), OPEN);
+        List<Run> made = new ArrayList<>();
+        while (strategy.next(made) instanceof RunStrategy.Next) {
+            made.add(notLinear(made.size()));
+        }
+        assertThat(made).hasSize(3);
+    }
+
+    /** A run of 2,000 messages whose last quarter costs more than the others. */
+    private static Run notLinear(long moreInFirstMessage) throws RunException {
+        SampleProgram program = handler(moreInFirstMessage);
+        List<Snapshot> snapshots = new ArrayList<>(List.of(handler(0).snapshot(new Mark(Mark.Kind.FIRST_BEGIN, 1), 0)));
+        for (long delivery : List.of(1L, 500L, 999L, 1_000L, 1_500L, 1_999L)) {
+            snapshots.add(program.snapshot(new Mark(Mark.Kind.DELIVERY_END, delivery), delivery));
+        }
+        SampleProgram later = handler(moreInFirstMessage + 5_000);
+        snapshots.add(later.snapshot(new Mark(Mark.Kind.LAST_END, 2_000), 2_000));
+        snapshots.add(later.snapshot(new Mark(Mark.Kind.EXIT, 0), 2_000));
+        return Run.withDeliveryPoint(2_000, program.raw(2_000, snapshots), ThreadFilter.standard());
+    }
+
+    private static SampleProgram handler(long once) {
+        return new SampleProgram().method("shop.Till", "add", "()V", counts(10 + once, 0, 0), counts(100, 1, 16));
+    }
+
+    private RunStrategy strategy(RunSeries series, Expectation expectation) {
+        return new Strategies(series, expectation, hasDeliveryPoint)
+                .withRetries(set -> new Judge(Optional.empty(), List.of())
+                        .judge(Cost.of(Scenario.of("sample", expectation), List.of(set), Owners.standard()), limits));
+    }
+
     /** @param which of the JVMs, counted from 0 */
     private static IntUnaryOperator disturbed(int which) {
         return jvm -> jvm == which ? 101 : 100;
@@ -188,9 +232,7 @@ final class StrategiesTest {
      */
     private List<Long> runs(RunSeries series, Expectation expectation, IntUnaryOperator instructions)
             throws RunException {
-        RunStrategy strategy = new Strategies(series, expectation, hasDeliveryPoint)
-                .withRetries(set -> new Judge(Optional.empty(), List.of())
-                        .judge(Cost.of(Scenario.of("sample", expectation), List.of(set), Owners.standard()), limits));
+        RunStrategy strategy = strategy(series, expectation);
         List<Run> made = new ArrayList<>();
         asked.clear();
         announced.clear();

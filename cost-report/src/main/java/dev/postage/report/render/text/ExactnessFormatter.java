@@ -204,6 +204,9 @@ public final class ExactnessFormatter {
             return "the first " + PlainText.counted(proof.deliveries().getAsLong(), "message") + " of "
                     + PlainText.counted(proof.jvms(), "fresh JVM") + all(proof);
         }
+        if (proof.measurements() == 1 && proof.jvms() > 1 && proof.controlled().isEmpty()) {
+            return "the additional messages of " + PlainText.counted(proof.jvms(), "fresh JVM");
+        }
         return proof.controlled().isEmpty()
                 ? PlainText.counted(proof.measurements(), "measurement")
                 : "the runs of " + controlled(proof, " and ") + " messages, each in 2 fresh JVMs";

@@ -1,0 +1,54 @@
+package dev.postage.report.cost;
+
+import dev.postage.report.runs.Counts;
+import dev.postage.report.runs.MethodKey;
+import dev.postage.report.runs.Run;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * Lets three runs without a delivery point confirm each other. A disturbance hits one JVM, so it can't leave a method's counts on a
+ * straight line through all three.
+ */
+public final class Proportionality {
+    /** How many runs are compared. */
+    static final int RUNS = 3;
+
+    private final Run first;
+    private final Run lower;
+    private final Run upper;
+
+    private Proportionality(List<Run> runs) {
+        first = runs.get(runs.size() - 3);
+        lower = runs.get(runs.size() - 2);
+        upper = runs.get(runs.size() - 1);
+    }
+
+    /**
+     * Whether the runs make control runs unnecessary: every method costs the same in the last two, or adds as much per message between
+     * them as between the two before. That must hold for all metrics, because only control runs would show how much one varies.
+     *
+     * @param runs two or more, ascending
+     */
+    public static boolean holds(List<Run> runs) {
+        return runs.size() >= RUNS && runs.get(0).window().isEmpty() && new Proportionality(runs).holds();
+    }
+
+    private boolean holds() {
+        return Stream.of(lower, upper)
+                .flatMap(run -> run.whole().methods().keySet().stream())
+                .allMatch(this::holdsFor);
+    }
+
+    private boolean holdsFor(MethodKey method) {
+        Counts earlier = counts(lower, method).minus(counts(first, method));
+        Counts later = counts(upper, method).minus(counts(lower, method));
+        return later.equals(Counts.ZERO)
+                || earlier.map(value -> value * (upper.n() - lower.n()))
+                        .equals(later.map(value -> value * (lower.n() - first.n())));
+    }
+
+    private static Counts counts(Run run, MethodKey method) {
+        return run.whole().methods().getOrDefault(method, Counts.ZERO);
+    }
+}
