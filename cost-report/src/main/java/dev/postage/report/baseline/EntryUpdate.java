@@ -88,7 +88,9 @@ record EntryUpdate(Recorded earlier, Recorded now) {
     /** What is recorded about the program even if its cost is the same. */
     private Map<String, String> alwaysRenewed() {
         Map<String, String> entries = new TreeMap<>(now.fingerprint().entries());
-        entries.keySet().retainAll(Set.of(Fingerprint.PACKAGES, Observations.DATE, Observations.TEST_INPUTS));
+        entries.keySet()
+                .retainAll(Set.of(
+                        Fingerprint.PACKAGES, Observations.DATE, Observations.TEST_INPUTS, Observations.TEST_SHARED));
         return entries;
     }
 

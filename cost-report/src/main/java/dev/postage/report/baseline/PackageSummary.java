@@ -38,8 +38,12 @@ final class PackageSummary {
     private static final long MINOR = 1_000;
 
     /** What a summary keeps about the program, besides its places. The rest changes with every build. */
-    private static final Set<String> STABLE =
-            Set.of(Fingerprint.PACKAGES, Fingerprint.EXPECT, Observations.DATE, Observations.TEST_INPUTS);
+    private static final Set<String> STABLE = Set.of(
+            Fingerprint.PACKAGES,
+            Fingerprint.EXPECT,
+            Observations.DATE,
+            Observations.TEST_INPUTS,
+            Observations.TEST_SHARED);
 
     private static final Owners STANDARD_OWNERS = Owners.standard();
 

@@ -290,6 +290,14 @@ public record Recorded(
         return new Recorded(figures, coverage, fingerprint, methods, types, spread, defaultLimits, prices, moved);
     }
 
+    /** This entry with an offset added to its steady totals and their spread, but not to any method. */
+    public Recorded shiftedBy(Counts offset) {
+        Figures shifted = new Figures(
+                figures.messages(), figures.steady().plus(offset), figures.cold(), figures.run(), figures.metrics());
+        Spread range = new Spread(spread.lowest().plus(offset), spread.highest().plus(offset), spread.jvms());
+        return new Recorded(shifted, coverage, fingerprint, methods, types, range, defaultLimits, prices, lines);
+    }
+
     /** This entry with other conditions. */
     public Recorded with(Fingerprint other) {
         return new Recorded(figures, coverage, other, methods, types, spread, defaultLimits, prices, lines);

@@ -132,6 +132,7 @@ final class TestMethodCommand implements Callable<Integer> {
     private void printBaselineNotes(TestOutcome outcome, boolean passed, Path project) {
         boolean missing = outcome.result() instanceof Judged judged && judged.verdict() instanceof Verdict.NoBaseline;
         Stream.of(
+                        outcome.alone().map(TestOutput::alone),
                         outcome.renamed().map(old -> TestOutput.renamed(old.name(), passed)),
                         outcome.replaced()
                                 .map(old -> TestOutput.replaced(

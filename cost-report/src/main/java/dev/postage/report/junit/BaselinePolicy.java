@@ -3,6 +3,7 @@ package dev.postage.report.junit;
 import dev.postage.report.baseline.BaselineFile;
 import dev.postage.report.baseline.Recorded;
 import dev.postage.report.cost.Cost;
+import dev.postage.report.cost.Figures;
 import dev.postage.report.cost.Phase;
 import dev.postage.report.junit.inputs.TestInputs;
 import dev.postage.report.launch.LaunchException;
@@ -22,6 +23,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * Decides for a test with {@code @MessageCost} which baseline entry is its own, whether it is compared with that entry, and
@@ -99,17 +101,46 @@ public record BaselinePolicy(AnnotatedTest test, TestMode mode, TestBaselines ba
                                 && !measure.id().type().isRetained());
     }
 
-    /** The outcome of a test that has the inputs of its entry, counted exactly the same in a shared JVM, and passes; otherwise empty. */
+    /** The outcome of a test that has the inputs of its entry, counted {@linkplain SharedCounts#matchBaseline the same} in a shared JVM, and passes; otherwise empty. */
     Optional<TestOutcome> unchanged(Cost shared, Optional<TestEntry> entry, TestInputs inputs) {
         return entry.filter(own -> own.hasWarningsOf(shared.runs().fingerprint()))
                 .filter(own -> inputs.publicDigest()
                         .filter(digest -> digest.equals(
                                 own.recorded().fingerprint().entries().get(Observations.TEST_INPUTS)))
                         .isPresent())
-                .map(own -> shared.withStartOf(own.recorded().figures()))
-                .filter(cost -> compared(cost, entry).repeatsBaseline())
+                // another order of the tests may leave this one undisturbed
+                .flatMap(own -> Stream.of(own, own.inSharedJvm())
+                        .distinct()
+                        .flatMap(expected ->
+                                unchanged(shared, expected, own.recorded().figures()).stream())
+                        .findFirst());
+    }
+
+    private Optional<TestOutcome> unchanged(Cost shared, TestEntry expected, Figures alone) {
+        Optional<TestEntry> entry = Optional.of(expected);
+        boolean same =
+                shared.figures().steady().exactPart().equals(alone.steady().exactPart());
+        return Optional.of(shared.withStartOf(alone))
+                .filter(cost -> SharedCounts.matchBaseline(compared(cost, entry), alone))
                 .map(cost -> new TestOutcome(
-                        judge(cost, entry), settings(entry), Optional.empty(), Optional.empty(), Optional.empty()));
+                        // a little less is noise here, and no reason to renew the baseline
+                        judge(cost, entry).withoutImprovement(),
+                        settings(entry),
+                        Optional.empty(),
+                        Optional.empty(),
+                        Optional.empty(),
+                        same ? Optional.empty() : Optional.of(alone)));
+    }
+
+    /**
+     * Adds the totals from a shared JVM to the entry that was just saved, so that it confirms the test even with an empty cache.
+     *
+     * @throws IOException if the baseline cannot be written
+     */
+    void saveSharedTotals(Cost alone, Cost shared, Meter meter) throws IOException {
+        Recorded saved = Recorded.of(alone);
+        Fingerprint conditions = saved.fingerprint().with(Map.of(Observations.TEST_SHARED, TestEntry.totals(shared)));
+        var unused = write(saved.with(conditions), Optional.empty(), meter);
     }
 
     /**

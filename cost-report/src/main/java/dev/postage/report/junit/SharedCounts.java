@@ -4,12 +4,14 @@ import dev.postage.report.baseline.Recorded;
 import dev.postage.report.classcache.ResultCache;
 import dev.postage.report.cost.Amount;
 import dev.postage.report.cost.Cost;
+import dev.postage.report.cost.Figures;
 import dev.postage.report.cost.Measure;
 import dev.postage.report.cost.MetricId;
 import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.MethodKey;
 import dev.postage.report.runs.OwnCode;
 import dev.postage.report.verdict.Judged;
+import dev.postage.report.verdict.Verdict;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -39,12 +41,10 @@ record SharedCounts(String ownCode, SortedMap<String, Range> ranges) {
      * Pairs the two measurements of a test.
      *
      * @param alone its passing result in a JVM of its own
-     * @return empty if the test does something else in the shared JVM, where a regression could then go unnoticed
+     * @return empty if the test does something else in the shared JVM
      */
     static Optional<SharedCounts> of(Cost shared, Judged alone) {
-        boolean alike = Stream.concat(Stream.of(alone.cost()), alone.cost().otherWindow().stream())
-                .anyMatch(window -> doTheSame(shared, window));
-        if (!alike) {
+        if (!areAlike(shared, alone.cost())) {
             return Optional.empty();
         }
         SortedMap<String, Range> ranges = new TreeMap<>();
@@ -68,6 +68,55 @@ record SharedCounts(String ownCode, SortedMap<String, Range> ranges) {
                     return range.getValue().lowest() <= total
                             && total <= range.getValue().highest();
                 });
+    }
+
+    /**
+     * Whether a test passes in a shared JVM with the counts of its baseline. Its totals may differ by noise in either direction, but
+     * by no more than they could grow without breaking a limit.
+     *
+     * @param shared compared with what the baseline expects in a shared JVM
+     * @param alone the baseline's numbers from a JVM of its own, which must be within the fixed limits too
+     */
+    static boolean matchBaseline(Judged shared, Figures alone) {
+        boolean passes = shared.verdict() instanceof Verdict.Pass || shared.verdict() instanceof Verdict.Improved;
+        return shared.repeatsBaseline()
+                || (passes
+                        && meetsFixedLimits(shared, alone)
+                        && shared.comparable()
+                                .filter(entry -> isNear(shared, entry))
+                                .isPresent());
+    }
+
+    private static boolean meetsFixedLimits(Judged shared, Figures alone) {
+        return shared.checks().stream()
+                .filter(check -> !check.limit().needsBaseline())
+                .allMatch(check -> check.allowed().stream()
+                        .allMatch(allowed ->
+                                allowed.permits(alone.amount(check.limit().measure()))));
+    }
+
+    private static boolean isNear(Judged shared, Recorded baseline) {
+        Cost cost = shared.cost();
+        OwnCode own = OwnCode.of(baseline.fingerprint());
+        return baseline.figures().messages() == cost.figures().messages()
+                && ownMethods(baseline.methodsLikeThese(cost.methods()), own)
+                        .equals(ownMethods(baseline.methods(), own))
+                && MetricId.standard().stream().allMatch(metric -> {
+                    long expected = metric.of(baseline.figures().steady());
+                    long distance = Math.abs(metric.of(cost.figures().steady()) - expected);
+                    return distance <= expected * NOISE / 100
+                            && holds(
+                                    shared,
+                                    metric,
+                                    new Amount(
+                                            expected + distance, cost.figures().messages()));
+                });
+    }
+
+    /** Whether a shared JVM can stand in for the test's own. If they are further apart, a regression could go unnoticed there. */
+    static boolean areAlike(Cost shared, Cost alone) {
+        return Stream.concat(Stream.of(alone), alone.otherWindow().stream())
+                .anyMatch(window -> doTheSame(shared, window));
     }
 
     private static boolean doTheSame(Cost shared, Cost alone) {
@@ -101,8 +150,8 @@ record SharedCounts(String ownCode, SortedMap<String, Range> ranges) {
         return tolerance;
     }
 
-    private static boolean holds(Judged alone, MetricId metric, Amount amount) {
-        return alone.checks().stream()
+    private static boolean holds(Judged judged, MetricId metric, Amount amount) {
+        return judged.checks().stream()
                 .filter(check -> check.limit().measure().id().equals(metric))
                 .flatMap(check -> check.allowed().stream())
                 .allMatch(allowed -> allowed.permits(amount));
@@ -110,12 +159,18 @@ record SharedCounts(String ownCode, SortedMap<String, Range> ranges) {
 
     private static String ownCode(Cost cost) {
         OwnCode own = OwnCode.of(cost.runs().fingerprint());
-        SortedMap<MethodKey, Counts> methods = new TreeMap<>(Recorded.of(cost).methods());
+        return ResultCache.digest(
+                cost.figures().messages() + " " + ownMethods(Recorded.of(cost).methods(), own));
+    }
+
+    /** A baseline may have added some of them up under the name of their package. */
+    private static SortedMap<MethodKey, Counts> ownMethods(SortedMap<MethodKey, Counts> all, OwnCode own) {
+        SortedMap<MethodKey, Counts> methods = new TreeMap<>(all);
+        methods.keySet()
+                .removeIf(method -> !own.declares(method) && !own.prefixes().contains(method.className()));
         methods.replaceAll((method, counts) -> counts.exactPart());
-        methods.entrySet()
-                .removeIf(method ->
-                        !own.declares(method.getKey()) || method.getValue().equals(Counts.ZERO));
-        return ResultCache.digest(cost.figures().messages() + " " + methods);
+        methods.values().removeIf(Counts.ZERO::equals);
+        return methods;
     }
 
     /** One line, without a line feed. */

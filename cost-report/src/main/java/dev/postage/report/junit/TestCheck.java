@@ -79,6 +79,9 @@ public record TestCheck(BaselinePolicy policy, Meter meter, ResultCache cache) {
         if (shared.isPresent()
                 && outcome.result() instanceof Judged alone
                 && outcome.renamed().isEmpty()) {
+            if (outcome.saved().isPresent() && needsSharedTotals(shared.get(), alone.cost(), inputs.get())) {
+                policy.saveSharedTotals(alone.cost(), shared.get(), meter);
+            }
             remember(shared.get(), alone.cost(), obsolete, inputs.get());
         }
         return Result.of(outcome);
@@ -98,10 +101,20 @@ public record TestCheck(BaselinePolicy policy, Meter meter, ResultCache cache) {
         });
     }
 
+    private boolean needsSharedTotals(Cost shared, Cost alone, TestInputs inputs) throws IOException {
+        BaselinePolicy next = nextBuild();
+        return inputs.publicDigest().isPresent()
+                && SharedCounts.areAlike(shared, alone)
+                && next.unchanged(shared, next.entry(), inputs).isEmpty();
+    }
+
     /** Judges as the next build will, which sees the baseline that this one may have saved. */
+    private BaselinePolicy nextBuild() {
+        return new BaselinePolicy(policy.test(), TestMode.CHECK, policy.baselines(), policy.onBuildServer());
+    }
+
     private void remember(Cost shared, Cost alone, List<String> obsolete, TestInputs inputs) throws IOException {
-        BaselinePolicy next =
-                new BaselinePolicy(policy.test(), TestMode.CHECK, policy.baselines(), policy.onBuildServer());
+        BaselinePolicy next = nextBuild();
         Optional<TestEntry> entry = next.entry();
         Judged judged = next.judge(alone, entry);
         if (ExitCode.of(List.of(judged), false) == ExitCode.WITHIN_LIMITS

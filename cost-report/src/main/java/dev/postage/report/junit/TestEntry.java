@@ -1,6 +1,7 @@
 package dev.postage.report.junit;
 
 import dev.postage.report.baseline.Recorded;
+import dev.postage.report.cost.Cost;
 import dev.postage.report.cost.Measure;
 import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.Fingerprint;
@@ -9,6 +10,7 @@ import dev.postage.report.runs.Observations;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -36,6 +38,8 @@ public record TestEntry(String baseline, String name, Recorded recorded) {
 
     /** The Kotlin compiler appends the module's name to internal functions, and each build tool chooses another. */
     private static final Pattern MODULE_SUFFIX = Pattern.compile("(#[^$#]*)\\$\\w+");
+
+    private static final Pattern TOTALS = Pattern.compile("(\\d{1,18}) (\\d{1,18}) (\\d{1,18})");
 
     /** The settings that the cost was measured with, as JVM options; a comparison has to use the same. */
     List<String> settings() {
@@ -67,6 +71,24 @@ public record TestEntry(String baseline, String name, Recorded recorded) {
             conditions.put(Fingerprint.INSIDE, now.entries().get(Fingerprint.INSIDE));
         }
         return (countsBody(now, body) ? withBody(body) : recorded).with(new Fingerprint(conditions));
+    }
+
+    /** This entry with the steady totals that the test had in a shared JVM, if they were saved. */
+    TestEntry inSharedJvm() {
+        Matcher totals = TOTALS.matcher(recorded.fingerprint().entries().getOrDefault(Observations.TEST_SHARED, ""));
+        if (!totals.matches()) {
+            return this;
+        }
+        Counts shared = new Counts(
+                Long.parseLong(totals.group(1)), Long.parseLong(totals.group(2)), Long.parseLong(totals.group(3)));
+        Counts offset = shared.minus(recorded.figures().steady().retaining(List.of()));
+        return new TestEntry(baseline, name, recorded.shiftedBy(offset));
+    }
+
+    /** The value of {@link Observations#TEST_SHARED} for a cost. */
+    static String totals(Cost shared) {
+        Counts steady = shared.figures().steady();
+        return steady.instructions() + " " + steady.blocks() + " " + steady.bytes();
     }
 
     /** Whether both count the same methods, or both count the body of their test. */

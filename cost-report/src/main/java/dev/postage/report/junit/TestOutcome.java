@@ -1,5 +1,6 @@
 package dev.postage.report.junit;
 
+import dev.postage.report.cost.Figures;
 import dev.postage.report.verdict.ScenarioResult;
 import java.nio.file.Path;
 import java.util.List;
@@ -13,14 +14,26 @@ import java.util.Optional;
  * @param renamed the entry of its old name, if it was compared with one
  * @param replaced the entry that a renewal replaced, if that had another name or cost
  * @param saved the baseline file, if it was written
+ * @param alone the numbers of its baseline, if the result has slightly different ones from a shared JVM
  */
 public record TestOutcome(
         ScenarioResult result,
         List<String> settings,
         Optional<TestEntry> renamed,
         Optional<TestEntry> replaced,
-        Optional<Path> saved) {
+        Optional<Path> saved,
+        Optional<Figures> alone) {
     public TestOutcome {
         settings = List.copyOf(settings);
+    }
+
+    /** The outcome of a test in a JVM of its own. */
+    TestOutcome(
+            ScenarioResult result,
+            List<String> settings,
+            Optional<TestEntry> renamed,
+            Optional<TestEntry> replaced,
+            Optional<Path> saved) {
+        this(result, settings, renamed, replaced, saved, Optional.empty());
     }
 }

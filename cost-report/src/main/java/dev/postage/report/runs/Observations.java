@@ -42,6 +42,12 @@ public final class Observations {
     /** Name of a baseline's entry for the digest of all that could affect a test with {@code @MessageCost} when it was saved. */
     public static final String TEST_INPUTS = Fingerprint.PROGRAM + "testInputs";
 
+    /**
+     * Name of a baseline's entry for what such a test counted in a shared JVM when it was saved: the instructions, objects and bytes
+     * of all messages, separated by spaces. Absent if it counted the same as in a JVM of its own.
+     */
+    public static final String TEST_SHARED = Fingerprint.PROGRAM + "testShared";
+
     private static final Set<String> NAMES = Set.of(DATE, RANDOM, PENDING_TASKS, LIBRARY_WARNINGS);
 
     private Observations() {}

@@ -42,6 +42,13 @@ public record Judged(
         return new Judged(cost.withLines(lines), baseline, build, checks, replaced, verdict);
     }
 
+    /** The same result as a plain pass if it is an improvement; any other as it is. */
+    public Judged withoutImprovement() {
+        return verdict instanceof Verdict.Improved
+                ? new Judged(cost, baseline, build, checks, replaced, new Verdict.Pass())
+                : this;
+    }
+
     /** What the baseline recorded, if the cost is comparable with it. */
     public Optional<Recorded> comparable() {
         boolean doubtful = verdict instanceof Verdict.NotExact || verdict instanceof Verdict.NotComparable;

@@ -17,6 +17,7 @@ import dev.postage.report.verdict.Judged;
 import dev.postage.report.verdict.Limit;
 import dev.postage.report.verdict.Origin;
 import dev.postage.report.verdict.ScenarioResult;
+import dev.postage.report.verdict.Verdict;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -39,6 +40,7 @@ final class TestCheckTest {
     private Path folder;
 
     private int ownJvms;
+    private String cacheFolder = "cache";
     private String libraries = "json-1.jar";
     private TestInputs inputs = new TestInputs("original", "");
     private TestMode mode = TestMode.CHECK;
@@ -143,8 +145,58 @@ final class TestCheckTest {
     }
 
     @Test
+    void anEmptyCacheNeedsNoJvmOfItsOwnIfTheBaselineKnowsTheSharedTotals() throws Exception {
+        Work shared = new Work(100, 10_300, 102);
+        check(shared, USUAL);
+        cacheFolder = "empty";
+
+        TestCheck.Result result = check(shared, USUAL);
+
+        assertThat(ownJvms).isZero();
+        assertThat(result.document().exitCode()).isZero();
+        assertThat(result.outcome().orElseThrow().alone().orElseThrow().steady().blocks())
+                .isEqualTo(cost(USUAL).figures().steady().blocks());
+        check(USUAL, USUAL);
+        assertThat(ownJvms).as("as the first test of the JVM").isZero();
+    }
+
+    @Test
+    void theSharedTotalsAreOnlySavedIfTheyDifferAndAreKeptWhileTheyMatch() throws Exception {
+        check(USUAL, USUAL);
+        assertThat(folder.resolve("till.txt")).content().doesNotContain("testShared");
+        mode = TestMode.RENEW;
+
+        check(new Work(100, 10_300, 102), USUAL);
+        String saved = Files.readString(folder.resolve("till.txt"));
+        check(new Work(100, 10_310, 102), USUAL);
+
+        assertThat(saved).contains("  condition program.testShared 10400000 102000 1600000\n");
+        assertThat(folder.resolve("till.txt")).hasContent(saved);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "100, 10090, 100, instructions<=+5%, 0",
+        "100,  9910, 100, instructions<=+5%, 0",
+        "100, 10110, 100, instructions<=+5%, 1",
+        "101, 10000, 100, instructions<=+5%, 1",
+        "100, 10000,  99, instructions<=+5%, 1",
+        "100,  9999, 100, instructions<=+0%, 1"
+    })
+    void noiseInASharedJvmMustBeSmallAndFitIntoTheLimitsInBothDirections(
+            long own, long library, long objects, String limit, int jvms) throws Exception {
+        check(USUAL, USUAL, limit);
+
+        TestCheck.Result result = check(new Work(own, library, objects), USUAL, limit);
+
+        assertThat(((Judged) result.outcome().orElseThrow().result()).verdict()).isEqualTo(new Verdict.Pass());
+        assertThat(ownJvms).isEqualTo(jvms);
+    }
+
+    @Test
     void anyChangeThatCouldBreakALimitIsConfirmedAgain() throws Exception {
         Work shared = new Work(100, 10_050, 101);
+        check(USUAL, USUAL);
         check(shared, USUAL);
         for (Work other : List.of(new Work(101, 10_050, 101), new Work(100, 10_050, 102), new Work(100, 10_200, 101))) {
             check(other, USUAL);
@@ -178,6 +230,7 @@ final class TestCheckTest {
     @Test
     void aDamagedCacheEntryIsIgnored() throws Exception {
         Work shared = new Work(100, 10_050, 101);
+        check(USUAL, USUAL);
         check(shared, USUAL);
         try (Stream<Path> files = Files.list(folder.resolve("cache/results"))) {
             Files.writeString(files.findFirst().orElseThrow(), "damaged");
@@ -215,8 +268,8 @@ final class TestCheckTest {
         }
         AnnotatedTest test = new AnnotatedTest(NAME, "", NAME, "till", parsed, List.of());
         BaselinePolicy policy = new BaselinePolicy(test, mode, new TestBaselines(new Baselines(folder)), false);
-        ResultCache cache =
-                new ResultCache(Map.of("POSTAGE_CACHE", folder.resolve("cache").toString()));
+        ResultCache cache = new ResultCache(
+                Map.of("POSTAGE_CACHE", folder.resolve(cacheFolder).toString()));
         ownJvms = 0;
         return new TestCheck(policy, new GivenCosts(cost(shared), cost(alone)), cache).run(List.of());
     }

@@ -102,6 +102,11 @@ public final class TestOutput {
         return "  Replaces " + entry(name, before);
     }
 
+    /** A line with the numbers of the baseline entry of a test that has passed with slightly different ones in a shared JVM. */
+    public static String alone(Figures baseline) {
+        return "  Those are its counts after other tests in a shared JVM. " + entry("On its own", baseline) + ".";
+    }
+
     /** A line with the numbers of a baseline entry that was removed because its test no longer exists. */
     public static String removed(String name, Figures before) {
         return "Removed from the baselines: " + entry(name, before);
