@@ -36,7 +36,7 @@ public final class JvmCommands {
         List<String> options = new ArrayList<>();
         MeasuredJvmFlags.of(jvm.mode().flags(jvm.java()), ownOptions).forEach(flag -> options.add(flag.word()));
         options.addAll(jvm.pages().words());
-        options.addAll(CompileThresholds.words(jvm.mode()));
+        options.addAll(TuningFlags.words(jvm.mode()));
         if (plan.clock() == Clock.WORK) {
             StartFlags.all().forEach(flag -> options.add(flag.word()));
         }
@@ -55,7 +55,7 @@ public final class JvmCommands {
 
     /** Removes the flags that only affect speed from a list that is separated by spaces. */
     public static String withoutTuning(String flags) {
-        return flags.replace(HugePages.FLAG + " ", "").replace(String.join(" ", CompileThresholds.FLAGS) + " ", "");
+        return flags.replace(HugePages.FLAG + " ", "").replace(String.join(" ", TuningFlags.FLAGS) + " ", "");
     }
 
     /**

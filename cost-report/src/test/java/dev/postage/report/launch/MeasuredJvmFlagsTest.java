@@ -50,7 +50,7 @@ final class MeasuredJvmFlagsTest {
         List<String> words = new ArrayList<>(List.of(java.executable().toString()));
         MeasuredJvmFlags.of(mode.flags(java), List.of()).forEach(flag -> words.add(flag.word()));
         words.addAll(HugePages.here().words());
-        words.addAll(CompileThresholds.words(mode));
+        words.addAll(TuningFlags.words(mode));
         words.add("-version");
         assertThat(printed(words)).contains("\"" + java.feature() + ".").doesNotContain("warning");
     }
@@ -74,7 +74,7 @@ final class MeasuredJvmFlagsTest {
         List<String> words = new ArrayList<>(List.of(java.executable().toString()));
         MeasuredJvmFlags.of(Mode.FAST.flags(java), List.of(own)).forEach(flag -> words.add(flag.word()));
         words.addAll(HugePages.here().words());
-        words.addAll(CompileThresholds.words(Mode.FAST));
+        words.addAll(TuningFlags.words(Mode.FAST));
         words.addAll(List.of(own, "-version"));
         assertThat(printed(words)).contains("\"" + java.feature() + ".").doesNotContain("rror", "arning");
         assertThat(MeasuredJvmFlags.of(Mode.FAST.flags(java), List.of("-Xss1m")))

@@ -4,15 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 
-final class CompileThresholdsTest {
+final class TuningFlagsTest {
     @Test
     void areNotSetForTheInterpreter() {
-        assertThat(CompileThresholds.words(Mode.XINT)).isEmpty();
+        assertThat(TuningFlags.words(Mode.XINT)).isEmpty();
     }
 
     @Test
     void areLeftOutOfTheFingerprintUnlessTheProgramSetsThem() {
-        String ours = String.join(" ", CompileThresholds.words(Mode.FAST));
+        String ours = String.join(" ", TuningFlags.words(Mode.FAST));
         assertThat(JvmCommands.withoutTuning("-da " + ours + " -Xss1m")).isEqualTo("-da -Xss1m");
         assertThat(JvmCommands.withoutTuning("-da " + ours + " -XX:Tier3InvocationThreshold=1000 -Xss1m"))
                 .isEqualTo("-da -XX:Tier3InvocationThreshold=1000 -Xss1m");
