@@ -1,6 +1,6 @@
 package dev.postage.start;
 
-import java.io.ByteArrayOutputStream;
+import java.io.DataInputStream;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
@@ -44,6 +44,9 @@ public final class Launcher extends ClassLoader {
     private final List<String> folders = new ArrayList<>();
     private final List<ProtectionDomain> domains = new ArrayList<>();
 
+    /** The library that had the last class, and most likely has the next. */
+    private volatile int lastUsed;
+
     private Launcher(URL location) throws IOException, URISyntaxException {
         super(Launcher.class.getClassLoader());
         jar = new JarFile(new File(location.toURI()));
@@ -82,16 +85,31 @@ public final class Launcher extends ClassLoader {
                 : "";
     }
 
+    /** No library has a class of the parent's, so asking that first would only cost an exception for each class. */
     @Override
-    protected Class<?> findClass(String name) throws ClassNotFoundException {
+    protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
+        synchronized (getClassLoadingLock(name)) {
+            Class<?> type = findLoadedClass(name);
+            if (type == null && !name.startsWith("java.")) {
+                type = fromLibrary(name);
+            }
+            return type == null ? getParent().loadClass(name) : type;
+        }
+    }
+
+    /** Returns null if no library has the class. */
+    private Class<?> fromLibrary(String name) throws ClassNotFoundException {
         String file = name.replace('.', '/') + CLASS;
-        for (int i = 0; i < folders.size(); i++) {
-            ZipEntry entry = jar.getEntry(folders.get(i) + file);
+        int first = lastUsed;
+        for (int tried = 0; tried < folders.size(); tried++) {
+            int library = (first + tried) % folders.size();
+            ZipEntry entry = jar.getEntry(folders.get(library) + file);
             if (entry != null) {
-                return define(name, entry, domains.get(i));
+                lastUsed = library;
+                return define(name, entry, domains.get(library));
             }
         }
-        throw new ClassNotFoundException(name);
+        return null;
     }
 
     private Class<?> define(String name, ZipEntry entry, ProtectionDomain domain) throws ClassNotFoundException {
@@ -105,12 +123,9 @@ public final class Launcher extends ClassLoader {
 
     private byte[] read(ZipEntry entry) throws IOException {
         try (InputStream in = jar.getInputStream(entry)) {
-            ByteArrayOutputStream out = new ByteArrayOutputStream((int) entry.getSize());
-            byte[] part = new byte[8192];
-            for (int length = in.read(part); length >= 0; length = in.read(part)) {
-                out.write(part, 0, length);
-            }
-            return out.toByteArray();
+            byte[] content = new byte[(int) entry.getSize()];
+            new DataInputStream(in).readFully(content);
+            return content;
         }
     }
 

@@ -16,6 +16,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.FileTime;
 import java.security.MessageDigest;
 import java.util.Comparator;
@@ -23,6 +24,8 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.function.ToLongFunction;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -60,6 +63,9 @@ record ClassCache(Optional<Path> folder) {
 
     private static final String PROGRAM = ".program";
     private static final long MAX_BYTES_OF_PROGRAMS = 256L << 20;
+
+    /** The checksums of the JDK's and the agent's files, which every key needs, by path, size and date. */
+    private static final Map<String, String> SUMS = new ConcurrentHashMap<>();
 
     /** The folder that {@code POSTAGE_CACHE} names, or else one in the user's cache directory. */
     static ClassCache of(Map<String, String> environment) {
@@ -233,6 +239,16 @@ record ClassCache(Optional<Path> folder) {
 
     /** The size of a file, and two checksums of its beginning. SHA-256 would take longer than everything else here. */
     private static byte[] sums(Path file, long bytes) throws IOException {
+        BasicFileAttributes state = Files.readAttributes(file, BasicFileAttributes.class);
+        String version =
+                file + " " + state.size() + " " + state.lastModifiedTime().to(TimeUnit.NANOSECONDS);
+        if (!SUMS.containsKey(version)) {
+            SUMS.put(version, readSums(file, bytes));
+        }
+        return SUMS.get(version).getBytes(StandardCharsets.US_ASCII);
+    }
+
+    private static String readSums(Path file, long bytes) throws IOException {
         CRC32 one = new CRC32();
         CRC32C other = new CRC32C();
         try (FileChannel content = FileChannel.open(file)) {
@@ -241,7 +257,7 @@ record ClassCache(Optional<Path> folder) {
                 one.update(piece.flip());
                 other.update(piece.rewind());
             }
-            return (content.size() + " " + one.getValue() + " " + other.getValue()).getBytes(StandardCharsets.US_ASCII);
+            return content.size() + " " + one.getValue() + " " + other.getValue();
         }
     }
 }

@@ -14,8 +14,8 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import java.util.zip.Adler32;
 import java.util.zip.CRC32;
+import java.util.zip.CRC32C;
 import java.util.zip.CheckedOutputStream;
 
 /**
@@ -42,9 +42,9 @@ public final class ClassPathDigest {
     /** Like {@link #of}, but faster for content that this instance has seen before. */
     public synchronized String remembered(ClassPath classPath) throws IOException {
         CRC32 crc = new CRC32();
-        Adler32 adler = new Adler32();
-        write(classPath, new CheckedOutputStream(new CheckedOutputStream(OutputStream.nullOutputStream(), crc), adler));
-        List<Long> sums = List.of(crc.getValue(), adler.getValue());
+        CRC32C other = new CRC32C();
+        write(classPath, new CheckedOutputStream(new CheckedOutputStream(OutputStream.nullOutputStream(), crc), other));
+        List<Long> sums = List.of(crc.getValue(), other.getValue());
         if (!known.containsKey(sums)) {
             known.put(sums, of(classPath));
         }

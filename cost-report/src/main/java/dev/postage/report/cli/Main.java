@@ -26,6 +26,9 @@ public final class Main {
             System.err.println("postage: " + loss.get());
             System.exit(ExitCode.WRONG_USAGE.code());
         }
+        // picocli would load some thirty classes for converters and closures that no option has
+        System.setProperty("picocli.converters.excludes", "java.sql.*,java.time.*");
+        System.setProperty("picocli.disable.closures", "true");
         Cleanup cleanup = new Cleanup();
         Thread command = Thread.currentThread();
         CountDownLatch written = new CountDownLatch(1);
