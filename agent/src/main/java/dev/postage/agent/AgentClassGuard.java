@@ -59,7 +59,8 @@ final class AgentClassGuard implements ClassFileTransformer {
         return Long.toString(jar.length()).concat(" of ").concat(Long.toString(jar.lastModified()));
     }
 
-    private static File file() throws IOException {
+    /** The agent's jar. */
+    static File file() throws IOException {
         URL place = AgentClassGuard.class.getProtectionDomain().getCodeSource().getLocation();
         try {
             return new File(place.toURI());

@@ -146,6 +146,7 @@ final class AgentInstaller {
                 new SharedJvm(instrumentation, deliveries, marks, exit, cache)));
         if (options.pinned()) {
             ContentionClasses.initialise();
+            InstrumentedClassCache.warmUp(AgentClassGuard.file());
         }
         instrumentLoadedClasses(instrumentation, transformer, coverage, startup);
         LambdaForms.regenerate(instrumentation);

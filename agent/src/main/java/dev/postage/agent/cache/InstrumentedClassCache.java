@@ -1,6 +1,7 @@
 package dev.postage.agent.cache;
 
 import dev.postage.agent.instrument.InstrumentedClass;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -41,6 +42,16 @@ public interface InstrumentedClassCache {
      */
     static InstrumentedClassCache at(Path file, String cacheKey) throws IOException {
         return Files.exists(file) ? FileClassCache.open(file, cacheKey) : new RecordingClassCache(file, cacheKey);
+    }
+
+    /**
+     * Loads the JDK classes that reading a cache needs. Otherwise the program would load them, and use up identity hash codes, only in
+     * a JVM that has no cache.
+     *
+     * @throws IOException if the file can't be read
+     */
+    static void warmUp(File anyFile) throws IOException {
+        new CacheFile(anyFile, 1).free();
     }
 
     /**
