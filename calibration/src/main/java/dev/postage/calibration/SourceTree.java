@@ -37,7 +37,7 @@ final class SourceTree {
     }
 
     PricesFile shippedPrices() {
-        return new PricesFile(root.resolve("cost-report/src/main/resources/dev/postage/report/time/prices.tsv"));
+        return new PricesFile(root.resolve("cost-report/src/main/resources/dev/postage/report/runs/time/prices.tsv"));
     }
 
     Path countsFile(int jdk) {

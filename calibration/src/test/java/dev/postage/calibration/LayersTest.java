@@ -72,7 +72,7 @@ class LayersTest {
                     List.of(".catalog", ".data", ".workload", "dev.postage.agent.counts", "dev.postage.report..")),
             entry(".timing", List.of(".catalog", ".data", ".workload", JMH)),
             entry(".data", List.of()),
-            entry(".fit", List.of(".data", "dev.postage.report.time", "org.hipparchus..")),
+            entry(".fit", List.of(".data", "dev.postage.report.runs.time", "org.hipparchus..")),
             entry(".page", List.of(".data", ".fit")));
 
     /** The rules only look at names, so the libraries need not be read. */

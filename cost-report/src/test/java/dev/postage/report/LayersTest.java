@@ -2,10 +2,8 @@ package dev.postage.report;
 
 import static com.tngtech.archunit.base.DescribedPredicate.anyElementThat;
 import static com.tngtech.archunit.base.DescribedPredicate.not;
-import static com.tngtech.archunit.core.domain.JavaCall.Predicates.target;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.equivalentTo;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
-import static com.tngtech.archunit.core.domain.properties.HasOwner.Predicates.With.owner;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noFields;
@@ -14,78 +12,54 @@ import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.sli
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.base.DescribedPredicate;
+import com.tngtech.archunit.core.domain.Dependency;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
-import dev.postage.report.console.BuildServer;
-import dev.postage.report.launch.Processes;
-import dev.postage.report.measure.Engine;
+import dev.postage.report.cli.session.BuildServer;
+import dev.postage.report.measure.timing.UsageProbe;
 import java.io.IOException;
 import java.io.Serial;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
-import java.util.Set;
-import java.util.TreeMap;
-import java.util.TreeSet;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import picocli.CommandLine.Command;
-import picocli.CommandLine.Option;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * Checks the rules of ARCHITECTURE.md. To let a package use another, add it to the "may use" column of the table there.
- */
+/** Checks the layering rule of ARCHITECTURE.md. */
 final class LayersTest {
     private static final String ROOT = "dev.postage.report.";
     private static final JavaClasses MAIN = new ClassFileImporter()
             .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
             .importPackages("dev.postage.report");
 
-    /** A row of the table: the package, what it holds, and what it may use. */
-    private static final Pattern ROW = Pattern.compile("\\| `report\\.([a-z.]+)` \\|.*\\| ([^|]+) \\|");
-
-    /** The packages behind the names of libraries in the table. Every package may use the JDK. */
-    private static final Map<String, List<String>> LIBRARIES = Map.of(
-            "the JDK", List.of("java..", "javax..", "org.w3c.dom", "org.xml.sax..", "com.sun.management"),
-            "ASM", List.of("org.objectweb.asm"),
-            "Jackson", List.of("com.fasterxml.jackson.."),
-            "SnakeYAML", List.of("org.snakeyaml..", "org.yaml.."),
-            "picocli", List.of("picocli"),
-            "progressbar", List.of("me.tongfei.progressbar"),
-            "JLine", List.of("org.jline.utils"),
-            "Commons Statistics", List.of("org.apache.commons.statistics.distribution"),
-            "Maven's versions", List.of("org.apache.maven.artifact.versioning"),
-            "jfr-converter", List.of("one.jfr.."));
+    private static final List<String> LAYERS =
+            List.of("files", "runs", "cost", "baseline", "verdict", "document", "launch", "measure", "config", "cli");
 
     @Test
-    void everyPackageHasARow() throws IOException {
-        Set<String> existing = MAIN.stream().map(JavaClass::getPackageName).collect(Collectors.toSet());
-        assertThat(table().keySet()).containsExactlyInAnyOrderElementsOf(existing);
+    void theArchitecturePageGivesTheSameOrder() throws IOException {
+        assertThat(Files.readAllLines(Path.of("..", "ARCHITECTURE.md"))).contains(String.join(" < ", LAYERS));
     }
 
     @Test
-    void everyPackageUsesOnlyWhatItsRowAllows() throws IOException {
-        Set<String> violations = new TreeSet<>();
-        table().forEach((name, allowed) -> {
-            DescribedPredicate<JavaClass> forbidden = not(resideInAnyPackage(allowed.toArray(String[]::new)));
-            MAIN.that(resideInAnyPackage(name)).stream()
-                    .flatMap(type -> type.getDirectDependenciesFromSelf().stream())
-                    .map(dependency -> dependency.getTargetClass().getBaseComponentType())
-                    .filter(target -> !target.isPrimitive() && forbidden.test(target))
-                    .forEach(target -> violations.add(name + " uses " + target.getName()));
-        });
-        assertThat(violations)
-                .as("dependencies that ARCHITECTURE.md does not allow")
-                .isEmpty();
+    void everyClassIsInALayer() {
+        assertThat(MAIN.stream().map(LayersTest::layer).distinct()).containsExactlyInAnyOrderElementsOf(LAYERS);
+    }
+
+    @Test
+    void noLayerUsesALaterOne() {
+        for (int i = 0; i < LAYERS.size(); i++) {
+            assertUsesOnly(LAYERS.get(i), LAYERS.subList(0, i + 1));
+        }
+    }
+
+    @Test
+    void launchUsesOnlyFilesAndRuns() {
+        assertUsesOnly("launch", List.of("launch", "files", "runs"));
     }
 
     @Test
@@ -94,76 +68,44 @@ final class LayersTest {
     }
 
     @Test
-    void theCommandLineConsistsOfCommandsOptionsAndTheirParsing() {
-        List<String> others = MAIN.that(resideInAnyPackage(ROOT + "cli")).stream()
-                .filter(JavaClass::isTopLevelClass)
-                .filter(type -> !type.isAnnotatedWith(Command.class))
-                .filter(type -> type.getFields().stream().noneMatch(field -> field.isAnnotatedWith(Option.class)))
-                .map(JavaClass::getSimpleName)
-                .toList();
-        assertThat(others)
-                .as("classes of cli that are neither commands nor options")
-                .isSubsetOf(
-                        "package-info",
-                        "Main",
-                        "Converters",
-                        "MetricIdConverter",
-                        "PositionalArguments",
-                        "TestRequest",
-                        "DelegatedCommand",
-                        "ExitCodeHelp",
-                        "MetricHelp",
-                        "CommandListHelp",
-                        "FailureHandler");
-    }
-
-    @Test
-    void theCommandLineRunsNoEngineOrProcessItself() {
-        DescribedPredicate<JavaClass> workers =
-                equivalentTo(Engine.class).or(equivalentTo(Processes.class)).or(equivalentTo(ProcessBuilder.class));
-        noClasses()
-                .that()
-                .resideInAPackage(ROOT + "cli")
-                .should()
-                .callCodeUnitWhere(target(owner(workers)))
-                .check(MAIN);
-    }
-
-    @Test
-    void onlyTheCommandLineEndsTheProcess() {
+    void onlyTheCommandLineUsesPicocliOrExits() {
         noClasses()
                 .that()
                 .resideOutsideOfPackage(ROOT + "cli")
                 .should()
                 .callMethod(System.class, "exit", int.class)
+                .orShould()
+                .dependOnClassesThat(resideInAnyPackage("picocli.."))
                 .check(MAIN);
     }
 
-    // The Gradle plugin loads it without the libraries of this module.
-    @Test
-    void buildServersAreRecognisedWithTheJdkAlone() {
+    // The Gradle plugin loads the first, and a timed JVM the second.
+    @ParameterizedTest
+    @ValueSource(classes = {BuildServer.class, UsageProbe.class})
+    void classesThatAreLoadedAloneNeedOnlyTheJdk(Class<?> type) {
         classes()
                 .that()
-                .belongToAnyOf(BuildServer.class)
+                .belongToAnyOf(type)
                 .should()
-                .onlyDependOnClassesThat(resideInAnyPackage("java..").or(equivalentTo(BuildServer.class)))
+                .onlyDependOnClassesThat(
+                        resideInAnyPackage("java..", "com.sun.management").or(equivalentTo(type)))
                 .check(MAIN);
     }
 
     @Test
-    void theModelKnowsNoFileClockOrLocale() {
+    void theModelUsesNoFileClockOrLocale() {
         DescribedPredicate<JavaClass> outside = resideInAnyPackage(
-                        "java.io..", "java.nio..", "java.time..", "java.net..")
+                        "java.io..", "java.nio.file..", "java.nio.channels..", "java.time..", "java.net..")
                 .or(equivalentTo(Locale.class))
                 .or(equivalentTo(System.class))
                 // An annotation of exceptions, which are serializable by nature.
                 .and(not(equivalentTo(Serial.class)));
         noClasses()
                 .that()
-                .resideInAnyPackage(packages("runs", "cost", "verdict"))
+                .resideInAnyPackage(packages("runs..", "cost..", "lines", "verdict.."))
                 .and()
-                // The one reader of the counts file; everything behind it is pure.
-                .doNotHaveSimpleName("RunFile")
+                // These read the counts file and the price list.
+                .haveNameNotMatching(".*\\.(RunFile|Prices)")
                 .should()
                 .dependOnClassesThat(outside)
                 .check(MAIN);
@@ -171,7 +113,7 @@ final class LayersTest {
 
     @Test
     void nothingHoldsOrPassesFloatingPoint() {
-        String[] model = packages("runs", "cost", "baseline", "verdict", "document", "render..");
+        String[] model = packages("runs", "cost", "baseline", "verdict", "document..");
         noFields()
                 .that()
                 .areDeclaredInClassesThat()
@@ -201,30 +143,20 @@ final class LayersTest {
         return Arrays.stream(names).map(name -> ROOT + name).toArray(String[]::new);
     }
 
-    /** The patterns of the packages that each package may use, itself and the JDK included. */
-    private static Map<String, List<String>> table() throws IOException {
-        Map<String, List<String>> table = new TreeMap<>();
-        for (String line : Files.readAllLines(Path.of("..", "ARCHITECTURE.md"))) {
-            Matcher row = ROW.matcher(line);
-            if (row.matches()) {
-                List<String> allowed = new ArrayList<>(LIBRARIES.get("the JDK"));
-                allowed.add(ROOT + row.group(1));
-                Stream.of(row.group(2).split(", ")).forEach(entry -> allowed.addAll(patterns(entry)));
-                assertThat(table.put(ROOT + row.group(1), allowed))
-                        .as("a second row for " + row.group(1))
-                        .isNull();
-            }
-        }
-        return table;
+    private static void assertUsesOnly(String layer, List<String> allowed) {
+        List<String> violations = MAIN.stream()
+                .filter(type -> layer(type).equals(layer))
+                .flatMap(type -> type.getDirectDependenciesFromSelf().stream())
+                .filter(use -> use.getTargetClass().getPackageName().startsWith(ROOT))
+                .filter(use -> !allowed.contains(layer(use.getTargetClass())))
+                .map(Dependency::getDescription)
+                .toList();
+        assertThat(violations).as("%s may use only %s", layer, allowed).isEmpty();
     }
 
-    /** An entry is a library, or a package in backticks; {@code .*} includes its subpackages. */
-    private static List<String> patterns(String entry) {
-        if (!entry.startsWith("`")) {
-            assertThat(LIBRARIES).containsKey(entry);
-            return LIBRARIES.get(entry);
-        }
-        String name = entry.replace("`", "").replace(".*", "..");
-        return List.of(name.matches("(agent|codec|report)\\..*") ? "dev.postage." + name : ROOT + name);
+    private static String layer(JavaClass type) {
+        String folder = type.getPackageName().substring(ROOT.length()).replaceFirst("\\..*", "");
+        // The released API keeps RecordedLine outside its layer's folder.
+        return folder.equals("lines") ? "cost" : folder;
     }
 }

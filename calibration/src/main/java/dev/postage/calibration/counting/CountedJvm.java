@@ -1,9 +1,6 @@
 package dev.postage.calibration.counting;
 
 import dev.postage.calibration.workload.Definition;
-import dev.postage.report.classcache.PatchedJdk;
-import dev.postage.report.classcache.ProgramClassCache;
-import dev.postage.report.jvm.JavaArguments;
 import dev.postage.report.launch.AgentJar;
 import dev.postage.report.launch.AgentOptions;
 import dev.postage.report.launch.ChildJvm;
@@ -18,7 +15,10 @@ import dev.postage.report.launch.Processes;
 import dev.postage.report.launch.Program;
 import dev.postage.report.launch.ScenarioPlan;
 import dev.postage.report.launch.TempFolder;
-import dev.postage.report.process.Command;
+import dev.postage.report.launch.classpath.JavaArguments;
+import dev.postage.report.launch.process.Command;
+import dev.postage.report.measure.runner.PatchedJdk;
+import dev.postage.report.measure.runner.ProgramClassCache;
 import dev.postage.report.runs.ThreadFilter;
 import java.nio.file.Path;
 import java.time.Duration;

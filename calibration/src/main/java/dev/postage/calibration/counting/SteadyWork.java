@@ -8,7 +8,7 @@ import dev.postage.report.runs.Run;
 import dev.postage.report.runs.RunException;
 import dev.postage.report.runs.ThreadFilter;
 import dev.postage.report.runs.TimeEstimate;
-import dev.postage.report.time.Work;
+import dev.postage.report.runs.time.Work;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;

@@ -1,7 +1,7 @@
 package dev.postage.calibration.fit;
 
 import dev.postage.calibration.data.Observation;
-import dev.postage.report.time.Work;
+import dev.postage.report.runs.time.Work;
 import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;

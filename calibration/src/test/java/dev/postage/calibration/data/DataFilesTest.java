@@ -2,7 +2,7 @@ package dev.postage.calibration.data;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.postage.report.time.Work;
+import dev.postage.report.runs.time.Work;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -5,7 +5,7 @@ import dev.postage.report.cost.Measure;
 import dev.postage.report.cost.MetricId;
 import dev.postage.report.cost.MetricType;
 import dev.postage.report.runs.TimeEstimate;
-import dev.postage.report.time.Work;
+import dev.postage.report.runs.time.Work;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Map;

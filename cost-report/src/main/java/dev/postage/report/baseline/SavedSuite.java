@@ -1,8 +1,8 @@
 package dev.postage.report.baseline;
 
-import dev.postage.report.code.SavedCode;
 import dev.postage.report.cost.Phase;
 import dev.postage.report.cost.TestCost;
+import dev.postage.report.cost.code.SavedCode;
 import dev.postage.report.runs.Counts;
 import java.util.Map;
 import java.util.Optional;

@@ -1,6 +1,5 @@
 package dev.postage.report.baseline;
 
-import dev.postage.report.code.SavedCode;
 import dev.postage.report.cost.Figures;
 import dev.postage.report.cost.Metric;
 import dev.postage.report.cost.MetricId;
@@ -10,6 +9,7 @@ import dev.postage.report.cost.RunCosts;
 import dev.postage.report.cost.Spread;
 import dev.postage.report.cost.SuiteCost;
 import dev.postage.report.cost.TestCost;
+import dev.postage.report.cost.code.SavedCode;
 import dev.postage.report.files.OutputFile;
 import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.Fingerprint;

@@ -5,9 +5,9 @@ import static dev.postage.report.baseline.syntax.Escapes.escapeLast;
 
 import dev.postage.report.baseline.syntax.Fields;
 import dev.postage.report.baseline.syntax.Line;
-import dev.postage.report.code.SavedCode;
-import dev.postage.report.code.SavedMethod;
 import dev.postage.report.cost.TestDetails;
+import dev.postage.report.cost.code.SavedCode;
+import dev.postage.report.cost.code.SavedMethod;
 import dev.postage.report.runs.Counts;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -7,7 +7,7 @@ import dev.postage.report.cost.Figures;
 import dev.postage.report.cost.MetricId;
 import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.TimeEstimate;
-import dev.postage.report.time.Work;
+import dev.postage.report.runs.time.Work;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.ArrayList;

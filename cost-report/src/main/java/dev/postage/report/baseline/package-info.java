@@ -1,7 +1,5 @@
 /**
  * Baselines and call trees: costs saved for later comparison, as text that suits version control and code review. Only
  * the current version of each file is written and read here; {@code legacy} converts older ones.
- *
- * <p>May import: {@code baseline.syntax}, {@code baseline.legacy}, {@code code}, {@code cost}, {@code runs} and {@code files}.
  */
 package dev.postage.report.baseline;

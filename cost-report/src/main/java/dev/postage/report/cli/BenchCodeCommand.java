@@ -1,13 +1,13 @@
 package dev.postage.report.cli;
 
 import dev.postage.report.baseline.Baselines;
+import dev.postage.report.cli.session.Console;
+import dev.postage.report.cli.session.ScenarioSelection;
+import dev.postage.report.cli.session.WrittenReport;
 import dev.postage.report.config.Configuration;
 import dev.postage.report.config.ConfigurationException;
-import dev.postage.report.console.Console;
 import dev.postage.report.launch.Cleanup;
 import dev.postage.report.launch.LaunchException;
-import dev.postage.report.output.WrittenReport;
-import dev.postage.report.session.ScenarioSelection;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

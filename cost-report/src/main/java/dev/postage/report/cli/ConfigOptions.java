@@ -1,11 +1,11 @@
 package dev.postage.report.cli;
 
+import dev.postage.report.cli.session.Console;
+import dev.postage.report.cli.session.GraphSubject;
+import dev.postage.report.cli.session.ScenarioSelection;
+import dev.postage.report.cli.session.UsageException;
 import dev.postage.report.config.Configuration;
 import dev.postage.report.config.ConfigurationException;
-import dev.postage.report.console.Console;
-import dev.postage.report.console.UsageException;
-import dev.postage.report.session.GraphSubject;
-import dev.postage.report.session.ScenarioSelection;
 import java.nio.file.Path;
 import java.util.Optional;
 import picocli.CommandLine.Option;

@@ -2,8 +2,8 @@ package dev.postage.report.cli;
 
 import dev.postage.report.launch.Clock;
 import dev.postage.report.launch.Mode;
-import dev.postage.report.process.TimeLimit;
-import dev.postage.report.profile.ProfiledEvent;
+import dev.postage.report.launch.process.TimeLimit;
+import dev.postage.report.measure.timing.ProfiledEvent;
 import java.time.Duration;
 import java.util.function.Function;
 import java.util.stream.Collectors;

@@ -1,13 +1,13 @@
 package dev.postage.report.cli;
 
 import dev.postage.report.baseline.Baselines;
-import dev.postage.report.console.Console;
-import dev.postage.report.console.UsageException;
+import dev.postage.report.cli.session.Console;
+import dev.postage.report.cli.session.UsageException;
+import dev.postage.report.cli.session.WrittenReport;
 import dev.postage.report.cost.Expectation;
 import dev.postage.report.launch.Cleanup;
 import dev.postage.report.launch.LaunchException;
 import dev.postage.report.launch.ScenarioPlan;
-import dev.postage.report.output.WrittenReport;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

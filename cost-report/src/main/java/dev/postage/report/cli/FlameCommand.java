@@ -1,14 +1,12 @@
 package dev.postage.report.cli;
 
-import dev.postage.report.calltree.CallTreeGraph;
-import dev.postage.report.calltree.CallTreeRun;
+import dev.postage.report.cli.session.Console;
+import dev.postage.report.cli.session.FlameOutput;
+import dev.postage.report.cli.session.GraphSubject;
+import dev.postage.report.cli.session.UsageException;
 import dev.postage.report.config.ConfigurationException;
-import dev.postage.report.console.Console;
-import dev.postage.report.console.UsageException;
 import dev.postage.report.launch.Cleanup;
 import dev.postage.report.launch.LaunchException;
-import dev.postage.report.output.FlameOutput;
-import dev.postage.report.session.GraphSubject;
 import dev.postage.report.verdict.ExitCode;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -1,11 +1,10 @@
 package dev.postage.report.cli;
 
-import dev.postage.report.console.Console;
+import dev.postage.report.cli.session.Console;
 import dev.postage.report.cost.MetricId;
 import dev.postage.report.launch.Cleanup;
 import dev.postage.report.launch.LaunchException;
 import dev.postage.report.launch.ScenarioPlan;
-import dev.postage.report.starter.ConfigurationStarter;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,11 +1,11 @@
 package dev.postage.report.cli;
 
-import dev.postage.report.console.Console;
+import dev.postage.report.cli.session.Console;
+import dev.postage.report.cli.session.JvmSettings;
+import dev.postage.report.cli.session.Session;
 import dev.postage.report.launch.Cleanup;
 import dev.postage.report.launch.Clock;
 import dev.postage.report.launch.Mode;
-import dev.postage.report.session.JvmSettings;
-import dev.postage.report.session.Session;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;

@@ -1,6 +1,6 @@
 package dev.postage.report.cli;
 
-import dev.postage.report.upgrade.run.LibrarySetup;
+import dev.postage.report.cli.upgrade.LibrarySetup;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -1,16 +1,16 @@
 package dev.postage.report.cli;
 
-import dev.postage.report.console.Console;
+import dev.postage.report.cli.session.Annotations;
+import dev.postage.report.cli.session.Console;
+import dev.postage.report.cli.session.DocumentWriter;
 import dev.postage.report.document.DocumentException;
 import dev.postage.report.document.ReportDocument;
 import dev.postage.report.document.ReportFiles;
-import dev.postage.report.output.Annotations;
-import dev.postage.report.output.DocumentWriter;
-import dev.postage.report.render.chart.CostChart;
-import dev.postage.report.render.ci.BenchmarkJson;
-import dev.postage.report.render.ci.CodeQualityJson;
-import dev.postage.report.render.ci.JUnitXml;
-import dev.postage.report.render.html.HtmlReport;
+import dev.postage.report.document.format.BenchmarkJson;
+import dev.postage.report.document.format.CodeQualityJson;
+import dev.postage.report.document.format.CostChart;
+import dev.postage.report.document.format.HtmlReport;
+import dev.postage.report.document.format.JUnitXml;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

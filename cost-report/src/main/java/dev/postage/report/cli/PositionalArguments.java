@@ -1,6 +1,6 @@
 package dev.postage.report.cli;
 
-import dev.postage.report.console.UsageException;
+import dev.postage.report.cli.session.UsageException;
 import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine;

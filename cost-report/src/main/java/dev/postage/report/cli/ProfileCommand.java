@@ -1,14 +1,13 @@
 package dev.postage.report.cli;
 
+import dev.postage.report.cli.session.Console;
+import dev.postage.report.cli.session.FlameOutput;
+import dev.postage.report.cli.session.Requests;
+import dev.postage.report.cli.session.UsageException;
 import dev.postage.report.config.ConfigurationException;
-import dev.postage.report.console.Console;
-import dev.postage.report.console.UsageException;
 import dev.postage.report.launch.Cleanup;
 import dev.postage.report.launch.LaunchException;
-import dev.postage.report.output.FlameOutput;
-import dev.postage.report.profile.ProfiledEvent;
-import dev.postage.report.profile.report.ProfileRun;
-import dev.postage.report.session.Requests;
+import dev.postage.report.measure.timing.ProfiledEvent;
 import dev.postage.report.verdict.ExitCode;
 import java.io.IOException;
 import java.nio.file.Path;

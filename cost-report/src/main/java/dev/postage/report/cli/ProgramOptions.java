@@ -1,15 +1,15 @@
 package dev.postage.report.cli;
 
-import dev.postage.report.console.Console;
-import dev.postage.report.console.UsageException;
-import dev.postage.report.jvm.IndirectOptions;
-import dev.postage.report.jvm.JavaArguments;
+import dev.postage.report.cli.session.Console;
+import dev.postage.report.cli.session.UsageException;
 import dev.postage.report.launch.Clock;
 import dev.postage.report.launch.Inputs;
 import dev.postage.report.launch.LaunchException;
 import dev.postage.report.launch.Program;
 import dev.postage.report.launch.ScenarioPlan;
 import dev.postage.report.launch.Secrets;
+import dev.postage.report.launch.classpath.IndirectOptions;
+import dev.postage.report.launch.classpath.JavaArguments;
 import dev.postage.report.runs.ThreadFilter;
 import java.lang.reflect.Field;
 import java.util.ArrayList;

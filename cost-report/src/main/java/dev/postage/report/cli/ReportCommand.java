@@ -1,15 +1,15 @@
 package dev.postage.report.cli;
 
+import dev.postage.report.cli.session.Console;
+import dev.postage.report.cli.session.FlameLinks;
+import dev.postage.report.cli.session.UsageException;
 import dev.postage.report.config.ConfigurationException;
-import dev.postage.report.console.Console;
-import dev.postage.report.console.UsageException;
 import dev.postage.report.document.DocumentException;
 import dev.postage.report.document.ReportDocument;
 import dev.postage.report.document.ReportFiles;
+import dev.postage.report.document.format.HtmlReport;
 import dev.postage.report.files.OutputFile;
 import dev.postage.report.launch.LaunchException;
-import dev.postage.report.output.FlameLinks;
-import dev.postage.report.render.html.HtmlReport;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,13 +1,13 @@
 package dev.postage.report.cli;
 
 import dev.postage.report.baseline.Baselines;
-import dev.postage.report.junit.AnnotatedTest;
-import dev.postage.report.junit.TestBaselines;
-import dev.postage.report.junit.TestMode;
 import dev.postage.report.launch.Clock;
 import dev.postage.report.launch.Inputs;
 import dev.postage.report.launch.Program;
 import dev.postage.report.launch.ScenarioPlan;
+import dev.postage.report.measure.junit.AnnotatedTest;
+import dev.postage.report.measure.junit.TestBaselines;
+import dev.postage.report.measure.junit.TestMode;
 import dev.postage.report.runs.ThreadFilter;
 import dev.postage.report.verdict.Limit;
 import dev.postage.report.verdict.LimitException;

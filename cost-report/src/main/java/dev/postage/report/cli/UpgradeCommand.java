@@ -1,19 +1,19 @@
 package dev.postage.report.cli;
 
+import dev.postage.report.cli.session.Console;
+import dev.postage.report.cli.session.FlameOutput;
+import dev.postage.report.cli.session.Invocation;
+import dev.postage.report.cli.session.Requests;
+import dev.postage.report.cli.session.UsageException;
+import dev.postage.report.cli.upgrade.RangeSearch;
+import dev.postage.report.cli.upgrade.UpgradeRun;
+import dev.postage.report.cli.upgrade.UpgradeWriter;
 import dev.postage.report.config.ConfigurationException;
-import dev.postage.report.console.Console;
-import dev.postage.report.console.Invocation;
-import dev.postage.report.console.UsageException;
 import dev.postage.report.cost.MetricId;
 import dev.postage.report.launch.Cleanup;
 import dev.postage.report.launch.LaunchException;
 import dev.postage.report.launch.ScenarioPlan;
 import dev.postage.report.launch.Secrets;
-import dev.postage.report.output.FlameOutput;
-import dev.postage.report.session.Requests;
-import dev.postage.report.upgrade.run.RangeSearch;
-import dev.postage.report.upgrade.run.UpgradeRun;
-import dev.postage.report.upgrade.run.UpgradeWriter;
 import dev.postage.report.verdict.LimitException;
 import dev.postage.report.verdict.ScopedLimit;
 import java.io.IOException;

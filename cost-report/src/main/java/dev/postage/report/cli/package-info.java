@@ -1,4 +1,4 @@
 /**
- * The command line. Each subcommand parses its options, calls the package that does the work, and returns an exit code.
+ * The commands. Each one parses its options, does its work with the layers below, and returns an exit code.
  */
 package dev.postage.report.cli;

@@ -1,7 +1,7 @@
 package dev.postage.report.config;
 
 import dev.postage.report.cost.MetricId;
-import dev.postage.report.process.TimeLimit;
+import dev.postage.report.launch.process.TimeLimit;
 import dev.postage.report.verdict.Limit;
 import dev.postage.report.verdict.LimitException;
 import dev.postage.report.verdict.Origin;

@@ -1,7 +1,7 @@
 package dev.postage.report.cost;
 
-import dev.postage.report.lines.LineCollector;
-import dev.postage.report.lines.MeasuredLine;
+import dev.postage.report.cost.lines.LineCollector;
+import dev.postage.report.cost.lines.MeasuredLine;
 import dev.postage.report.lines.RecordedLine;
 import dev.postage.report.runs.CallTree;
 import dev.postage.report.runs.Counts;

@@ -1,6 +1,6 @@
 package dev.postage.report.cost;
 
-import dev.postage.report.code.ProjectCode;
+import dev.postage.report.cost.code.ProjectCode;
 import dev.postage.report.runs.CallTree;
 import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.Coverage;

@@ -3,7 +3,7 @@ package dev.postage.report.document;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonInclude.Include;
 import com.fasterxml.jackson.annotation.JsonProperty;
-import dev.postage.report.code.CodeChange;
+import dev.postage.report.cost.code.CodeChange;
 import java.util.Optional;
 
 /**

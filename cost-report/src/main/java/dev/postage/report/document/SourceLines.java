@@ -5,7 +5,7 @@ import com.fasterxml.jackson.annotation.JsonInclude.Include;
 import dev.postage.report.cost.Cost;
 import dev.postage.report.cost.LineCosts;
 import dev.postage.report.cost.Metric;
-import dev.postage.report.lines.LineCost;
+import dev.postage.report.cost.lines.LineCost;
 import dev.postage.report.runs.Counts;
 import dev.postage.report.verdict.Culprits;
 import dev.postage.report.verdict.Judged;

@@ -2,10 +2,10 @@ package dev.postage.report.launch;
 
 import dev.postage.agent.flags.MeasuredJvmFlags;
 import dev.postage.agent.flags.StartFlags;
-import dev.postage.report.jvm.IndirectOptions;
-import dev.postage.report.jvm.JavaArguments;
-import dev.postage.report.jvm.JvmEnvironment;
-import dev.postage.report.process.Command;
+import dev.postage.report.launch.classpath.IndirectOptions;
+import dev.postage.report.launch.classpath.JavaArguments;
+import dev.postage.report.launch.classpath.JvmEnvironment;
+import dev.postage.report.launch.process.Command;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

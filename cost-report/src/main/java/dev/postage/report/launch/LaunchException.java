@@ -1,6 +1,5 @@
 package dev.postage.report.launch;
 
-import dev.postage.report.hints.SystemLimitHint;
 import java.io.Serial;
 import java.util.List;
 

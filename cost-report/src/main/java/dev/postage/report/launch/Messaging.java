@@ -1,8 +1,6 @@
 package dev.postage.report.launch;
 
-import dev.postage.report.broker.QueueFeeder;
-import dev.postage.report.broker.RunningBroker;
-import dev.postage.report.process.ProcessException;
+import dev.postage.report.launch.process.ProcessException;
 import java.nio.file.Path;
 
 /** A running broker and the feeder that fills its queues. Thread-safe. */

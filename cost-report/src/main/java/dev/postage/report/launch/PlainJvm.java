@@ -1,9 +1,8 @@
 package dev.postage.report.launch;
 
-import dev.postage.report.broker.RunningBroker;
-import dev.postage.report.jvm.JvmEnvironment;
-import dev.postage.report.process.Command;
-import dev.postage.report.process.ServiceProcess;
+import dev.postage.report.launch.classpath.JvmEnvironment;
+import dev.postage.report.launch.process.Command;
+import dev.postage.report.launch.process.ServiceProcess;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

@@ -1,6 +1,6 @@
 package dev.postage.report.launch;
 
-import dev.postage.report.process.ProcessResult;
+import dev.postage.report.launch.process.ProcessResult;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

@@ -1,10 +1,10 @@
 package dev.postage.report.launch;
 
-import dev.postage.report.process.ChildProcess;
-import dev.postage.report.process.Command;
-import dev.postage.report.process.ProcessException;
-import dev.postage.report.process.ProcessResult;
-import dev.postage.report.process.ServiceProcess;
+import dev.postage.report.launch.process.ChildProcess;
+import dev.postage.report.launch.process.Command;
+import dev.postage.report.launch.process.ProcessException;
+import dev.postage.report.launch.process.ProcessResult;
+import dev.postage.report.launch.process.ServiceProcess;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;

@@ -1,6 +1,6 @@
 package dev.postage.report.launch;
 
-import dev.postage.report.classpath.ClassPath;
+import dev.postage.report.launch.classpath.ClassPath;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;

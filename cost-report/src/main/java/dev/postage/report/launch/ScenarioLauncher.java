@@ -1,12 +1,9 @@
 package dev.postage.report.launch;
 
-import dev.postage.report.hints.FailureReason;
-import dev.postage.report.hints.InputHint;
-import dev.postage.report.hints.MainClassHint;
-import dev.postage.report.process.Command;
-import dev.postage.report.process.ProcessException;
-import dev.postage.report.process.ProcessResult;
-import dev.postage.report.process.TimeLimit;
+import dev.postage.report.launch.process.Command;
+import dev.postage.report.launch.process.ProcessException;
+import dev.postage.report.launch.process.ProcessResult;
+import dev.postage.report.launch.process.TimeLimit;
 import java.io.PrintStream;
 import java.time.Duration;
 import java.util.List;

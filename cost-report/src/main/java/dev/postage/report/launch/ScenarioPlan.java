@@ -1,8 +1,10 @@
 package dev.postage.report.launch;
 
+import dev.postage.report.launch.classpath.OwnPackages;
 import dev.postage.report.runs.ThreadFilter;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -157,5 +159,14 @@ public record ScenarioPlan(
     /** Whether its messages wait in a queue before it starts. */
     public boolean needsQueue() {
         return program.mentions(QUEUE);
+    }
+
+    /** The packages of the program's own code, as {@link OwnPackages#of} lists them. */
+    public String ownPackages(OwnPackages finder) {
+        return finder.of(
+                program.classPath(),
+                program.directory(),
+                isTest() ? Optional.of(name) : Optional.empty(),
+                Stream.concat(deliveryPoints.stream(), inside.stream()).toList());
     }
 }

@@ -1,9 +1,8 @@
 package dev.postage.report.launch;
 
-import dev.postage.report.broker.QueueName;
 import dev.postage.report.files.SecretMask;
-import dev.postage.report.jvm.IndirectOptions;
-import dev.postage.report.jvm.JavaArguments;
+import dev.postage.report.launch.classpath.IndirectOptions;
+import dev.postage.report.launch.classpath.JavaArguments;
 import dev.postage.report.runs.Redaction;
 import java.io.File;
 import java.io.IOException;

@@ -3,7 +3,6 @@ package dev.postage.report.launch;
 import dev.postage.agent.flags.FastMode;
 import dev.postage.agent.flags.Flag;
 import dev.postage.agent.flags.InterpreterOnlyException;
-import dev.postage.report.hints.FailureReason;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

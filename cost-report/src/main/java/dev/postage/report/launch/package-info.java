@@ -1,5 +1,5 @@
 /**
- * Describes programs, scenarios and JVMs, and starts them under a {@code Cleanup} that ends them with the command. Most
- * of these types are part of the engine's public API.
+ * Describes programs, scenarios, brokers and JVMs, starts them under a {@code Cleanup} that ends them with the command, and
+ * explains why they failed.
  */
 package dev.postage.report.launch;

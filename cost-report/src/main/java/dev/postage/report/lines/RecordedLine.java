@@ -14,7 +14,7 @@ import java.util.TreeMap;
  * @param method such as {@code Tariff.fee}: without package, parameters, and the numbers of lambdas and anonymous classes
  * @param digest of the line's bytecode; lines with the same code have the same digest
  * @param instructions that the line itself executes
- * @param actions by {@linkplain Actions action}, what the line allocates and what the JDK and libraries do for it
+ * @param actions by action, what the line allocates and what the JDK and libraries do for it
  */
 public record RecordedLine(String method, String digest, long instructions, SortedMap<String, Counts> actions) {
     /** An order that does not depend on the positions of the lines. */
@@ -28,7 +28,7 @@ public record RecordedLine(String method, String digest, long instructions, Sort
 
     /** The {@link #method()} of the lines in a method, given the binary name of its class and its name in the class file. */
     public static String nameOf(String className, String method) {
-        return Actions.shortName(className) + "." + SourceNames.stable(method);
+        return SourceNames.withoutPackage(className) + "." + SourceNames.stable(method);
     }
 
     /** The same line in another method. */
@@ -41,15 +41,18 @@ public record RecordedLine(String method, String digest, long instructions, Sort
         return actions.values().stream().reduce(new Counts(instructions, 0, 0), Counts::plus);
     }
 
-    Counts action(String action) {
+    /** What the line spends on this action; zero if it does not perform it. */
+    public Counts action(String action) {
         return actions.getOrDefault(action, Counts.ZERO);
     }
 
-    RecordedLine withoutCost() {
+    /** The same line with all counts at zero. */
+    public RecordedLine withoutCost() {
         return new RecordedLine(method, digest, 0, new TreeMap<>());
     }
 
-    RecordedLine plus(String action, Counts counts) {
+    /** The same line with these counts added to one action. */
+    public RecordedLine plus(String action, Counts counts) {
         SortedMap<String, Counts> more = new TreeMap<>(actions);
         more.merge(action, counts, Counts::plus);
         return new RecordedLine(method, digest, instructions, more);

@@ -1,2 +1,4 @@
-/** Charges the cost of messages to the source lines of the program's own code, and finds the lines that made it grow. */
+/**
+ * Holds the one type of {@code cost.lines} that the released API names under this package. It belongs to the {@code cost} layer.
+ */
 package dev.postage.report.lines;

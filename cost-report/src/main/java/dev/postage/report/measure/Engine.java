@@ -1,16 +1,16 @@
 package dev.postage.report.measure;
 
 import dev.postage.report.baseline.RecordedTree;
-import dev.postage.report.classpath.ClassPath;
 import dev.postage.report.cost.Cost;
 import dev.postage.report.cost.LineCosts;
 import dev.postage.report.cost.Owners;
-import dev.postage.report.hints.MethodNameHint;
 import dev.postage.report.launch.Cleanup;
 import dev.postage.report.launch.LaunchException;
+import dev.postage.report.launch.MethodNameHint;
 import dev.postage.report.launch.PlainRunner;
 import dev.postage.report.launch.ScenarioPlan;
-import dev.postage.report.runner.ScenarioRunner;
+import dev.postage.report.launch.classpath.ClassPath;
+import dev.postage.report.measure.runner.ScenarioRunner;
 import dev.postage.report.runs.Run;
 import dev.postage.report.runs.RunException;
 import dev.postage.report.runs.RunSet;

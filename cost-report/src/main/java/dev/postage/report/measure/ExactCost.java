@@ -1,7 +1,7 @@
 package dev.postage.report.measure;
 
 import dev.postage.report.launch.LaunchException;
-import dev.postage.report.runner.ScenarioRunner.Start;
+import dev.postage.report.measure.runner.ScenarioRunner.Start;
 import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.TimeEstimate;
 

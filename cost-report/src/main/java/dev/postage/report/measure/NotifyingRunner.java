@@ -2,11 +2,11 @@ package dev.postage.report.measure;
 
 import dev.postage.report.launch.LaunchException;
 import dev.postage.report.launch.ScenarioPlan;
-import dev.postage.report.runner.ScenarioRunner;
-import dev.postage.report.runner.ScenarioRunner.Expected;
-import dev.postage.report.runner.ScenarioRunner.Start;
+import dev.postage.report.measure.RunStrategy.Next;
+import dev.postage.report.measure.runner.ScenarioRunner;
+import dev.postage.report.measure.runner.ScenarioRunner.Expected;
+import dev.postage.report.measure.runner.ScenarioRunner.Start;
 import dev.postage.report.runs.Run;
-import dev.postage.report.strategy.RunStrategy.Next;
 import java.util.List;
 
 /** Runs one scenario and notifies a listener when each run begins and ends. */

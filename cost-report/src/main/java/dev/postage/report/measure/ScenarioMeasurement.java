@@ -1,19 +1,17 @@
 package dev.postage.report.measure;
 
-import dev.postage.report.classpath.ClassFiles;
-import dev.postage.report.classpath.UncountedCalls;
 import dev.postage.report.cost.Cost;
 import dev.postage.report.cost.OutlierFilter;
 import dev.postage.report.cost.Owners;
 import dev.postage.report.cost.Scenario;
 import dev.postage.report.launch.LaunchException;
 import dev.postage.report.launch.Program;
-import dev.postage.report.runner.ScenarioRunner;
+import dev.postage.report.launch.classpath.ClassFiles;
+import dev.postage.report.launch.classpath.UncountedCalls;
+import dev.postage.report.measure.runner.ScenarioRunner;
 import dev.postage.report.runs.Run;
 import dev.postage.report.runs.RunException;
 import dev.postage.report.runs.RunSet;
-import dev.postage.report.strategy.MissingLiveMemory;
-import dev.postage.report.strategy.RunStrategy;
 import dev.postage.report.verdict.Failed;
 import dev.postage.report.verdict.Judged;
 import dev.postage.report.verdict.Limit;

@@ -3,7 +3,7 @@ package dev.postage.report.measure;
 import dev.postage.report.cost.Cost;
 import dev.postage.report.cost.Expectation;
 import dev.postage.report.launch.ScenarioPlan;
-import dev.postage.report.runner.ScenarioRunner;
+import dev.postage.report.measure.runner.ScenarioRunner;
 import dev.postage.report.verdict.Judged;
 import dev.postage.report.verdict.Limit;
 import dev.postage.report.verdict.ScenarioResult;

@@ -2,14 +2,6 @@ package dev.postage.report.measure;
 
 import dev.postage.report.cost.Expectation;
 import dev.postage.report.runs.RunSet;
-import dev.postage.report.strategy.Deliveries;
-import dev.postage.report.strategy.EachOnce;
-import dev.postage.report.strategy.Repeated;
-import dev.postage.report.strategy.ReplaceOutliers;
-import dev.postage.report.strategy.RetryUntilDecided;
-import dev.postage.report.strategy.RunStrategy;
-import dev.postage.report.strategy.SingleJvm;
-import dev.postage.report.strategy.WithControls;
 import dev.postage.report.verdict.Judged;
 import java.util.function.Function;
 

@@ -3,7 +3,7 @@ package dev.postage.report.measure;
 import dev.postage.report.baseline.RecordedTree;
 import dev.postage.report.cost.MetricId;
 import dev.postage.report.launch.LaunchException;
-import dev.postage.report.runner.ScenarioRunner.Start;
+import dev.postage.report.measure.runner.ScenarioRunner.Start;
 import dev.postage.report.runs.CallPaths;
 import dev.postage.report.runs.CallTree;
 import dev.postage.report.runs.Observations;

@@ -1,5 +1,5 @@
 /**
- * The engine: runs scenarios, subtracts their runs and has the costs judged. {@code Engine} is the entry point for the
- * command line and any other caller. It reads no options, prints nothing and never exits the process.
+ * The engine: runs scenarios, subtracts their runs and has the costs judged. {@code Engine} is the entry point, and a
+ * {@code RunStrategy} decides which JVM runs next. Nothing here reads options or prints.
  */
 package dev.postage.report.measure;

@@ -23,6 +23,11 @@ public final class SourceNames {
         return name.indexOf('$') >= 0 && hasDigit(name) ? NUMBER.matcher(name).replaceAll("$1N") : name;
     }
 
+    /** The name of a class without its package and its numbers. */
+    public static String withoutPackage(String className) {
+        return stable(className.substring(className.lastIndexOf('.') + 1));
+    }
+
     /** Spares most names of nested classes the regular expression. */
     private static boolean hasDigit(String name) {
         for (int i = 0; i < name.length(); i++) {

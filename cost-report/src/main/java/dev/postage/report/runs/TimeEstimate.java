@@ -1,8 +1,8 @@
 package dev.postage.report.runs;
 
-import dev.postage.report.time.InstructionWork;
-import dev.postage.report.time.Prices;
-import dev.postage.report.time.Work;
+import dev.postage.report.runs.time.InstructionWork;
+import dev.postage.report.runs.time.Prices;
+import dev.postage.report.runs.time.Work;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.SortedMap;

@@ -4,7 +4,7 @@ import dev.postage.report.cost.LineCosts;
 import dev.postage.report.cost.Measure;
 import dev.postage.report.cost.MetricId;
 import dev.postage.report.cost.Phase;
-import dev.postage.report.lines.LineCost;
+import dev.postage.report.cost.lines.LineCost;
 import java.util.List;
 
 /**

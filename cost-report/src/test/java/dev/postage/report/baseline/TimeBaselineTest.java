@@ -6,12 +6,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.postage.report.cost.MetricId;
 import dev.postage.report.document.ReportDocument;
-import dev.postage.report.render.terminal.TerminalReport;
+import dev.postage.report.document.format.TerminalReport;
 import dev.postage.report.runs.CallTree;
 import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.TimeEstimate;
+import dev.postage.report.runs.time.Work;
 import dev.postage.report.sample.Estimated;
-import dev.postage.report.time.Work;
 import dev.postage.report.verdict.Judged;
 import dev.postage.report.verdict.Report;
 import dev.postage.report.verdict.Verdict;

@@ -1,11 +1,11 @@
 package dev.postage.report.cli;
 
 import dev.postage.report.baseline.Baselines;
-import dev.postage.report.console.Console;
+import dev.postage.report.cli.session.Console;
+import dev.postage.report.cli.session.Gate;
 import dev.postage.report.cost.Cost;
 import dev.postage.report.launch.Cleanup;
 import dev.postage.report.launch.LaunchException;
-import dev.postage.report.session.Gate;
 import dev.postage.report.verdict.Judge;
 import dev.postage.report.verdict.Report;
 import java.io.IOException;

@@ -7,7 +7,7 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.postage.report.cost.Metric;
 import dev.postage.report.document.Measured;
 import dev.postage.report.document.ReportDocument;
-import dev.postage.report.render.text.Numbers;
+import dev.postage.report.document.text.Numbers;
 import dev.postage.report.sample.SampleReports;
 import dev.postage.report.verdict.Report;
 import java.io.IOException;

@@ -7,7 +7,7 @@ import dev.postage.agent.counts.MethodName;
 import dev.postage.agent.counts.MetricCount;
 import dev.postage.agent.counts.PointCounts;
 import dev.postage.agent.counts.PointCounts.Cost;
-import dev.postage.report.render.section.ReportSections;
+import dev.postage.report.document.section.ReportSections;
 import dev.postage.report.sample.Golden;
 import java.io.IOException;
 import java.util.List;

@@ -3,9 +3,9 @@ package dev.postage.report.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.postage.report.document.ReportDocument;
-import dev.postage.report.render.html.HtmlReport;
-import dev.postage.report.render.markdown.MarkdownReport;
-import dev.postage.report.render.terminal.TerminalReport;
+import dev.postage.report.document.format.HtmlReport;
+import dev.postage.report.document.format.MarkdownReport;
+import dev.postage.report.document.format.TerminalReport;
 import dev.postage.report.sample.Golden;
 import dev.postage.report.sample.SampleReports;
 import java.io.IOException;

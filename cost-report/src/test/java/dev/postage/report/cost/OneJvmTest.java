@@ -9,7 +9,7 @@ import dev.postage.agent.counts.Snapshot;
 import dev.postage.report.baseline.BaselineFile;
 import dev.postage.report.document.DocumentException;
 import dev.postage.report.document.ReportDocument;
-import dev.postage.report.render.text.ExactnessFormatter;
+import dev.postage.report.document.text.ExactnessFormatter;
 import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.Run;
 import dev.postage.report.runs.RunException;

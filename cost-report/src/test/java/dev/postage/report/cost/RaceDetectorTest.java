@@ -4,10 +4,10 @@ import static dev.postage.report.sample.Samples.counts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.postage.report.document.ReportDocument;
-import dev.postage.report.render.html.HtmlReport;
-import dev.postage.report.render.markdown.MarkdownReport;
-import dev.postage.report.render.terminal.TerminalReport;
-import dev.postage.report.render.terminal.TestOutput;
+import dev.postage.report.document.format.HtmlReport;
+import dev.postage.report.document.format.MarkdownReport;
+import dev.postage.report.document.format.TerminalReport;
+import dev.postage.report.document.format.TestOutput;
 import dev.postage.report.sample.SampleProgram;
 import dev.postage.report.sample.Samples;
 import dev.postage.report.verdict.Judge;

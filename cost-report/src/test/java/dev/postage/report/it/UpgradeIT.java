@@ -3,9 +3,9 @@ package dev.postage.report.it;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
+import dev.postage.report.cli.releases.YamlProgram;
 import dev.postage.report.document.JarChange;
 import dev.postage.report.document.ReportDocument;
-import dev.postage.report.releases.YamlProgram;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

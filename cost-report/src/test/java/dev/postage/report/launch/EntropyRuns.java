@@ -2,12 +2,12 @@ package dev.postage.report.launch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.postage.report.classcache.PatchedJdk;
 import dev.postage.report.launch.entropy.EntropyProgram;
 import dev.postage.report.launch.entropy.Kind;
-import dev.postage.report.process.Command;
-import dev.postage.report.process.ProcessResult;
-import dev.postage.report.runner.MeasuredCommands;
+import dev.postage.report.launch.process.Command;
+import dev.postage.report.launch.process.ProcessResult;
+import dev.postage.report.measure.runner.MeasuredCommands;
+import dev.postage.report.measure.runner.PatchedJdk;
 import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.Run;
 import dev.postage.report.runs.RunFile;

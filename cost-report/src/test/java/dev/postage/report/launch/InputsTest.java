@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.postage.report.process.Command;
+import dev.postage.report.launch.process.Command;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

@@ -3,9 +3,9 @@ package dev.postage.report.launch;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.postage.agent.flags.MeasuredJvmFlags;
-import dev.postage.report.jvm.JvmEnvironment;
-import dev.postage.report.process.Command;
-import dev.postage.report.process.ProcessResult;
+import dev.postage.report.launch.classpath.JvmEnvironment;
+import dev.postage.report.launch.process.Command;
+import dev.postage.report.launch.process.ProcessResult;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;

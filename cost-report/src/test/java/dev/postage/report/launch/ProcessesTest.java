@@ -3,10 +3,9 @@ package dev.postage.report.launch;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.postage.report.broker.RunningBroker;
+import dev.postage.report.launch.process.ProcessException;
+import dev.postage.report.launch.process.ServiceProcess;
 import dev.postage.report.launch.programs.Obedient;
-import dev.postage.report.process.ProcessException;
-import dev.postage.report.process.ServiceProcess;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

@@ -1,7 +1,7 @@
 package dev.postage.report.launch;
 
-import dev.postage.report.jvm.JvmEnvironment;
-import dev.postage.report.process.Command;
+import dev.postage.report.launch.classpath.JvmEnvironment;
+import dev.postage.report.launch.process.Command;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.ArrayList;

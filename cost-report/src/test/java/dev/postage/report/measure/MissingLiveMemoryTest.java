@@ -17,8 +17,6 @@ import dev.postage.report.runs.Run;
 import dev.postage.report.runs.RunException;
 import dev.postage.report.runs.RunSet;
 import dev.postage.report.sample.LiveRuns;
-import dev.postage.report.strategy.MissingLiveMemory;
-import dev.postage.report.strategy.RunStrategy;
 import dev.postage.report.verdict.Judge;
 import dev.postage.report.verdict.Limit;
 import dev.postage.report.verdict.LimitException;

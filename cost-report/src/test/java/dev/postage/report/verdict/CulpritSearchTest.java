@@ -4,7 +4,7 @@ import static dev.postage.report.sample.SampleLines.tariff;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.postage.report.cost.LineCosts;
-import dev.postage.report.lines.LineCost;
+import dev.postage.report.cost.lines.LineCost;
 import dev.postage.report.sample.SampleLines;
 import java.util.List;
 import java.util.Map;

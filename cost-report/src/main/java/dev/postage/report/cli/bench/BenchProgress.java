@@ -1,0 +1,41 @@
+package dev.postage.report.cli.bench;
+
+import dev.postage.report.cli.session.Console;
+import dev.postage.report.cli.session.Progress;
+import java.util.Optional;
+import me.tongfei.progressbar.ProgressBar;
+
+/** The progress of throughput runs: a bar on a terminal, and otherwise a line now and then. */
+final class BenchProgress implements ProgressListener, AutoCloseable {
+    private static final int UNKNOWN = -1;
+
+    private final Optional<ProgressBar> bar;
+    private final Progress.Activity activity;
+
+    BenchProgress(Console console) {
+        bar = console.showsProgress() ? Optional.of(console.progressBar(UNKNOWN)) : Optional.empty();
+        activity = console.progress().begin("preparing the runs", bar.isPresent());
+    }
+
+    @Override
+    public void expects(int runs) {
+        bar.ifPresent(drawn -> drawn.maxHint(runs));
+    }
+
+    @Override
+    public void begins(String what, long messages) {
+        activity.describe(what + " with n = " + messages);
+        bar.ifPresent(drawn -> drawn.setExtraMessage(" " + what + ", " + messages));
+    }
+
+    @Override
+    public void ends() {
+        bar.ifPresent(ProgressBar::step);
+    }
+
+    @Override
+    public void close() {
+        activity.close();
+        bar.ifPresent(ProgressBar::close);
+    }
+}

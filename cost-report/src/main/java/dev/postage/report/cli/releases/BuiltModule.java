@@ -1,0 +1,30 @@
+package dev.postage.report.cli.releases;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * A Maven module or Gradle project that has been compiled.
+ *
+ * @param name its path within the project; empty for the root
+ * @param folder where it is, and where its tests run
+ * @param output where the build writes, such as {@code target}
+ * @param testClasses folders of compiled tests
+ * @param classPath the folders and jars that its tests run with
+ * @param declared artifact IDs that its build file names
+ */
+public record BuiltModule(
+        String name, Path folder, Path output, List<Path> testClasses, List<Jar> classPath, Set<String> declared) {
+
+    public BuiltModule {
+        testClasses = List.copyOf(testClasses);
+        classPath = List.copyOf(classPath);
+        declared = Set.copyOf(declared);
+    }
+
+    /** Qualifies a name, so that it is unique in the project. */
+    public String label(String what) {
+        return name.isEmpty() ? what : name + ", " + what;
+    }
+}

@@ -1,0 +1,49 @@
+package dev.postage.report.cli.releases;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.PathMatcher;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Copies, deletes and searches folders recursively. */
+public final class FileTree {
+    private FileTree() {}
+
+    /** Copies a folder to a path that does not exist yet. */
+    public static void copy(Path from, Path to) throws IOException {
+        Files.createDirectories(to.getParent());
+        try (Stream<Path> all = Files.walk(from)) {
+            for (Path each : all.toList()) {
+                Files.copy(each, to.resolve(from.relativize(each).toString()));
+            }
+        }
+    }
+
+    /** Deletes a folder, if there is one. */
+    public static void delete(Path folder) throws IOException {
+        if (!Files.isDirectory(folder)) {
+            return;
+        }
+        try (Stream<Path> all = Files.walk(folder)) {
+            for (Path each : all.sorted(Comparator.reverseOrder()).toList()) {
+                Files.delete(each);
+            }
+        }
+    }
+
+    /** The files in and below a folder whose names match a glob, sorted; empty if there is no such folder. */
+    public static List<Path> files(Path folder, String glob) throws IOException {
+        if (!Files.isDirectory(folder)) {
+            return List.of();
+        }
+        PathMatcher names = folder.getFileSystem().getPathMatcher("glob:" + glob);
+        try (Stream<Path> files = Files.walk(folder)) {
+            return files.filter(file -> Files.isRegularFile(file) && names.matches(file.getFileName()))
+                    .sorted()
+                    .toList();
+        }
+    }
+}

@@ -1,0 +1,85 @@
+package dev.postage.report.cli.releases;
+
+import dev.postage.report.launch.Cleanup;
+import dev.postage.report.launch.LaunchException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/**
+ * Runs Git in a folder.
+ *
+ * @param variables added to its environment
+ */
+record Git(Path directory, Map<String, String> variables, Cleanup cleanup) {
+    /** No hooks, an author for temporary commits, and no side effects on the user's submodules. */
+    private static final List<String> SETTINGS = List.of(
+            "core.hooksPath=/dev/null", "user.name=Postage", "user.email=postage@localhost", "submodule.recurse=false");
+
+    /** A submodule in the output of {@code ls-tree -z}. */
+    private static final Pattern GITLINK = Pattern.compile("(?:^|\0)160000 commit ([0-9a-f]+)\t([^\0]+)");
+
+    Git(Path directory, Cleanup cleanup) {
+        this(directory, Map.of(), cleanup);
+    }
+
+    Git with(String variable, Path value) {
+        Map<String, String> all = new HashMap<>(variables);
+        all.put(variable, value.toString());
+        return new Git(directory, all, cleanup);
+    }
+
+    /** The hash of the commit that a revision names; empty if the repository lacks it. */
+    Optional<String> commit(String revision) throws LaunchException, InterruptedException {
+        ExternalTool.Result result =
+                run("rev-parse", "--verify", "--quiet", "--end-of-options", revision + "^{commit}");
+        return result.exitCode() == 0 ? hash(result.text()) : Optional.empty();
+    }
+
+    /** Runs a command that prints a hash. */
+    String created(String... words) throws LaunchException, InterruptedException {
+        String text = required(words);
+        return hash(text).orElseThrow(() -> new LaunchException("git " + words[0] + " printed no hash: " + text));
+    }
+
+    /** Warnings may surround it. */
+    private static Optional<String> hash(String text) {
+        return text.lines().filter(line -> line.matches("[0-9a-f]{40,64}")).findFirst();
+    }
+
+    /** The commits of the submodules in a tree or commit, by their paths. */
+    Map<String, String> submodules(String tree) throws LaunchException, InterruptedException {
+        Map<String, String> commits = new LinkedHashMap<>();
+        GITLINK.matcher(required("ls-tree", "-r", "-z", "--full-tree", tree))
+                .results()
+                .forEach(link -> commits.put(link.group(2), link.group(1)));
+        return commits;
+    }
+
+    /**
+     * What a command prints.
+     *
+     * @throws LaunchException if it fails
+     */
+    String required(String... words) throws LaunchException, InterruptedException {
+        ExternalTool.Result result = run(words);
+        if (result.exitCode() != 0) {
+            throw new LaunchException("git " + words[0] + " failed in " + directory + ": "
+                    + result.text().lines().findFirst().orElse("exit code " + result.exitCode()));
+        }
+        return result.text().strip();
+    }
+
+    ExternalTool.Result run(String... words) throws LaunchException, InterruptedException {
+        List<String> command = new ArrayList<>(List.of("git"));
+        SETTINGS.forEach(setting -> command.addAll(List.of("-c", setting)));
+        command.addAll(List.of(words));
+        return new ExternalTool(directory, variables, "git cannot be started: put it on the PATH")
+                .run(command, cleanup);
+    }
+}

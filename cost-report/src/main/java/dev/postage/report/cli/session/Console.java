@@ -1,0 +1,147 @@
+package dev.postage.report.cli.session;
+
+import dev.postage.report.files.OutputFile;
+import java.io.FileDescriptor;
+import java.io.FileOutputStream;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import me.tongfei.progressbar.ConsoleProgressBarConsumer;
+import me.tongfei.progressbar.ProgressBar;
+import me.tongfei.progressbar.ProgressBarBuilder;
+import me.tongfei.progressbar.ProgressBarStyle;
+
+/**
+ * The streams, environment and working directory of a command.
+ *
+ * @param out receives the result and nothing else
+ * @param err receives progress, failures and the output of measured programs
+ * @param outIsTerminal whether {@code out} is a terminal
+ * @param errIsTerminal whether {@code err} is a terminal
+ * @param environment the environment variables
+ * @param directory what relative file names are resolved against
+ * @param summary holds back the last line of the result
+ * @param progress says what a long command is doing, once it has been started
+ */
+public record Console(
+        PrintStream out,
+        PrintStream err,
+        boolean outIsTerminal,
+        boolean errIsTerminal,
+        Map<String, String> environment,
+        Path directory,
+        SummaryLine summary,
+        Progress progress) {
+    private static final int USUAL_WIDTH = 80;
+    private static final int REDRAW_INTERVAL_MS = 500;
+    private static final Pattern COLUMNS = Pattern.compile("(?<![0-9])[1-9][0-9]{0,3}$");
+
+    public Console {
+        environment = Map.copyOf(environment);
+    }
+
+    public Console(
+            PrintStream out,
+            PrintStream err,
+            boolean outIsTerminal,
+            boolean errIsTerminal,
+            Map<String, String> environment,
+            Path directory) {
+        this(out, err, outIsTerminal, errIsTerminal, environment, directory, new SummaryLine(), new Progress());
+    }
+
+    /** The console of this process. It writes UTF-8 in every locale. */
+    public static Console ofProcess() {
+        return new Console(
+                stream(FileDescriptor.out),
+                stream(FileDescriptor.err),
+                StandardStream.OUT.isTerminal(),
+                StandardStream.ERR.isTerminal(),
+                LocaleCheck.environment(),
+                Path.of("").toAbsolutePath());
+    }
+
+    private static PrintStream stream(FileDescriptor descriptor) {
+        return new PrintStream(new FileOutputStream(descriptor), true, StandardCharsets.UTF_8);
+    }
+
+    /** Whether to show progress: on a terminal, but not on a build server. */
+    public boolean showsProgress() {
+        return errIsTerminal && BuildServer.variable(environment).isEmpty();
+    }
+
+    /** Whether text for this stream may be coloured. */
+    public boolean coloured(PrintStream stream) {
+        boolean terminal = stream.equals(out) ? outIsTerminal : errIsTerminal;
+        return terminal && !isSet("NO_COLOR") && !"dumb".equals(environment.get("TERM"));
+    }
+
+    /** Prints a warning or an error on {@code err}, after the program's name. */
+    public void note(String sentence) {
+        err.println("postage: " + sentence);
+    }
+
+    /** Prints the end of a program's output, set off from Postage's own. */
+    public static void quote(PrintStream stream, List<String> lines) {
+        lines.forEach(line -> stream.println("  | " + line));
+    }
+
+    /**
+     * Checks, before any work is done, that the files which the user named can be written.
+     *
+     * @throws IOException if one of them cannot
+     */
+    public void requireWritable(List<Optional<Path>> files) throws IOException {
+        for (Path file : files.stream().flatMap(Optional::stream).toList()) {
+            OutputFile.require(directory.resolve(file));
+        }
+    }
+
+    /**
+     * Writes a file if the user asked for it.
+     *
+     * @throws IOException if it cannot be written
+     */
+    public void write(Optional<Path> file, Supplier<String> text) throws IOException {
+        if (file.isPresent()) {
+            OutputFile.write(directory.resolve(file.get()), text.get());
+        }
+    }
+
+    /** Starts a progress bar on {@code err}, which disappears when it is closed. */
+    public ProgressBar progressBar(int runs) {
+        return new ProgressBarBuilder()
+                .setTaskName("runs")
+                .setInitialMax(runs)
+                .setStyle(ProgressBarStyle.ASCII)
+                .setUpdateIntervalMillis(REDRAW_INTERVAL_MS)
+                .continuousUpdate()
+                .clearDisplayOnFinish()
+                .setConsumer(new ConsoleProgressBarConsumer(err, width()))
+                .build();
+    }
+
+    /** The number of columns of the terminal that {@code err} goes to. */
+    public int width() {
+        // shells do not export COLUMNS, but other tools set it for their children
+        return columns(environment.getOrDefault("COLUMNS", ""))
+                .or(() -> errIsTerminal ? columns(StandardStream.ERR.size()) : Optional.empty())
+                .orElse(USUAL_WIDTH);
+    }
+
+    private static Optional<Integer> columns(String text) {
+        Matcher number = COLUMNS.matcher(text);
+        return number.find() ? Optional.of(Integer.valueOf(number.group())) : Optional.empty();
+    }
+
+    private boolean isSet(String variable) {
+        return !environment.getOrDefault(variable, "").isEmpty();
+    }
+}

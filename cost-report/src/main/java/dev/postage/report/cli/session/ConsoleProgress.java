@@ -1,0 +1,99 @@
+package dev.postage.report.cli.session;
+
+import dev.postage.report.measure.Listener;
+import java.util.List;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicInteger;
+import me.tongfei.progressbar.ProgressBar;
+
+/**
+ * Shows on {@code err} how a measurement proceeds: each run on a terminal, each of several scenarios in a log, and in both cases
+ * the last lines of a program that failed.
+ */
+public final class ConsoleProgress implements Listener, AutoCloseable {
+    private final Console console;
+    private final boolean drawsBar;
+    private final Queue<String> notes = new ConcurrentLinkedQueue<>();
+    private final AtomicInteger begun = new AtomicInteger();
+    private final Progress.Activity activity;
+    private volatile int runs;
+    private volatile Optional<ProgressBar> bar = Optional.empty();
+
+    /** @param drawsBar whether a terminal gets a bar, instead of a line for each run */
+    ConsoleProgress(Console console, boolean drawsBar) {
+        this.console = console;
+        this.drawsBar = drawsBar;
+        this.activity = console.progress().begin("preparing the runs", drawsBar && console.showsProgress());
+    }
+
+    @Override
+    public void warning(String sentence) {
+        console.note(sentence);
+    }
+
+    @Override
+    public void begins(int runs) {
+        this.runs = runs;
+        begun.set(0);
+        if (drawsBar && console.showsProgress()) {
+            bar.ifPresent(ProgressBar::close);
+            bar = Optional.of(console.progressBar(runs));
+        }
+    }
+
+    @Override
+    public void scenarioBegins(String scenario, int number, int all) {
+        if (all > 1 && !console.showsProgress()) {
+            console.err().println("scenario " + number + " of " + all + ": " + scenario);
+        }
+    }
+
+    @Override
+    public void scenarioRepeats(String scenario) {
+        if (!console.showsProgress()) {
+            console.err()
+                    .println("measuring " + scenario
+                            + " again on its own, because its result was not exact while other scenarios ran");
+        }
+    }
+
+    @Override
+    public void runBegins(String scenario, long deliveries) {
+        bar.ifPresent(drawn -> drawn.setExtraMessage(" " + scenario + ", " + deliveries));
+        int number = begun.incrementAndGet();
+        String run = "run " + number + " of " + Math.max(number, runs);
+        String subject = scenario + " with n = " + deliveries;
+        activity.describe(run + " (" + subject + ")");
+        if (!drawsBar && console.showsProgress()) {
+            console.err().println(run + ": " + subject);
+        }
+    }
+
+    @Override
+    public void runEnds(String scenario, long deliveries) {
+        bar.ifPresent(ProgressBar::step);
+    }
+
+    @Override
+    public void failed(String scenario, List<String> lastLines) {
+        Console.quote(console.err(), lastLines);
+    }
+
+    @Override
+    public void note(String sentence) {
+        notes.add(sentence);
+    }
+
+    /** The caveats that the engine has reported for its result. */
+    public List<String> notes() {
+        return List.copyOf(notes);
+    }
+
+    @Override
+    public void close() {
+        activity.close();
+        bar.ifPresent(ProgressBar::close);
+    }
+}

@@ -1,0 +1,138 @@
+package dev.postage.report.cli.session;
+
+import dev.postage.report.baseline.BaselineFile;
+import dev.postage.report.config.Configuration;
+import dev.postage.report.cost.Expectation;
+import dev.postage.report.cost.Owners;
+import dev.postage.report.cost.Scenario;
+import dev.postage.report.document.ReportDocument;
+import dev.postage.report.document.Timing;
+import dev.postage.report.launch.Clock;
+import dev.postage.report.launch.LaunchException;
+import dev.postage.report.launch.ScenarioPlan;
+import dev.postage.report.measure.Broker;
+import dev.postage.report.measure.Engine;
+import dev.postage.report.measure.LineRun;
+import dev.postage.report.measure.PlannedScenario;
+import dev.postage.report.measure.Request;
+import dev.postage.report.measure.RunSeries;
+import dev.postage.report.measure.StoppedException;
+import dev.postage.report.measure.timing.SecondOpinion;
+import dev.postage.report.runs.Fingerprint;
+import dev.postage.report.verdict.Judge;
+import dev.postage.report.verdict.Report;
+import dev.postage.report.verdict.ScopedLimit;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * What {@code count} and {@code bench-code} share: measures under the conditions of the baseline, checks the limits, and writes
+ * the report.
+ *
+ * @param baseline the baseline to compare with
+ * @param limits those of the command line
+ * @param metrics the labels of further metrics to count
+ * @param measurements how often all runs are made
+ * @param prove whether to prove that the numbers are exact and linear
+ * @param ratchet whether an improvement has its own exit code
+ * @param timed whether the scenarios are also timed, uncounted
+ * @param lines when they are also measured by source line
+ */
+public record Gate(
+        Session session,
+        Optional<BaselineFile> baseline,
+        List<ScopedLimit> limits,
+        List<String> metrics,
+        int measurements,
+        boolean prove,
+        boolean ratchet,
+        boolean timed,
+        LineRun lines,
+        ReportWriter writer) {
+
+    /**
+     * Measures a program from the command line.
+     *
+     * @param deliveries the sizes of its runs
+     * @throws LaunchException if the JVM cannot be measured
+     * @throws IOException if a file cannot be written
+     */
+    public WrittenReport measure(ScenarioPlan plan, Expectation expectation, List<Long> deliveries)
+            throws LaunchException, IOException, InterruptedException {
+        PlannedScenario scenario = new PlannedScenario(Scenario.of(plan.name(), expectation), plan, List.of());
+        Request request = new Request(
+                List.of(adapted(scenario, Optional.empty())),
+                series(deliveries),
+                1,
+                Owners.standard(),
+                judge(),
+                ratchet);
+        return measure(request, Session.PROGRAM_TIME_LIMIT, Optional.empty());
+    }
+
+    /**
+     * Measures scenarios of a configuration.
+     *
+     * @param messages N, if the user gave it
+     * @param jobs how many to measure at once, if the user gave it
+     * @param broker the name or address that the user gave
+     * @throws LaunchException if the JVM cannot be measured or the broker does not start
+     * @throws IOException if a file cannot be written
+     */
+    public WrittenReport measure(
+            ScenarioSelection selection, Optional<Long> messages, Optional<Integer> jobs, Optional<String> broker)
+            throws LaunchException, IOException, InterruptedException {
+        Configuration configuration = selection.configuration();
+        RunSeries series = series(Requests.deliveries(messages.orElse(configuration.messages())));
+        Request request =
+                selection.request(each -> adapted(each.planned(), each.clock()), series, jobs, judge(), ratchet);
+        return measure(request, configuration.timeLimit(), selection.brokerIfNeeded(broker));
+    }
+
+    private WrittenReport measure(Request request, Duration timeLimit, Optional<Broker> broker)
+            throws LaunchException, IOException, InterruptedException {
+        writer.requireWritable();
+        Engine engine = session.engine(timeLimit, broker, request.judge().condition(Fingerprint.MODE));
+        Report report;
+        try {
+            report = session.report(engine, request);
+        } catch (StoppedException e) {
+            // the scenarios that are done are written like a complete report, and the signal decides the exit code
+            return writer.write(e.report());
+        }
+        return writer.write(report, timed ? timings(engine, request, report) : List.of());
+    }
+
+    private List<Timing> timings(Engine engine, Request request, Report report) {
+        List<ScenarioPlan> plans =
+                request.scenarios().stream().map(PlannedScenario::plan).toList();
+        try (ConsoleProgress progress = session.progress()) {
+            return new SecondOpinion(engine, progress).of(ReportDocument.of(report), plans);
+        } catch (InterruptedException e) {
+            // the counts are complete, so they are written like those of a stopped measurement
+            return List.of();
+        }
+    }
+
+    /** @param configuredClock the scenario's own, which only the command line overrides */
+    private PlannedScenario adapted(PlannedScenario planned, Optional<Clock> configuredClock) {
+        Scenario scenario = planned.scenario();
+        if (prove && scenario.expectation() == Expectation.OPEN) {
+            scenario = new Scenario(scenario.name(), Expectation.EXACT, scenario.placement());
+        }
+        ScenarioPlan plan = new BaselineConditions(baseline)
+                .in(planned.plan(), session.settings().clock().or(() -> configuredClock));
+        return new PlannedScenario(scenario, plan.withMetrics(metrics), planned.limits());
+    }
+
+    private RunSeries series(List<Long> deliveries) {
+        RunSeries series = new RunSeries(deliveries, prove, measurements).withLines(lines);
+        return writer.baseline().isPresent() || judge().needsSpread() ? series.withConfirmation() : series;
+    }
+
+    private Judge judge() {
+        return new Judge(baseline, limits);
+    }
+}

@@ -1,0 +1,63 @@
+package dev.postage.report.cli.session;
+
+import dev.postage.report.baseline.Baselines;
+import dev.postage.report.config.Configuration;
+import dev.postage.report.cost.Owners;
+import dev.postage.report.launch.LaunchException;
+import dev.postage.report.launch.ScenarioPlan;
+import dev.postage.report.measure.Broker;
+import dev.postage.report.measure.Engine;
+import java.time.Duration;
+import java.util.Optional;
+
+/**
+ * What a flame graph or a profile shows: a scenario of the configuration, or a program from the command line.
+ *
+ * @param plan how it is run
+ * @param defaultMessages N unless the user gives one, at least 2
+ * @param timeLimit how long one run may take
+ * @param broker present if it needs one
+ * @param owners who pays for which class
+ * @param baselines where its call trees are saved
+ */
+public record GraphSubject(
+        ScenarioPlan plan,
+        long defaultMessages,
+        Duration timeLimit,
+        Optional<Broker> broker,
+        Owners owners,
+        Baselines baselines) {
+
+    /** A program from the command line. */
+    public static GraphSubject ofProgram(ScenarioPlan plan, long defaultMessages) {
+        Baselines baselines = new Baselines(plan.program().directory().resolve("baselines"));
+        return new GraphSubject(
+                plan, defaultMessages, Session.PROGRAM_TIME_LIMIT, Optional.empty(), Owners.standard(), baselines);
+    }
+
+    /**
+     * A scenario of the configuration.
+     *
+     * @param broker the name or address that the user gave
+     * @throws UsageException if there is no such scenario or broker
+     */
+    public static GraphSubject ofScenario(Configuration configuration, String name, Optional<String> broker) {
+        ScenarioSelection selection = ScenarioSelection.all(configuration).named(name);
+        return new GraphSubject(
+                selection.scenarios().get(0).plan(),
+                configuration.messages(),
+                configuration.timeLimit(),
+                selection.brokerIfNeeded(broker),
+                configuration.owners(),
+                Baselines.nextTo(configuration.file()));
+    }
+
+    /**
+     * An engine that can run it.
+     *
+     * @throws LaunchException if the JVM cannot be measured
+     */
+    public Engine engine(Session session) throws LaunchException {
+        return session.engine(timeLimit, broker, Optional.empty());
+    }
+}

@@ -1,0 +1,110 @@
+package dev.postage.report.cli.session;
+
+import dev.postage.report.baseline.BaselineFile;
+import dev.postage.report.baseline.Baselines;
+import dev.postage.report.cost.Cost;
+import dev.postage.report.document.ReportDocument;
+import dev.postage.report.document.Timing;
+import dev.postage.report.document.format.TerminalReport;
+import dev.postage.report.verdict.BaselineUpdate;
+import dev.postage.report.verdict.Judged;
+import dev.postage.report.verdict.Report;
+import dev.postage.report.verdict.Verdict;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Writes the report of a measurement, and saves its costs as a baseline if the user asked for that.
+ *
+ * @param baseline the name to save the costs under
+ * @param renews whether that baseline must exist, and its changes are shown
+ */
+public record ReportWriter(DocumentWriter writer, Baselines baselines, Optional<String> baseline, boolean renews) {
+    public static final String STANDARD_OUTPUT = "-";
+
+    /**
+     * Fails early, before anything is measured.
+     *
+     * @throws UsageException if the baseline to renew does not exist
+     * @throws IOException if one of the files could not be written
+     */
+    public void requireWritable() throws IOException {
+        if (baseline.isPresent()) {
+            String name = baseline.get();
+            if (renews && !baselines.read(name).exists()) {
+                throw new UsageException(
+                        "there is no baseline '" + name + "' to renew: create it with --save-baseline " + name);
+            }
+            baselines.requireWritable(name);
+        }
+        writer.requireWritable();
+    }
+
+    /**
+     * Prints the report and writes the files, the job summary and the baseline.
+     *
+     * @throws IOException if a file cannot be written; its old content is then unchanged
+     */
+    public WrittenReport write(Report report) throws IOException {
+        return write(report, List.of());
+    }
+
+    /**
+     * The same with timings, which the baseline does not get.
+     *
+     * @throws IOException if a file cannot be written; its old content is then unchanged
+     */
+    public WrittenReport write(Report report, List<Timing> timings) throws IOException {
+        ReportDocument document = ReportDocument.of(report).withTimings(timings);
+
+        writer.print(document, false);
+        PrintStream table = writer.terminal();
+        if (renews) {
+            String name = baseline.orElseThrow();
+            BaselineFile before = baselines.read(name);
+            List<BaselineUpdate> renewed = report.judged().stream()
+                    .map(judged -> BaselineUpdate.of(before, judged.cost()))
+                    .toList();
+            table.print(TerminalReport.renewal(name, renewed, writer.console().coloured(table)));
+        }
+        table.flush();
+        writer.writeFiles(document);
+        if (baseline.isPresent()) {
+            save(report, baseline.get());
+        }
+        return new WrittenReport(report, document);
+    }
+
+    private void save(Report report, String name) throws IOException {
+        Console console = writer.console();
+        List<Cost> costs = report.judged().stream()
+                .filter(ReportWriter::canBeBaseline)
+                .map(Judged::cost)
+                .toList();
+        if (costs.size() < report.results().size()) {
+            console.note("baseline '" + name
+                    + "' was not saved, because a scenario failed, is not exact or was only partly counted: see above");
+            return;
+        }
+        Path file = baselines.write(BaselineFile.of(name, costs).keeping(baselines.read(name)));
+        console.err()
+                .println("Saved baseline '" + name + "' in "
+                        + console.directory().relativize(file.toAbsolutePath()));
+    }
+
+    /** Whether the cost can serve as a baseline: it is reproducible and complete. */
+    private static boolean canBeBaseline(Judged judged) {
+        boolean whole = judged.cost().runs().made().stream()
+                .allMatch(run -> run.coverage().failed().isEmpty());
+        return whole && !(judged.verdict() instanceof Verdict.NotExact) && !isPartial(judged.verdict());
+    }
+
+    /** Whether only part of the work was counted. */
+    private static boolean isPartial(Verdict verdict) {
+        return verdict instanceof Verdict.NotComparable not
+                && not.obstacles().stream().anyMatch(Verdict.Obstacle::ofAPart);
+    }
+}

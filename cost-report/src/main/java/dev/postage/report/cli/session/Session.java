@@ -1,0 +1,113 @@
+package dev.postage.report.cli.session;
+
+import dev.postage.report.launch.ChildJvm;
+import dev.postage.report.launch.Cleanup;
+import dev.postage.report.launch.JavaHome;
+import dev.postage.report.launch.LaunchException;
+import dev.postage.report.launch.Mode;
+import dev.postage.report.launch.Processes;
+import dev.postage.report.launch.ScenarioPlan;
+import dev.postage.report.measure.Broker;
+import dev.postage.report.measure.Engine;
+import dev.postage.report.measure.Request;
+import dev.postage.report.measure.Setting;
+import dev.postage.report.verdict.Report;
+import java.io.PrintStream;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Optional;
+
+/** Creates engines with the user's settings, and runs them with a progress display. Engines end with the command. */
+public record Session(JvmSettings settings, Console console, Cleanup cleanup) {
+    /** For a program on the command line. It may be slow, and its user can stop it. */
+    public static final Duration PROGRAM_TIME_LIMIT = Duration.ofMinutes(10);
+
+    /** The plan with the clock that the user asked for, if any. */
+    public ScenarioPlan timed(ScenarioPlan plan) {
+        return settings.clock().map(plan::timed).orElse(plan);
+    }
+
+    /**
+     * The JDK in this folder; by default that of {@code JAVA_HOME}, or the one that runs Postage.
+     *
+     * @throws UsageException if the chosen folder holds no supported JDK
+     */
+    public static JavaHome java(Optional<Path> asked, Console console) {
+        try {
+            return JavaHome.choose(asked.map(console.directory()::resolve), console.environment());
+        } catch (LaunchException e) {
+            throw new UsageException(e.getMessage());
+        }
+    }
+
+    /**
+     * An engine for a program on the command line.
+     *
+     * @throws LaunchException if the JVM cannot be measured
+     */
+    public Engine engine() throws LaunchException {
+        return engine(PROGRAM_TIME_LIMIT, Optional.empty(), Optional.empty());
+    }
+
+    /**
+     * The same, with the programs' output going to this stream.
+     *
+     * @throws LaunchException if the JVM cannot be measured
+     */
+    public Engine engine(PrintStream output) throws LaunchException {
+        return hold(new Setting(
+                jvm(Optional.empty()), settings.timeLimit().orElse(PROGRAM_TIME_LIMIT), Optional.empty(), output));
+    }
+
+    /**
+     * An engine for any scenario.
+     *
+     * @param timeLimit for one run, unless the user has set one
+     * @param baselineMode the mode that the baseline was measured in, which is the default
+     * @throws LaunchException if the JVM cannot be measured
+     */
+    public Engine engine(Duration timeLimit, Optional<Broker> broker, Optional<String> baselineMode)
+            throws LaunchException {
+        PrintStream output = settings.showsOutput() ? console.err() : Processes.discarding();
+        return hold(new Setting(jvm(baselineMode), settings.timeLimit().orElse(timeLimit), broker, output));
+    }
+
+    /**
+     * Runs {@link Engine#report} with a progress display.
+     *
+     * @throws LaunchException if something that all scenarios need fails
+     */
+    public Report report(Engine engine, Request request) throws LaunchException, InterruptedException {
+        try (ConsoleProgress progress = progress()) {
+            return engine.report(request, progress);
+        }
+    }
+
+    /** A new progress display, which the caller closes. A bar would be torn by the programs' output. */
+    public ConsoleProgress progress() {
+        return new ConsoleProgress(console, !settings.showsOutput());
+    }
+
+    private Engine hold(Setting setting) throws LaunchException {
+        return cleanup.hold(() -> new Engine(setting), Engine::close).value();
+    }
+
+    private ChildJvm jvm(Optional<String> baselineMode) throws LaunchException {
+        JavaHome home = java(settings.java(), console);
+        Optional<Mode> asked = settings.mode()
+                .or(() -> baselineMode.filter(Mode.XINT.word()::equals).map(word -> Mode.XINT));
+        Mode mode = asked.orElseGet(() -> Mode.quickest(home));
+        ChildJvm jvm = Setting.jvm(home, mode, console.environment());
+        if (!mode.exactOn(home)) {
+            throw new UsageException(whyNotFast(home) + ". Use --mode xint");
+        }
+        if (asked.isEmpty() && mode == Mode.XINT) {
+            console.note("note: counting in the interpreter, which is slower: " + whyNotFast(home));
+        }
+        return jvm;
+    }
+
+    private static String whyNotFast(JavaHome java) {
+        return "fast mode may not be exact on the JDK in " + java.home() + ", because " + Mode.whyNotFast(java);
+    }
+}

@@ -1,0 +1,81 @@
+package dev.postage.report.cli.session;
+
+import dev.postage.report.baseline.RecordedTree;
+import dev.postage.report.cost.MetricId;
+import dev.postage.report.cost.SuiteCost;
+import dev.postage.report.document.flame.FlameFormat;
+import dev.postage.report.runs.Fingerprint;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+
+/** The flame graph of all tests and listeners of a suite. */
+public final class SuiteFlame {
+    private final FlameOutput output;
+    private final MetricId metric;
+
+    /**
+     * Checks the file before anything is read.
+     *
+     * @param metric what the widths show
+     * @throws UsageException if the file's ending is not that of a format, or the metric has no place in the code
+     * @throws IOException if the file could not be written
+     */
+    public SuiteFlame(Path file, MetricId metric) throws IOException {
+        if (FlameFormat.of(file.toString()).isEmpty()) {
+            throw new UsageException(
+                    "--flame " + file.getFileName() + " has no known format. Use one of " + FlameFormat.endings());
+        }
+        FlameOutput.requireDrawable(metric);
+        this.output = FlameOutput.of(file);
+        this.metric = metric;
+    }
+
+    /**
+     * Checks the counts before anything is written.
+     *
+     * @throws IOException if they lack the call paths or the metric, or if the metric is zero everywhere
+     */
+    public void requireData(SuiteCost suite) throws IOException {
+        if (suite.paths().calls().isEmpty()) {
+            throw new IOException(
+                    "--flame needs call paths, which the counts files do not have. Run the tests again with"
+                            + " the agent option tree=on");
+        }
+        if (metric.type().isBuiltIn() && !suite.metrics().contains(metric)) {
+            throw new IOException("--metric " + metric.label() + " was not measured: "
+                    + suite.uncountedMetrics().getOrDefault(metric.label(), "the counts files do not have it"));
+        }
+        if (FlameOutput.isAbsent(metric, suite.paths())) {
+            throw new IOException("there is nothing to draw: " + metric.label() + " is 0 in every test and listener");
+        }
+        if (!suite.metrics().contains(metric)) {
+            throw new IOException("--metric needs a metric that the counts files do not have. Run the tests again with"
+                    + " the agent option metrics=" + metric.label());
+        }
+    }
+
+    /**
+     * Writes the graph.
+     *
+     * @return what was folded to keep the file small, for the user
+     * @throws IOException if the file cannot be written
+     */
+    public Optional<String> write(SuiteCost suite) throws IOException {
+        Fingerprint conditions = suite.fingerprint();
+        RecordedTree tree = new RecordedTree(
+                "tests and listeners",
+                suite.runs(),
+                conditions.unit().label(),
+                "JDK " + conditions.javaVersion(),
+                suite.paths(),
+                suite.metrics());
+        return output.write(
+                tree,
+                metric,
+                Optional.empty(),
+                Optional.empty(),
+                List.of("First runs are included, with their one-time work."));
+    }
+}

@@ -1,0 +1,180 @@
+package dev.postage.report.cli.upgrade;
+
+import dev.postage.report.baseline.BaselineFile;
+import dev.postage.report.cli.releases.BuiltModule;
+import dev.postage.report.config.Configuration;
+import dev.postage.report.config.ConfigurationException;
+import dev.postage.report.config.ConfiguredScenario;
+import dev.postage.report.cost.Cost;
+import dev.postage.report.document.ReportDocument;
+import dev.postage.report.document.Timing;
+import dev.postage.report.launch.LaunchException;
+import dev.postage.report.launch.ScenarioPlan;
+import dev.postage.report.measure.timing.TimedProgram;
+import dev.postage.report.measure.timing.Timings;
+import dev.postage.report.verdict.Failed;
+import dev.postage.report.verdict.Judge;
+import dev.postage.report.verdict.Judged;
+import dev.postage.report.verdict.Limit;
+import dev.postage.report.verdict.Report;
+import dev.postage.report.verdict.ScenarioResult;
+import dev.postage.report.verdict.ScopedLimit;
+import java.io.File;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/** Compares the scenarios of a project's {@code postage.yaml} files with their cost at an earlier commit. Not thread-safe. */
+final class ProjectScenarios {
+    private static final String NOT_IN_TURNS =
+            "The commits were timed one after the other, so a change in the machine's load would skew the time ratios.";
+
+    private final String before;
+    private final ScenarioMeter meter;
+    private final List<ScopedLimit> limits;
+    private final Map<String, BaselineFile> baselines = new LinkedHashMap<>();
+    private final Map<String, Map<String, TimedProgram>> timedBefore = new LinkedHashMap<>();
+    private final List<String> notes = new ArrayList<>();
+
+    /**
+     * @param before the name of the earlier commit
+     * @param limits in addition to those of the scenarios
+     */
+    ProjectScenarios(String before, ScenarioMeter meter, List<ScopedLimit> limits) {
+        this.before = before;
+        this.meter = meter;
+        this.limits = limits;
+    }
+
+    /** Sentences about scenarios that have nothing to be compared with. */
+    List<String> notes() {
+        return notes;
+    }
+
+    /** Measures the earlier commit. */
+    void measureBase(List<BuiltModule> modules) throws LaunchException, ConfigurationException, InterruptedException {
+        for (BuiltModule module : modules) {
+            if (Files.isRegularFile(file(module))) {
+                baselines.put(module.name(), BaselineFile.of(before, costs(module)));
+            }
+        }
+    }
+
+    private List<Cost> costs(BuiltModule module) throws LaunchException, ConfigurationException, InterruptedException {
+        List<Cost> costs = new ArrayList<>();
+        Configuration configuration = configuration(module);
+        Report report = report(configuration);
+        timedBefore.put(module.name(), meter.time(configuration, counted(configuration, report)));
+        for (ScenarioResult result : report.results()) {
+            if (result instanceof Judged judged) {
+                costs.add(judged.cost());
+            } else {
+                notes.add(result.scenario() + " fails with " + before + ": " + ((Failed) result).reason());
+            }
+        }
+        return costs;
+    }
+
+    /** Measures the later commit: one report for each module that has scenarios. */
+    Map<String, ReportDocument> compare(List<BuiltModule> modules)
+            throws LaunchException, ConfigurationException, InterruptedException {
+        Map<String, ReportDocument> all = new LinkedHashMap<>();
+        for (BuiltModule module : modules) {
+            if (Files.isRegularFile(file(module))) {
+                Configuration configuration = configuration(module);
+                List<ScenarioResult> results = new ArrayList<>();
+                for (ScenarioResult result : report(configuration).results()) {
+                    results.add(
+                            result instanceof Judged judged ? judged(judged.cost(), module, configuration) : result);
+                }
+                Report report = new Report(results, false);
+                all.put(
+                        module.label("scenarios"),
+                        ReportDocument.of(report).withTimings(timings(module, configuration, report)));
+            }
+        }
+        requireMatchingLimits(all.values().stream()
+                .flatMap(report -> report.scenarios().stream())
+                .map(ReportDocument.Entry::name)
+                .toList());
+        return all;
+    }
+
+    private List<Timing> timings(BuiltModule module, Configuration configuration, Report report)
+            throws LaunchException, InterruptedException {
+        List<ConfiguredScenario> scenarios = counted(configuration, report);
+        Map<String, TimedProgram> now = meter.time(configuration, scenarios);
+        Map<String, TimedProgram> old = timedBefore.getOrDefault(module.name(), Map.of());
+        return scenarios.stream()
+                .filter(scenario -> now.containsKey(scenario.name()))
+                .map(scenario -> Timings.of(
+                        scenario.plan(), now.get(scenario.name()), Optional.ofNullable(old.get(scenario.name()))))
+                .map(timing -> timing.comparison().isEmpty() ? timing : timing.withNote(NOT_IN_TURNS))
+                .toList();
+    }
+
+    private static List<ConfiguredScenario> counted(Configuration configuration, Report report) {
+        List<String> names = report.judged().stream().map(Judged::scenario).toList();
+        return configuration.scenarios().stream()
+                .filter(scenario -> names.contains(scenario.name()))
+                .toList();
+    }
+
+    private void requireMatchingLimits(List<String> names) throws LaunchException {
+        for (ScopedLimit limit : limits) {
+            if (limit.fitsNone(names)) {
+                throw new LaunchException("a --limit matches no scenario of a postage.yaml. The scenarios are "
+                        + String.join(", ", names) + "; tests set their limits in @MessageCost");
+            }
+        }
+    }
+
+    private Judged judged(Cost cost, BuiltModule module, Configuration configuration) {
+        String name = cost.scenario().name();
+        Optional<BaselineFile> baseline = Optional.ofNullable(baselines.get(module.name()))
+                .filter(file -> file.scenarios().containsKey(name));
+        List<Limit> configured = configuration.scenarios().stream()
+                .filter(scenario -> scenario.name().equals(name))
+                .flatMap(scenario -> scenario.limits().stream())
+                .toList();
+        if (baseline.isEmpty()) {
+            notes.add(name + " was not measured with " + before + ": there is nothing to compare it with.");
+            return new Judge(baseline, limits).judge(cost, Limit.withDefaults(configured));
+        }
+        return new Judge(baseline, limits).judge(cost, configured);
+    }
+
+    private Report report(Configuration configuration) throws LaunchException, InterruptedException {
+        return meter.measure(
+                configuration,
+                configuration.scenarios().stream()
+                        .filter(ConfiguredScenario::byDefault)
+                        .map(this::withLimitedMetrics)
+                        .toList());
+    }
+
+    /** The meter checks no limits, so it has to be asked for the metrics that they name. */
+    private ConfiguredScenario withLimitedMetrics(ConfiguredScenario scenario) {
+        ScenarioPlan plan = scenario.plan()
+                .withMetrics(Limit.requestedMetrics(scenario.limits()))
+                .withMetrics(new Judge(Optional.empty(), limits).requestedMetrics(scenario.name()));
+        return new ConfiguredScenario(
+                scenario.scenario(), plan, scenario.limits(), scenario.byDefault(), scenario.clock());
+    }
+
+    private static Configuration configuration(BuiltModule module) throws ConfigurationException {
+        String classPath = module.classPath().stream()
+                .map(entry -> entry.file().toString())
+                .collect(Collectors.joining(File.pathSeparator));
+        return Configuration.read(file(module), Optional.of(classPath), module.label("postage.yaml"));
+    }
+
+    private static Path file(BuiltModule module) {
+        return module.folder().resolve("postage.yaml");
+    }
+}

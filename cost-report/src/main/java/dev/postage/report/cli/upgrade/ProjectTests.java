@@ -1,0 +1,174 @@
+package dev.postage.report.cli.upgrade;
+
+import dev.postage.report.cli.releases.Build;
+import dev.postage.report.cli.releases.BuiltModule;
+import dev.postage.report.cli.releases.FileTree;
+import dev.postage.report.cli.releases.TestResults;
+import dev.postage.report.document.DocumentException;
+import dev.postage.report.document.Measured;
+import dev.postage.report.document.ReportDocument;
+import dev.postage.report.launch.LaunchException;
+import dev.postage.report.verdict.Failed;
+import dev.postage.report.verdict.Report;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/** Compares a project's tests with {@code @MessageCost} with what they cost at an earlier commit. Not thread-safe. */
+final class ProjectTests {
+    /** Starts the last line of a {@code .failed} file; older versions of postage-junit do not write it. */
+    private static final String TEST_NAME = "test: ";
+
+    private final String before;
+    private final Path kept;
+    private final List<String> notes = new ArrayList<>();
+
+    /**
+     * @param before the name of the earlier commit
+     * @param kept a folder for the baselines that are saved at that commit
+     */
+    ProjectTests(String before, Path kept) {
+        this.before = before;
+        this.kept = kept;
+    }
+
+    /** Sentences about tests that were skipped or have no baseline. */
+    List<String> notes() {
+        return notes;
+    }
+
+    /** Measures the earlier commit. Committed baselines are ignored, since they may be from any machine and time. */
+    void measureBase(Build build, List<BuiltModule> modules) throws IOException, LaunchException, InterruptedException {
+        Map<BuiltModule, List<CostTest>> tests = find(modules);
+        if (tests.isEmpty()) {
+            return;
+        }
+        for (BuiltModule module : tests.keySet()) {
+            FileTree.delete(baselines(module));
+        }
+        build.test(modules, classes(tests), "renew")
+                .breakdown()
+                .ifPresent(why -> notes.add("The tests of " + before + " did not finish: " + why));
+        for (BuiltModule module : tests.keySet()) {
+            if (Files.isDirectory(baselines(module))) {
+                FileTree.copy(baselines(module), kept(module));
+            }
+        }
+    }
+
+    /** Measures the later commit: one report for each invocation of a test that was not skipped. */
+    Map<String, ReportDocument> compare(Build build, List<BuiltModule> modules)
+            throws IOException, DocumentException, LaunchException, InterruptedException {
+        Map<BuiltModule, List<CostTest>> tests = find(modules);
+        if (tests.isEmpty()) {
+            return Map.of();
+        }
+        for (BuiltModule module : tests.keySet()) {
+            FileTree.delete(baselines(module));
+            if (Files.isDirectory(kept(module))) {
+                FileTree.copy(kept(module), baselines(module));
+            }
+            // tests write no results unless a folder of this name, or target, exists
+            Files.createDirectories(module.folder().resolve("build"));
+        }
+        TestResults run = build.test(modules, classes(tests), "compare");
+        Map<String, ReportDocument> all = new LinkedHashMap<>();
+        for (Map.Entry<BuiltModule, List<CostTest>> entry : tests.entrySet()) {
+            checkedResults(entry.getKey(), entry.getValue(), run)
+                    .forEach((name, result) -> all.put(entry.getKey().label(name), result));
+        }
+        return all;
+    }
+
+    private Map<String, ReportDocument> checkedResults(BuiltModule module, List<CostTest> tests, TestResults run)
+            throws IOException, DocumentException {
+        Map<String, ReportDocument> results = results(module);
+        results.values().stream()
+                .flatMap(result -> result.measured().stream())
+                .filter(measured -> measured.before().isEmpty()
+                        && measured.judgement().obstacles().isEmpty())
+                .map(Measured::name)
+                .forEach(name -> notes.add(
+                        name + " was not measured with " + before + ": there is nothing to compare it with."));
+        MissingResultCheck check = new MissingResultCheck(
+                List.copyOf(results.values()),
+                run.outcomes().stream()
+                        .filter(outcome -> outcome.module().equals(module.folder()))
+                        .toList(),
+                run.breakdown());
+        for (CostTest test : tests) {
+            // an overload may have a result under the same name
+            check.failure(test).ifPresent(failure -> results.put(test.name() + " ", report(failure)));
+            check.note(test).ifPresent(notes::add);
+        }
+        return results;
+    }
+
+    /** By the names of their scenarios. */
+    private Map<String, ReportDocument> results(BuiltModule module) throws IOException, DocumentException {
+        Map<String, ReportDocument> results = new TreeMap<>();
+        for (Path folder : resultFolders(module)) {
+            for (Path file : FileTree.files(folder, "*.json")) {
+                ReportDocument result = ReportDocument.read(Files.readString(file));
+                if (result.scenarios().size() == 1) {
+                    results.put(result.scenarios().get(0).name(), result.against(before));
+                }
+            }
+            for (Path file : FileTree.files(folder, "*.failed")) {
+                List<String> lines = Files.readString(file).strip().lines().toList();
+                if (lines.size() > 1 && lines.get(lines.size() - 1).startsWith(TEST_NAME)) {
+                    String name = lines.get(lines.size() - 1).substring(TEST_NAME.length());
+                    results.put(name, report(new Failed(name, lines.get(0))));
+                }
+            }
+        }
+        return results;
+    }
+
+    private static Set<Path> resultFolders(BuiltModule module) {
+        return new TreeSet<>(List.of(
+                module.output().resolve("postage"),
+                module.folder().resolve(Path.of("target", "postage")),
+                module.folder().resolve(Path.of("build", "postage"))));
+    }
+
+    /** Where postage-junit keeps them. */
+    private static Path baselines(BuiltModule module) {
+        Path tests = module.folder().resolve(Path.of("src", "test"));
+        return (Files.isDirectory(tests) ? tests : module.folder()).resolve("postage");
+    }
+
+    private Path kept(BuiltModule module) {
+        return kept.resolve(module.name()).resolve("recorded");
+    }
+
+    private static ReportDocument report(Failed failure) {
+        return ReportDocument.of(new Report(List.of(failure), false));
+    }
+
+    /** Leaves out modules without such tests. */
+    private static Map<BuiltModule, List<CostTest>> find(List<BuiltModule> modules) throws IOException {
+        Map<BuiltModule, List<CostTest>> tests = new LinkedHashMap<>();
+        for (BuiltModule module : modules) {
+            tests.put(module, CostTestFinder.in(module));
+        }
+        tests.values().removeIf(List::isEmpty);
+        return tests;
+    }
+
+    private static List<String> classes(Map<BuiltModule, List<CostTest>> tests) {
+        return tests.values().stream()
+                .flatMap(List::stream)
+                .map(CostTest::outermostClass)
+                .distinct()
+                .sorted()
+                .toList();
+    }
+}

@@ -1,0 +1,72 @@
+package dev.postage.report.cli.upgrade;
+
+import dev.postage.report.baseline.BaselineFile;
+import dev.postage.report.cli.releases.Version;
+import dev.postage.report.cost.Cost;
+import dev.postage.report.document.ReportDocument;
+import dev.postage.report.document.Upgrade;
+import dev.postage.report.launch.LaunchException;
+import dev.postage.report.verdict.Culprits;
+import dev.postage.report.verdict.Judge;
+import dev.postage.report.verdict.Judged;
+import dev.postage.report.verdict.Report;
+import dev.postage.report.verdict.ScopedLimit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The comparison of two releases of a library. The default limits are today's, because both sides are measured now.
+ *
+ * @param before the earlier release
+ * @param after the later one
+ * @param document the later cost, with the earlier one as its baseline
+ */
+public record ReleaseComparison(MeasuredRelease before, MeasuredRelease after, ReportDocument document) {
+
+    /**
+     * Measures both.
+     *
+     * @param limits on the later release, in addition to the default limits
+     * @throws LaunchException when a release cannot be downloaded or measured
+     */
+    public static ReleaseComparison of(
+            ReleaseMeasurements releases, String before, String after, List<ScopedLimit> limits)
+            throws LaunchException, InterruptedException {
+        // report a missing release before spending time on the other one
+        releases.jars(before);
+        releases.jars(after);
+        MeasuredRelease old = releases.release(before);
+        MeasuredRelease present = releases.release(after);
+        Judged judged = judged(before, old.cost(), present.cost(), limits);
+        if (Culprits.mayExplain(judged)) {
+            List<String> changed = ChangedPackages.between(old.jars(), present.jars());
+            judged = judged(before, releases.byLine(old, changed), releases.byLine(present, changed), limits);
+        }
+        JarChanges changes = new JarChanges(old.jars(), present.jars());
+        List<String> notes = new ArrayList<>(changes.notes());
+        variants(new Version(releases.version(before)), new Version(releases.version(after)))
+                .ifPresent(notes::add);
+        notes.addAll(GeneratedCode.notes(releases.program()));
+        notes.addAll(new UpgradeWarnings(old, present).sentences());
+        // the library comes first on the class path, under its new name if it was relocated
+        List<String> named =
+                List.of(old.jars().get(0).artifact(), present.jars().get(0).artifact());
+        Upgrade upgrade = new Upgrade(changes.list(named::contains), notes);
+        return new ReleaseComparison(
+                old,
+                present,
+                ReportDocument.of(new Report(List.of(judged), false)).of(upgrade));
+    }
+
+    private static Judged judged(String name, Cost before, Cost after, List<ScopedLimit> limits) {
+        return new Judge(Optional.of(BaselineFile.of(name, List.of(before))), limits).judge(after, List.of());
+    }
+
+    private static Optional<String> variants(Version before, Version after) {
+        return before.variant().equals(after.variant())
+                ? Optional.empty()
+                : Optional.of(before + " and " + after + " are different variants of the library, which may account for"
+                        + " part of the change.");
+    }
+}

@@ -1,0 +1,185 @@
+package dev.postage.report.cli.upgrade;
+
+import dev.postage.report.cli.releases.Compiler;
+import dev.postage.report.cli.releases.Dependency;
+import dev.postage.report.cli.releases.ExternalTool;
+import dev.postage.report.cli.releases.Jar;
+import dev.postage.report.cli.releases.Library;
+import dev.postage.report.cli.releases.Repositories;
+import dev.postage.report.cost.Cost;
+import dev.postage.report.launch.Cleanup;
+import dev.postage.report.launch.LaunchException;
+import dev.postage.report.launch.ScenarioPlan;
+import dev.postage.report.launch.Secrets;
+import dev.postage.report.verdict.Failed;
+import dev.postage.report.verdict.Judged;
+import dev.postage.report.verdict.ScenarioResult;
+import dev.postage.report.verdict.Verdict;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Measures one program with releases of a library, and remembers the results. Not thread-safe. */
+public final class ReleaseMeasurements {
+    private final ClientProgram program;
+    private final Repositories repositories;
+    private final ProgramMeter meter;
+    private final Path folder;
+    private final Cleanup cleanup;
+    private final Map<String, List<Jar>> resolved = new HashMap<>();
+    private final Map<String, MeasuredRelease> measured = new HashMap<>();
+
+    /** @param folder for the compiled classes */
+    public ReleaseMeasurements(
+            ClientProgram program, Repositories repositories, ProgramMeter meter, Path folder, Cleanup cleanup) {
+        this.program = program;
+        this.repositories = repositories;
+        this.meter = meter;
+        this.folder = folder;
+        this.cleanup = cleanup;
+    }
+
+    Library library() {
+        return program.library();
+    }
+
+    ClientProgram program() {
+        return program;
+    }
+
+    /** The version in the name of a release, see {@link Dependency#release}. */
+    public String version(String release) {
+        return Dependency.release(library(), release).version();
+    }
+
+    /**
+     * Releases from one to another, see {@link Repositories#between}.
+     *
+     * @throws LaunchException if one of the two does not exist
+     */
+    public List<String> between(String first, String last) throws LaunchException, InterruptedException {
+        List<String> between = repositories.between(first, last);
+        jars(first);
+        jars(last);
+        return between;
+    }
+
+    /** The newest of each of the last minor releases, see {@link Repositories#minors}. */
+    public List<String> minors(int most) throws LaunchException, InterruptedException {
+        return repositories.minors(most);
+    }
+
+    /**
+     * The jars of a release and its dependencies.
+     *
+     * @throws LaunchException as {@link Repositories#jars}
+     */
+    List<Jar> jars(String version) throws LaunchException, InterruptedException {
+        if (!resolved.containsKey(version)) {
+            resolved.put(version, repositories.jars(version));
+        }
+        return resolved.get(version);
+    }
+
+    /**
+     * What a message costs with a release.
+     *
+     * @throws LaunchException if it cannot be downloaded, or the program cannot be measured with it
+     */
+    public MeasuredRelease release(String version) throws LaunchException, InterruptedException {
+        if (!measured.containsKey(version)) {
+            measured.put(version, measure(version));
+        }
+        return measured.get(version);
+    }
+
+    /**
+     * The cost of a release, charged to the source lines of some packages.
+     *
+     * @throws LaunchException if the release cannot be prepared
+     */
+    Cost byLine(MeasuredRelease release, List<String> packages) throws LaunchException, InterruptedException {
+        prepare(release.version());
+        return release.cost().withLines(meter.lines(release.plan(), release.cost(), packages));
+    }
+
+    private MeasuredRelease measure(String version) throws LaunchException, InterruptedException {
+        List<Jar> jars = jars(version);
+        ScenarioPlan plan = plan(program.with(version(version)), jars, version);
+        ByteArrayOutputStream printed = new ByteArrayOutputStream();
+        ScenarioResult result = meter.measure(plan, new PrintStream(printed, true, StandardCharsets.UTF_8));
+        if (!(result instanceof Judged judged)) {
+            throw new LaunchException("with " + named(version) + " the program fails: " + ((Failed) result).reason());
+        }
+        if (judged.verdict() instanceof Verdict.NotComparable) {
+            throw LaunchException.notComparable(
+                    "with " + named(version) + " only part of the work was counted, so the numbers"
+                            + " cannot be compared:\n" + String.join("\n", meter.obstacles(judged)));
+        }
+        List<String> lines =
+                printed.toString(StandardCharsets.UTF_8).lines().distinct().toList();
+        return new MeasuredRelease(version, jars, plan, judged.cost(), lines);
+    }
+
+    private ScenarioPlan plan(ClientProgram filled, List<Jar> jars, String version)
+            throws LaunchException, InterruptedException {
+        prepare(version);
+        ProgramOnRelease onRelease = new ProgramOnRelease(filled.plan(), jars);
+        List<String> classPath = new ArrayList<>(onRelease.classPath());
+        if (!filled.sources().isEmpty()) {
+            Path classes = classes(version);
+            new Compiler(meter.javaHome(), filled.plan().program().directory())
+                    .compile(filled.sources(), classPath, classes, named(version), cleanup);
+            // before what an earlier build may have left among the program's own classes
+            classPath.add(jars.size(), classes.toString());
+        }
+        return onRelease.on(classPath);
+    }
+
+    /**
+     * Runs the user's preparation command for a release. Call it again before each later run of that release, because the
+     * preparation for another one may have overwritten its output.
+     */
+    public void prepare(String version) throws LaunchException, InterruptedException {
+        Optional<String> asked = program.with(version(version)).preparation();
+        if (asked.isEmpty()) {
+            return;
+        }
+        String command = asked.get();
+        Path directory = program.plan().program().directory();
+        ExternalTool.Result result = new ExternalTool(
+                        directory, Map.of(), "--prepare needs sh, which is not on the PATH")
+                .run(List.of("sh", "-c", command), cleanup);
+        if (result.exitCode() != 0) {
+            throw new LaunchException(new Secrets(directory)
+                    .addParts(command)
+                    .hideIn("'" + command + "' failed for " + named(version) + " with exit code " + result.exitCode()
+                            + ": " + result.text().strip()));
+        }
+    }
+
+    /**
+     * The folder's name has the same length for each release, and ends as in a build, so that a program which inspects its
+     * class path does the same work.
+     */
+    private Path classes(String version) throws LaunchException {
+        try {
+            return Files.createDirectories(
+                    folder.resolve(String.format("%08x", version.hashCode())).resolve("classes"));
+        } catch (IOException e) {
+            throw new LaunchException("could not create the folder for classes: " + e.getMessage());
+        }
+    }
+
+    private String named(String version) {
+        return version.contains(":") ? version : library().artifact() + " " + version;
+    }
+}

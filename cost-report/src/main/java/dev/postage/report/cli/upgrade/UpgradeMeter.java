@@ -1,0 +1,116 @@
+package dev.postage.report.cli.upgrade;
+
+import dev.postage.report.cli.session.ConsoleProgress;
+import dev.postage.report.cli.session.Requests;
+import dev.postage.report.cli.session.ScenarioSelection;
+import dev.postage.report.cli.session.Session;
+import dev.postage.report.config.Configuration;
+import dev.postage.report.config.ConfiguredScenario;
+import dev.postage.report.cost.Cost;
+import dev.postage.report.cost.LineCosts;
+import dev.postage.report.cost.Owners;
+import dev.postage.report.document.text.IncomparabilityFormatter;
+import dev.postage.report.launch.LaunchException;
+import dev.postage.report.launch.ScenarioPlan;
+import dev.postage.report.measure.Engine;
+import dev.postage.report.measure.LineRun;
+import dev.postage.report.measure.PlannedScenario;
+import dev.postage.report.measure.Request;
+import dev.postage.report.measure.RunSeries;
+import dev.postage.report.measure.timing.SecondOpinion;
+import dev.postage.report.measure.timing.Subject;
+import dev.postage.report.measure.timing.TimedProgram;
+import dev.postage.report.verdict.Judge;
+import dev.postage.report.verdict.Judged;
+import dev.postage.report.verdict.Report;
+import dev.postage.report.verdict.ScenarioResult;
+import dev.postage.report.verdict.Verdict;
+import java.io.PrintStream;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Measures either side of an upgrade with the user's settings. Each measurement gets its own engine.
+ *
+ * @param series the runs of a program from the command line
+ * @param timed whether the scenarios of a project are also timed
+ */
+record UpgradeMeter(Session session, RunSeries series, boolean timed) implements ProgramMeter, ScenarioMeter {
+
+    @Override
+    public ScenarioResult measure(ScenarioPlan plan, PrintStream printed) throws LaunchException, InterruptedException {
+        try (Engine engine = session.engine(printed)) {
+            return session.report(engine, Request.unjudged(plan, series))
+                    .results()
+                    .get(0);
+        }
+    }
+
+    @Override
+    public LineCosts lines(ScenarioPlan plan, Cost cost, List<String> classes)
+            throws LaunchException, InterruptedException {
+        try (Engine engine = session.engine();
+                ConsoleProgress progress = session.progress()) {
+            progress.begins(plan.hasDeliveryPoint() ? 1 : 2);
+            return engine.lines(plan, cost, classes, Owners.standard(), progress);
+        }
+    }
+
+    @Override
+    public Report measure(Configuration configuration, List<ConfiguredScenario> scenarios)
+            throws LaunchException, InterruptedException {
+        ScenarioSelection selection = new ScenarioSelection(configuration, scenarios);
+        RunSeries configured = new RunSeries(Requests.deliveries(configuration.messages()), false, 1)
+                // which scenario will fail is only known when the first commit is gone
+                .withLines(LineRun.ALWAYS);
+        Request request =
+                selection.request(this::withoutLimits, configured, Optional.empty(), Judge.withoutBaseline(), false);
+        try (Engine engine = engine(selection)) {
+            return session.report(engine, request);
+        }
+    }
+
+    @Override
+    public Map<String, TimedProgram> time(Configuration configuration, List<ConfiguredScenario> scenarios)
+            throws LaunchException, InterruptedException {
+        Map<String, TimedProgram> programs = new HashMap<>();
+        if (!timed || scenarios.isEmpty()) {
+            return programs;
+        }
+        try (Engine engine = engine(new ScenarioSelection(configuration, scenarios));
+                ConsoleProgress progress = session.progress()) {
+            SecondOpinion opinion = new SecondOpinion(engine, progress);
+            for (ConfiguredScenario scenario : scenarios) {
+                programs.put(scenario.name(), opinion.time(new Subject(scenario.plan(), 1)));
+            }
+        }
+        return programs;
+    }
+
+    private Engine engine(ScenarioSelection selection) throws LaunchException {
+        return session.engine(
+                selection.configuration().timeLimit(), selection.brokerIfNeeded(Optional.empty()), Optional.empty());
+    }
+
+    private PlannedScenario withoutLimits(ConfiguredScenario configured) {
+        ScenarioPlan plan = configured.clock().map(configured.plan()::timed).orElse(configured.plan());
+        return new PlannedScenario(configured.scenario(), session.timed(plan), List.of());
+    }
+
+    @Override
+    public List<String> obstacles(Judged result) {
+        return result.verdict() instanceof Verdict.NotComparable verdict
+                ? verdict.obstacles().stream()
+                        .flatMap(obstacle -> IncomparabilityFormatter.lines(obstacle, "").stream())
+                        .toList()
+                : List.of();
+    }
+
+    @Override
+    public Path javaHome() {
+        return Session.java(session.settings().java(), session.console()).home();
+    }
+}

@@ -1,0 +1,192 @@
+package dev.postage.report.cli.upgrade;
+
+import dev.postage.report.baseline.RecordedTree;
+import dev.postage.report.cli.releases.WorkingCopy;
+import dev.postage.report.cli.session.ConsoleProgress;
+import dev.postage.report.cli.session.FlameOutput;
+import dev.postage.report.cli.session.Invocation;
+import dev.postage.report.cli.session.Progress;
+import dev.postage.report.cli.session.Session;
+import dev.postage.report.config.ConfigurationException;
+import dev.postage.report.cost.Metric;
+import dev.postage.report.cost.MetricId;
+import dev.postage.report.document.ReportDocument;
+import dev.postage.report.document.Timing;
+import dev.postage.report.launch.Cleanup;
+import dev.postage.report.launch.LaunchException;
+import dev.postage.report.launch.ScenarioPlan;
+import dev.postage.report.launch.TempFolder;
+import dev.postage.report.measure.Engine;
+import dev.postage.report.measure.RunSeries;
+import dev.postage.report.measure.TreeShape;
+import dev.postage.report.measure.timing.SecondOpinion;
+import dev.postage.report.measure.timing.Subject;
+import dev.postage.report.verdict.LimitException;
+import dev.postage.report.verdict.ScopedLimit;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The three kinds of upgrade reports. Each method measures, writes the result, and returns the exit code.
+ *
+ * @param at the sizes of a program's runs
+ * @param timed whether both sides of a comparison are also timed, uncounted
+ * @param typed the user's command, from which follow-up commands are derived
+ */
+public record UpgradeRun(Session session, UpgradeWriter writer, List<Long> at, boolean timed, Invocation typed) {
+    /** How many minor releases a history shows by default. */
+    private static final int MINORS = 10;
+
+    /**
+     * Compares two releases of a library.
+     *
+     * @param versions the two releases, or one range in which to find the release that changed the cost most
+     * @param bisected the metric to search the range by; by default the one that changed most
+     * @param flame where to draw the change; the last run must then be twice the size of the one before
+     * @throws LaunchException if a release cannot be found or measured
+     * @throws IOException if a file cannot be written
+     */
+    public int compareReleases(
+            LibrarySetup library,
+            List<String> versions,
+            ScenarioPlan plan,
+            List<ScopedLimit> limits,
+            Optional<MetricId> bisected,
+            Optional<Path> flame)
+            throws LaunchException, IOException, InterruptedException {
+        boolean range = versions.size() == 1;
+        List<String> ends = range ? RangeSearch.ends(versions.get(0)) : versions;
+        List<MetricId> asked =
+                Stream.concat(bisected.stream(), limited(limits).stream()).toList();
+        ReleaseMeasurements releases = library.releases(
+                ends,
+                plan.withMetrics(MetricId.requested(asked)),
+                new RunSeries(at, false, 1).measuring(asked),
+                session);
+        List<String> pair = ends;
+        Optional<MetricId> drawn = bisected;
+        Invocation command = typed;
+        if (range) {
+            RangeSearch search = new RangeSearch(ends.get(0), ends.get(1), typed, session.console());
+            Bisection.Found found = search.search(releases, bisected);
+            search.announce(library.name(), found);
+            pair = List.of(found.before(), found.after());
+            drawn = Optional.of(found.metric());
+            command = search.comparing(found.before(), found.after());
+        }
+        ReleaseComparison comparison = ReleaseComparison.of(releases, pair.get(0), pair.get(1), limits);
+        if (flame.isPresent()) {
+            drawChange(
+                    releases,
+                    comparison,
+                    drawn.filter(metric -> !metric.type().isRetained()).orElse(Metric.INSTRUCTIONS),
+                    flame.get());
+        }
+        return writer.writeComparison(
+                comparison.document().withTimings(timed ? List.of(timing(releases, comparison)) : List.of()),
+                flame.isEmpty() ? Optional.of(withFlame(command)) : Optional.empty());
+    }
+
+    private Timing timing(ReleaseMeasurements releases, ReleaseComparison comparison)
+            throws LaunchException, InterruptedException {
+        try (Engine engine = session.engine();
+                ConsoleProgress progress = session.progress()) {
+            return new SecondOpinion(engine, progress)
+                    .compare(subject(releases, comparison.before()), subject(releases, comparison.after()));
+        }
+    }
+
+    private Subject subject(ReleaseMeasurements releases, MeasuredRelease release) {
+        return new Subject(release.plan(), at.get(0), () -> releases.prepare(release.version()));
+    }
+
+    /**
+     * Shows what a message costs with each of several releases. The exit code is 1 if one of them cannot be measured, or else 4 if
+     * only part of its work was counted.
+     *
+     * @param named the releases; empty for the newest of each of the last ten minor versions
+     * @param metrics those to measure that need a request or further JVMs
+     * @throws LaunchException if the releases cannot be found
+     * @throws IOException if a file cannot be written
+     */
+    public int history(LibrarySetup library, List<String> named, ScenarioPlan plan, List<MetricId> metrics)
+            throws LaunchException, IOException, InterruptedException {
+        ScenarioPlan counting = plan.called(ClientProgram.VERSION).withMetrics(MetricId.requested(metrics));
+        ReleaseMeasurements releases =
+                library.releases(named, counting, quickestSeries(plan).measuring(metrics), session);
+        ReportDocument document = ReleaseHistory.of(releases, named.isEmpty() ? releases.minors(MINORS) : named);
+        return writer.writeHistory(library.name().replaceFirst("[^:]*:", ""), document);
+    }
+
+    /**
+     * Compares the project in the working directory with another of its commits.
+     *
+     * @param limits as the user wrote them
+     * @param byTests whether to compare the ordinary tests even if there are scenarios or tests with {@code @MessageCost}
+     * @throws ConfigurationException if its configuration is invalid
+     * @throws LimitException if a limit cannot apply
+     * @throws LaunchException if a side cannot be built or measured
+     * @throws IOException if a file cannot be read or written
+     */
+    public int compareWithCommit(String commit, List<String> limits, boolean byTests)
+            throws ConfigurationException, LimitException, LaunchException, IOException, InterruptedException {
+        session.console().err().println("Building and measuring the project at " + commit + " and in the working tree");
+        Cleanup cleanup = session.cleanup();
+        Path folder = TempFolder.make(cleanup).toRealPath();
+        Progress.Activity activity = session.console().progress().begin("reading the repository");
+        CommitComparison comparison = new CommitComparison(
+                new WorkingCopy(session.console().directory(), folder, cleanup), folder, cleanup, activity::describe);
+        ReportDocument document = byTests
+                ? comparison.testsSince(commit, limits)
+                : comparison.since(
+                        commit,
+                        new UpgradeMeter(session, new RunSeries(at, false, 1), timed),
+                        limits,
+                        typed.running("init", "--help").toString());
+        return writer.writeComparison(document, Optional.empty());
+    }
+
+    private static List<MetricId> limited(List<ScopedLimit> limits) {
+        return limits.stream().map(scoped -> scoped.limit().measure().id()).toList();
+    }
+
+    private void drawChange(ReleaseMeasurements releases, ReleaseComparison comparison, MetricId metric, Path file)
+            throws LaunchException, IOException, InterruptedException {
+        FlameOutput output = FlameOutput.of(session.console().directory().resolve(file));
+        FlameOutput.Named before =
+                new FlameOutput.Named(comparison.before().version(), tree(releases, comparison.before()));
+        output.write(tree(releases, comparison.after()), metric, Optional.of(before), Optional.empty(), List.of())
+                .ifPresent(session.console()::note);
+        session.console().err().println("Wrote " + file);
+    }
+
+    private RecordedTree tree(ReleaseMeasurements releases, MeasuredRelease release)
+            throws LaunchException, InterruptedException {
+        releases.prepare(release.version());
+        try (Engine engine = session.engine();
+                ConsoleProgress progress = session.progress()) {
+            return engine.tree(release.plan(), at.get(at.size() - 2), new TreeShape(false, false, false), progress);
+        }
+    }
+
+    /** A flame graph needs runs of N and 2N messages. */
+    private Invocation withFlame(Invocation command) {
+        long smaller = Math.max(2, at.get(at.size() - 2));
+        boolean doubles = at.get(at.size() - 1) == 2 * at.get(at.size() - 2);
+        return (doubles ? command : command.with("--at", "1," + smaller + "," + 2 * smaller))
+                .replacing("--timed")
+                .with("--flame", "upgrade-flame.html");
+    }
+
+    /** With a delivery point one JVM is enough, as long as the segments of its run agree. */
+    private RunSeries quickestSeries(ScenarioPlan plan) {
+        boolean quick = plan.hasDeliveryPoint()
+                && at.size() == 3
+                && at.get(2) == 2 * at.get(1)
+                && Long.toString(at.get(1)).matches("10+");
+        return quick ? RunSeries.inOneJvm(at.get(1)) : new RunSeries(at, false, 1);
+    }
+}

@@ -1,0 +1,39 @@
+package dev.postage.report.cost.code;
+
+import dev.postage.report.runs.Counts;
+import dev.postage.report.runs.MethodKey;
+import java.util.Optional;
+
+/**
+ * A method, class declaration or library that differs from a baseline's.
+ *
+ * @param key as in {@link MethodCode}; a removed method has an empty descriptor
+ * @param sourceFile the file name without folders; empty if it is unknown
+ * @param line the changed line that most likely costs more, or else the method's first line; 0 if it is unknown
+ * @param ofTests whether it is part of the project's tests
+ * @param callsMore whether it has a call or an allocation that it did not have
+ * @param costBefore what it cost in all tests of the baseline, without its callees
+ */
+public record CodeChange(
+        Kind kind,
+        MethodKey key,
+        String sourceFile,
+        int line,
+        boolean ofTests,
+        boolean callsMore,
+        Optional<Counts> costBefore) {
+
+    /** How it differs, starting with the kind that most directly explains growth. */
+    public enum Kind {
+        /** The method has other instructions or annotations. */
+        CHANGED,
+        /** The jar has other classes. */
+        LIBRARY,
+        /** The method is new in a class that the baseline has. */
+        ADDED,
+        /** The method is gone, so an inherited one may run in its place. */
+        REMOVED,
+        /** The class differs in any other way, such as its supertypes, fields, modifiers or annotations. */
+        DECLARATION
+    }
+}

@@ -1,0 +1,157 @@
+package dev.postage.report.cost.code;
+
+import dev.postage.report.cost.code.CodeChange.Kind;
+import dev.postage.report.cost.code.MethodCode.SourceLine;
+import dev.postage.report.runs.MethodKey;
+import dev.postage.report.runs.SourceNames;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Finds what has changed in the code since a baseline. A class or library that only one side has is no change: a run of
+ * other tests may not have loaded it, and code that is really new is reached through a method that has changed.
+ */
+public final class CodeDiff {
+    /** The baseline's methods of one class that have no counterpart yet. */
+    private final List<SavedMethod> unmatched;
+
+    private CodeDiff(List<SavedMethod> before) {
+        this.unmatched = new ArrayList<>(before);
+    }
+
+    /** The changes, sorted by class. */
+    public static List<CodeChange> between(SavedCode before, ProjectCode now) {
+        Set<String> known = before.topLevelClasses();
+        List<CodeChange> changes = new ArrayList<>();
+        now.byClass().forEach((name, methods) -> {
+            if (known.contains(SavedCode.topLevel(name))) {
+                changes.addAll(new CodeDiff(before.classes().getOrDefault(name, List.of())).changes(methods));
+            }
+        });
+        return withoutRedundant(changes);
+    }
+
+    /** A coarse digest only counts if the baseline has it too, and no finer one has found the change. */
+    private static List<CodeChange> withoutRedundant(List<CodeChange> changes) {
+        Set<MethodKey> covered = new HashSet<>();
+        for (CodeChange change : changes) {
+            String className = change.key().className();
+            String name = change.key().name();
+            if (change.kind() == Kind.ADDED && (name.equals(MethodCode.FILE) || name.equals(MethodCode.MEMBERS))) {
+                covered.add(change.key());
+            } else if (!name.equals(MethodCode.FILE)) {
+                covered.add(new MethodKey(SavedCode.topLevel(className), MethodCode.FILE, ""));
+            }
+            if (name.equals(MethodCode.DECLARATION) && change.kind() == Kind.DECLARATION) {
+                covered.add(new MethodKey(className, MethodCode.MEMBERS, ""));
+            }
+        }
+        return changes.stream()
+                .filter(change -> !covered.contains(change.key()))
+                .toList();
+    }
+
+    private List<CodeChange> changes(List<MethodCode> methods) {
+        Map<MethodCode, Optional<SavedMethod>> different = new LinkedHashMap<>();
+        for (MethodCode method : withoutUnchanged(methods)) {
+            Optional<SavedMethod> before = predecessor(method);
+            before.ifPresent(unmatched::remove);
+            different.put(method, before);
+        }
+        MovedMethods moved = new MovedMethods(different, unmatched);
+        List<CodeChange> changes = new ArrayList<>();
+        different.forEach((method, before) ->
+                changes.add(before.map(saved -> changed(saved, method, moved)).orElseGet(() -> added(method, moved))));
+        unmatched.stream()
+                .filter(CodeDiff::mayBeInherited)
+                .forEach(saved -> changes.add(removed(saved, methods.get(0))));
+        return changes;
+    }
+
+    /** Also removes the unchanged methods from {@link #unmatched}. */
+    private List<MethodCode> withoutUnchanged(List<MethodCode> methods) {
+        Set<String> before = unmatched.stream().map(CodeDiff::identity).collect(Collectors.toSet());
+        Set<String> now = methods.stream().map(CodeDiff::identity).collect(Collectors.toSet());
+        unmatched.removeIf(saved -> now.contains(identity(saved)));
+        return methods.stream()
+                .filter(method -> !before.contains(identity(method)))
+                .toList();
+    }
+
+    private static String identity(SavedMethod method) {
+        return method.digest() + method.name();
+    }
+
+    private static String identity(MethodCode method) {
+        return method.digest() + SourceNames.stable(method.key().name());
+    }
+
+    /** Of several overloads or lambdas, the one that shares the most lines. */
+    private Optional<SavedMethod> predecessor(MethodCode method) {
+        return unmatched.stream()
+                .filter(saved -> saved.hasNameOf(method))
+                .min(Comparator.comparingInt(saved -> newLines(saved, method).size()));
+    }
+
+    /** Constructors, lambdas and pseudo-methods cannot disappear unless a caller changes too. */
+    private static boolean mayBeInherited(SavedMethod saved) {
+        return !saved.name().startsWith("<") && !saved.name().contains("$");
+    }
+
+    private static CodeChange changed(SavedMethod before, MethodCode now, MovedMethods moved) {
+        List<String> newCalls = new ArrayList<>(now.calls());
+        before.callTokens().forEach(newCalls::remove);
+        newCalls.removeIf(moved::isCallOfOne);
+        List<SourceLine> newLines = newLines(before, now);
+        Stream<SourceLine> calling =
+                newLines.stream().filter(line -> line.calls().stream().anyMatch(newCalls::contains));
+        int line = firstNumber(
+                Stream.of(calling, newLines.stream(), now.lines().stream()).flatMap(lines -> lines));
+        Kind kind = switch (now.key().name()) {
+            case MethodCode.LIBRARY -> Kind.LIBRARY;
+            case MethodCode.DECLARATION, MethodCode.MEMBERS, MethodCode.FILE -> Kind.DECLARATION;
+            default -> Kind.CHANGED;
+        };
+        return new CodeChange(
+                kind, now.key(), now.sourceFile(), line, now.ofTests(), !newCalls.isEmpty(), before.cost());
+    }
+
+    private static List<SourceLine> newLines(SavedMethod before, MethodCode now) {
+        List<String> old = new ArrayList<>(before.lineTokens());
+        List<SourceLine> added = new ArrayList<>();
+        for (SourceLine line : now.lines()) {
+            if (!old.remove(line.token())) {
+                added.add(line);
+            }
+        }
+        return added;
+    }
+
+    private static CodeChange added(MethodCode method, MovedMethods moved) {
+        return new CodeChange(
+                method.key().name().equals(MethodCode.LIBRARY) ? Kind.LIBRARY : Kind.ADDED,
+                method.key(),
+                method.sourceFile(),
+                firstNumber(method.lines().stream()),
+                method.ofTests(),
+                !method.calls().isEmpty() && !moved.contains(method),
+                Optional.empty());
+    }
+
+    private static CodeChange removed(SavedMethod saved, MethodCode sibling) {
+        MethodKey key = new MethodKey(sibling.key().className(), saved.name(), "");
+        return new CodeChange(Kind.REMOVED, key, sibling.sourceFile(), 0, sibling.ofTests(), false, saved.cost());
+    }
+
+    private static int firstNumber(Stream<SourceLine> lines) {
+        return lines.findFirst().map(SourceLine::number).orElse(0);
+    }
+}

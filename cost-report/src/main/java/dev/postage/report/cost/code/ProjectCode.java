@@ -1,0 +1,25 @@
+package dev.postage.report.cost.code;
+
+import dev.postage.report.runs.MethodKey;
+import dev.postage.report.runs.SourceNames;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/**
+ * The code that the JVMs of a suite loaded.
+ *
+ * @param methods the methods of the project's classes, and the libraries that tests ran; empty if the agent did not record them
+ * @param executed the instructions of each method that ran, in tests or outside them
+ */
+public record ProjectCode(List<MethodCode> methods, Map<MethodKey, Long> executed) {
+
+    /** The methods by the {@linkplain SourceNames stable} name of their class. */
+    SortedMap<String, List<MethodCode>> byClass() {
+        return methods.stream()
+                .collect(Collectors.groupingBy(
+                        method -> SourceNames.stable(method.key().className()), TreeMap::new, Collectors.toList()));
+    }
+}

@@ -1,0 +1,90 @@
+package dev.postage.report.cost.code;
+
+import dev.postage.report.runs.MethodKey;
+import dev.postage.report.runs.SourceNames;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/**
+ * Digests the class files of a project. The digests of {@link ClassDigester} say where a class has changed, but miss some
+ * edits. {@link MethodCode#MEMBERS} and {@link MethodCode#FILE} cover the rest. Not thread-safe.
+ */
+public final class ProjectDigester {
+    private static final String PACKAGE_INFO = "package-info";
+
+    /** Forks load the same classes, which are digested only once. */
+    private final Map<ByteBuffer, List<MethodCode>> seen = new HashMap<>();
+
+    private final List<MethodCode> methods = new ArrayList<>();
+
+    /** The classes outside the tests, by their top-level class. */
+    private final Map<String, List<Part>> nests = new TreeMap<>();
+
+    private record Part(String className, String sourceFile, String position, String digest) {
+        /** The anonymous classes of one method stay in the order of their numbers. */
+        static final Comparator<Part> ORDER = Comparator.comparing(Part::position)
+                .thenComparing(part -> part.className().length())
+                .thenComparing(Part::className)
+                .thenComparing(Part::digest);
+    }
+
+    /**
+     * A digest of everything in one class file that can affect its behaviour.
+     *
+     * @throws RuntimeException if it is not a readable class
+     */
+    public static String digestOf(byte[] classFile) {
+        return CanonicalClass.whole(classFile).digest().hex();
+    }
+
+    /** Adds a class, and returns its methods; none if the file is not a readable class. */
+    public List<MethodCode> add(byte[] classFile, boolean ofTests) {
+        return seen.computeIfAbsent(ByteBuffer.wrap(classFile), key -> {
+            List<MethodCode> found = ClassDigester.digest(classFile, ofTests);
+            methods.addAll(found);
+            if (!found.isEmpty() && !ofTests) {
+                addWhole(classFile, found.get(0).key().className(), found.get(0).sourceFile());
+            }
+            return found;
+        });
+    }
+
+    private void addWhole(byte[] classFile, String className, String sourceFile) {
+        CanonicalClass whole = CanonicalClass.whole(classFile);
+        nests.computeIfAbsent(SavedCode.topLevel(className), name -> new ArrayList<>())
+                .add(new Part(
+                        className, sourceFile, whole.position(), whole.digest().hex()));
+        if (SourceNames.stable(className).equals(className)) {
+            Digest declarations = CanonicalClass.declarations(classFile).digest();
+            methods.add(pseudoMethod(className, MethodCode.MEMBERS, sourceFile, declarations));
+        }
+    }
+
+    /** The methods and pseudo-methods of all classes so far. */
+    public List<MethodCode> methods() {
+        List<MethodCode> all = new ArrayList<>(methods);
+        Set<String> packages = new TreeSet<>();
+        nests.forEach((name, parts) -> {
+            Digest digest = new Digest();
+            parts.stream().sorted(Part.ORDER).forEach(part -> digest.text(part.digest()));
+            all.add(pseudoMethod(name, MethodCode.FILE, parts.get(0).sourceFile(), digest));
+            packages.add(name.substring(0, name.lastIndexOf('.') + 1) + PACKAGE_INFO);
+        });
+        // a package without annotations has no class file, and gaining or losing one must still be a change
+        packages.stream()
+                .filter(name -> !nests.containsKey(name) && !name.equals(PACKAGE_INFO))
+                .forEach(name -> all.add(pseudoMethod(name, MethodCode.MEMBERS, "", new Digest())));
+        return all;
+    }
+
+    private static MethodCode pseudoMethod(String className, String name, String sourceFile, Digest digest) {
+        return MethodCode.withoutCode(new MethodKey(className, name, ""), sourceFile, false, digest);
+    }
+}

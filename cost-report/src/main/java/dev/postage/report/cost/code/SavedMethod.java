@@ -1,0 +1,48 @@
+package dev.postage.report.cost.code;
+
+import dev.postage.report.runs.Counts;
+import dev.postage.report.runs.SourceNames;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+
+/**
+ * What a baseline keeps of a {@link MethodCode}. Of the tests' own methods it keeps only the name and the digest.
+ *
+ * @param name its {@linkplain SourceNames stable} name; overloads share it
+ * @param lines the tokens of its lines, one after the other
+ * @param calls the tokens of its calls and allocations, one after the other
+ * @param cost what it cost in all tests together, without its callees; empty if only some tests ran
+ */
+public record SavedMethod(String name, String digest, String lines, String calls, Optional<Counts> cost) {
+    static final Comparator<SavedMethod> ORDER =
+            Comparator.comparing(SavedMethod::name).thenComparing(SavedMethod::digest);
+
+    static SavedMethod of(MethodCode method, Optional<Counts> cost) {
+        String name = SourceNames.stable(method.key().name());
+        if (method.ofTests() || method.lines().isEmpty()) {
+            return new SavedMethod(name, method.digest(), "", "", Optional.empty());
+        }
+        String lines = String.join("", method.lineTokens());
+        return new SavedMethod(name, method.digest(), lines, String.join("", method.calls()), cost);
+    }
+
+    boolean hasNameOf(MethodCode method) {
+        return name.equals(SourceNames.stable(method.key().name()));
+    }
+
+    List<String> lineTokens() {
+        return tokens(lines);
+    }
+
+    List<String> callTokens() {
+        return tokens(calls);
+    }
+
+    private static List<String> tokens(String text) {
+        return IntStream.range(0, text.length() / Digest.TOKEN)
+                .mapToObj(index -> text.substring(index * Digest.TOKEN, (index + 1) * Digest.TOKEN))
+                .toList();
+    }
+}

@@ -1,0 +1,54 @@
+package dev.postage.report.cost.lines;
+
+import dev.postage.agent.counts.SourceSite;
+import dev.postage.report.runs.SourceNames;
+
+/** Names what a line does at one of its sites, in a form that is short enough for baselines, and describes it to people. */
+public final class Actions {
+    /** The line's own instructions. */
+    static final String NONE = "";
+
+    /** Entering a monitor. */
+    static final String MONITOR = "synchronized";
+
+    /** Any other instruction that counts in a further metric, besides calls and allocations. */
+    static final String OTHER = "other";
+
+    private static final String NEW = "new:";
+    private static final String CONSTRUCTOR = "#<init>";
+
+    private Actions() {}
+
+    /** The action of allocating a type, which includes calling its constructor. */
+    public static String allocation(String type) {
+        return NEW + SourceNames.withoutPackage(type);
+    }
+
+    static String of(SourceSite site) {
+        String callee = site.callee();
+        if (callee.endsWith(CONSTRUCTOR)) {
+            return allocation(callee.substring(0, callee.length() - CONSTRUCTOR.length()));
+        }
+        return SourceNames.withoutPackage(callee).replace('#', '.');
+    }
+
+    static boolean callSameClass(String action, String other) {
+        int dot = action.indexOf('.');
+        return dot > 0 && other.startsWith(action.substring(0, dot + 1));
+    }
+
+    /** Words that can follow the name of a line, such as {@code calls String.matches}; empty if there are none. */
+    static String describe(String action) {
+        if (action.startsWith(NEW)) {
+            return "allocates " + action.substring(NEW.length()).replaceFirst("\\$N$", "'s anonymous class");
+        }
+        return switch (action) {
+            case NONE, OTHER -> "";
+            case MONITOR -> "enters a synchronized block";
+            case SourceSite.CONCATENATION -> "concatenates strings";
+            case SourceSite.LAMBDA -> "creates a lambda";
+            case SourceSite.SUPER, SourceSite.THIS -> "calls " + action + "(...)";
+            default -> "calls " + action;
+        };
+    }
+}

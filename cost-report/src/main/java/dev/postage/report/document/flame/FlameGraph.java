@@ -1,0 +1,66 @@
+package dev.postage.report.document.flame;
+
+import dev.postage.report.cost.Metric;
+import dev.postage.report.cost.MetricId;
+import dev.postage.report.cost.Owners;
+import dev.postage.report.document.text.PlainText;
+import dev.postage.report.runs.CallTree;
+import java.util.Optional;
+
+/**
+ * The input of every flame graph format. In a graph of objects or bytes, each allocated type is a frame above the method
+ * that allocates it, unless the earlier measurement has no types.
+ *
+ * @param metric the metric that decides the widths; the trees must have measured it
+ * @param messages how many messages the trees cover, at least 1
+ * @param tree the cost by call path
+ * @param comparison the earlier measurement, for a differential graph
+ * @param owners the rules to colour frames by, if any
+ */
+public record FlameGraph(
+        Caption caption,
+        MetricId metric,
+        long messages,
+        CallTree tree,
+        Optional<Comparison> comparison,
+        Optional<Owners> owners) {
+
+    /**
+     * Drops the frames of types if the graph cannot show them.
+     *
+     * @throws IllegalArgumentException if {@code messages} is less than 1
+     */
+    public FlameGraph {
+        if (messages < 1) {
+            throw new IllegalArgumentException("a flame graph needs at least 1 message, not " + messages);
+        }
+        boolean byType = metric == Metric.BLOCKS || metric == Metric.BYTES;
+        if (!byType || (comparison.isPresent() && !comparison.get().hasTypes())) {
+            tree = tree.withoutTypes();
+            comparison = comparison.map(Comparison::withoutTypes);
+        }
+    }
+
+    /** A graph of one tree. */
+    public static FlameGraph of(Caption caption, MetricId metric, long messages, CallTree tree) {
+        return new FlameGraph(caption, metric, messages, tree, Optional.empty(), Optional.empty());
+    }
+
+    /** A differential graph against an earlier measurement of as many messages. */
+    public FlameGraph comparedWith(Comparison earlier) {
+        return new FlameGraph(caption, metric, messages, tree, Optional.of(earlier), owners);
+    }
+
+    /** A copy whose frames are coloured by owner. */
+    public FlameGraph colouredBy(Owners rules) {
+        return new FlameGraph(caption, metric, messages, tree, comparison, Optional.of(rules));
+    }
+
+    String title() {
+        return caption.scenario() + ": " + subtitle();
+    }
+
+    String subtitle() {
+        return caption.unit() + " of " + PlainText.counted(messages, "message") + ", " + caption.jdk();
+    }
+}

@@ -1,0 +1,128 @@
+package dev.postage.report.document.flame;
+
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.core.StreamWriteFeature;
+import com.fasterxml.jackson.core.json.JsonWriteFeature;
+import dev.postage.report.cost.Metric;
+import dev.postage.report.cost.MetricId;
+import dev.postage.report.runs.CallTree;
+import dev.postage.report.runs.MethodKey;
+import java.io.IOException;
+import java.io.Writer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * Writes speedscope's file format: a sampled profile with one sample for each call path. The earlier
+ * measurement gets a profile of its own.
+ *
+ * @see <a href="https://www.speedscope.app/file-format-schema.json">the format's schema</a>
+ */
+final class SpeedscopeFlame {
+    private static final String SCHEMA = "https://www.speedscope.app/file-format-schema.json";
+
+    private final MetricId metric;
+    private final SortedMap<MethodKey, Integer> numbers = new TreeMap<>();
+    private final JsonGenerator json;
+
+    private SpeedscopeFlame(MetricId metric, JsonGenerator json) {
+        this.metric = metric;
+        this.json = json;
+    }
+
+    static void write(FlameGraph graph, Writer out) throws IOException {
+        JsonFactory factory = JsonFactory.builder()
+                .enable(JsonWriteFeature.ESCAPE_NON_ASCII)
+                .disable(StreamWriteFeature.AUTO_CLOSE_TARGET)
+                .build();
+        try (JsonGenerator json = factory.createGenerator(out)) {
+            new SpeedscopeFlame(graph.metric(), json).write(graph);
+        }
+    }
+
+    /** One entry in the viewer's list of profiles. */
+    private record Profile(String name, CallTree tree) {}
+
+    private void write(FlameGraph graph) throws IOException {
+        List<Profile> profiles = profiles(graph);
+        json.writeStartObject();
+        json.writeStringField("$schema", SCHEMA);
+        json.writeStringField("name", graph.title());
+        json.writeStringField("exporter", "postage");
+        json.writeNumberField("activeProfileIndex", 0);
+        json.writeObjectFieldStart("shared");
+        frames(profiles);
+        json.writeEndObject();
+        json.writeArrayFieldStart("profiles");
+        for (Profile profile : profiles) {
+            profile(profile.name(), profile.tree());
+        }
+        json.writeEndArray();
+        json.writeEndObject();
+    }
+
+    private static List<Profile> profiles(FlameGraph graph) {
+        List<Profile> profiles = new ArrayList<>();
+        String all =
+                graph.comparison().map(Comparison::after).orElse(graph.caption().scenario());
+        profiles.add(new Profile(all, graph.tree()));
+        graph.comparison()
+                .ifPresent(comparison -> profiles.add(new Profile(comparison.before(), comparison.earlier())));
+        return profiles;
+    }
+
+    private void frames(List<Profile> profiles) throws IOException {
+        profiles.forEach(profile -> profile.tree().calls().forEach(call -> numbers.put(call.method(), 0)));
+        json.writeArrayFieldStart("frames");
+        int next = 0;
+        for (Map.Entry<MethodKey, Integer> method : numbers.entrySet()) {
+            method.setValue(next++);
+            json.writeStartObject();
+            json.writeStringField("name", FrameFormatter.name(method.getKey()));
+            json.writeEndObject();
+        }
+        json.writeEndArray();
+    }
+
+    // The viewer refuses a file with a negative weight, so negative values are left out.
+    private void profile(String name, CallTree tree) throws IOException {
+        List<CallTree.Call> calls = tree.calls();
+        long total = 0;
+        json.writeStartObject();
+        json.writeStringField("type", "sampled");
+        json.writeStringField("name", name);
+        json.writeStringField(
+                "unit", metric == Metric.BYTES ? "bytes" : metric.type().isTime() ? "nanoseconds" : "none");
+        json.writeArrayFieldStart("weights");
+        for (CallTree.Call call : calls) {
+            long weight = metric.of(call.self());
+            if (weight > 0) {
+                json.writeNumber(weight);
+                total = Math.addExact(total, weight);
+            }
+        }
+        json.writeEndArray();
+        json.writeNumberField("startValue", 0);
+        json.writeNumberField("endValue", total);
+        json.writeArrayFieldStart("samples");
+        for (int i = 0; i < calls.size(); i++) {
+            if (metric.of(calls.get(i).self()) > 0) {
+                sample(tree.path(i));
+            }
+        }
+        json.writeEndArray();
+        json.writeEndObject();
+    }
+
+    private void sample(List<MethodKey> path) throws IOException {
+        json.writeStartArray();
+        for (MethodKey method : path) {
+            json.writeNumber(numbers.get(method));
+        }
+        json.writeEndArray();
+    }
+}

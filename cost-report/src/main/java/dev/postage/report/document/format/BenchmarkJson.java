@@ -1,0 +1,89 @@
+package dev.postage.report.document.format;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
+import dev.postage.report.cost.MetricId;
+import dev.postage.report.cost.RunCosts;
+import dev.postage.report.document.Certainty;
+import dev.postage.report.document.Measured;
+import dev.postage.report.document.ReportDocument;
+import dev.postage.report.document.TestSuite;
+import dev.postage.report.document.text.MethodNames;
+import dev.postage.report.document.text.MetricFormatter;
+import dev.postage.report.document.text.Numbers;
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Renders a report as the JSON that {@code github-action-benchmark} plots over time, in its smaller-is-better format. */
+public final class BenchmarkJson {
+    private static final JsonMapper JSON =
+            JsonMapper.builder().addModule(new Jdk8Module()).build();
+
+    private BenchmarkJson() {}
+
+    /**
+     * One value of one series.
+     *
+     * @param name the scenario and the metric
+     * @param value the cost per message
+     * @param range the spread, if the cost varies
+     */
+    private record Point(
+            String name,
+            String unit,
+            BigDecimal value,
+            @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<String> range) {}
+
+    /** Renders one value for each metric of each scenario, test and listener. A metric that is counted without being asked
+     * for, other than the standard three, is left out while it is zero. Ends with a line feed. */
+    public static String render(ReportDocument report) {
+        List<Point> numbers = new ArrayList<>();
+        for (Measured measured : report.measured()) {
+            for (MetricId metric :
+                    MetricFormatter.primaryAnd(measured.metrics(), each -> isOrWasAboveZero(measured, each))) {
+                // the name identifies a series that users have stored, so it keeps the label
+                numbers.add(new Point(
+                        measured.name() + " " + metric.label(),
+                        (metric.type().isTime() ? "estimated ns" : metric.type().key()) + "/message",
+                        Numbers.value(measured.steady().of(metric)).stripTrailingZeros(),
+                        measured.certainty().range().flatMap(spread -> range(spread, metric))));
+            }
+        }
+        report.suites().forEach(suite -> suite.tests().forEach(test -> addTest(suite, test, numbers)));
+        try {
+            return JSON.writerWithDefaultPrettyPrinter().writeValueAsString(numbers) + "\n";
+        } catch (JsonProcessingException e) {
+            throw new IllegalStateException("could not write the benchmark JSON to a string", e);
+        }
+    }
+
+    /** A series that falls to zero gets that last point, if a baseline shows the fall. */
+    private static boolean isOrWasAboveZero(Measured measured, MetricId metric) {
+        return Stream.concat(Stream.of(measured.steady().of(metric)), MetricFormatter.before(measured, metric).stream())
+                .anyMatch(amount -> amount.difference() > 0);
+    }
+
+    private static void addTest(TestSuite suite, TestSuite.Test test, List<Point> numbers) {
+        String name = suite.withLabel(MethodNames.of(test.method()));
+        RunCosts runs = test.later().orElse(test.first());
+        for (MetricId metric : MetricFormatter.primaryAnd(suite.metrics(), each -> each.of(runs.total()) > 0)) {
+            numbers.add(new Point(
+                    name + " " + metric.label(),
+                    metric.type().key() + "/run",
+                    Numbers.value(runs.mean(metric)).stripTrailingZeros(),
+                    Optional.empty()));
+        }
+    }
+
+    private static Optional<String> range(Certainty.Range spread, MetricId metric) {
+        return spread.lowest().has(metric) && spread.highest().has(metric)
+                ? Optional.of(Numbers.perMessage(
+                        spread.highest().of(metric).minus(spread.lowest().of(metric))))
+                : Optional.empty();
+    }
+}

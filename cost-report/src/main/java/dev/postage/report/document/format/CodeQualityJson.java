@@ -1,0 +1,53 @@
+package dev.postage.report.document.format;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.postage.report.document.ReportDocument;
+import dev.postage.report.document.format.Finding.Place;
+import dev.postage.report.files.Sha256;
+import dev.postage.report.runs.SourceNames;
+import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
+import java.util.HexFormat;
+import java.util.Map;
+
+/** Renders the lines that broke a limit as a code quality report, which GitLab shows in a merge request. */
+public final class CodeQualityJson {
+    private CodeQualityJson() {}
+
+    /** One issue for each line; an empty array if every limit holds. Ends with a line feed. */
+    public static String render(ReportDocument report, SourceLookup sources) {
+        ArrayNode issues = JsonNodeFactory.instance.arrayNode();
+        Map<String, Integer> occurrences = new HashMap<>();
+        for (Finding finding : Findings.of(report)) {
+            String identity = identity(finding);
+            ObjectNode issue = issues.addObject()
+                    .put("description", String.join("; ", finding.sentences()))
+                    .put("check_name", "postage")
+                    .put("fingerprint", digest(identity + " " + occurrences.merge(identity, 1, Integer::sum)))
+                    .put("severity", finding.isCulprit() ? "major" : "minor");
+            issue.putObject("location")
+                    .put("path", path(finding.place(), sources))
+                    .putObject("lines")
+                    .put("begin", finding.place().line());
+        }
+        return issues.toPrettyString() + "\n";
+    }
+
+    /** GitLab tells new issues from known ones by this, so it has neither a line number nor a cost. */
+    private static String identity(Finding finding) {
+        Place place = finding.place();
+        return SourceNames.stable(place.className() + "#" + place.method() + " " + finding.action());
+    }
+
+    /** GitLab drops an issue without a path, so a file that is not in the repository gets the folders of its package. */
+    private static String path(Place place, SourceLookup sources) {
+        String folders = place.className().substring(0, place.className().lastIndexOf('.') + 1);
+        return place.path(sources).orElse(folders.replace('.', '/') + place.file());
+    }
+
+    private static String digest(String text) {
+        return HexFormat.of().formatHex(Sha256.create().digest(text.getBytes(StandardCharsets.UTF_8)));
+    }
+}

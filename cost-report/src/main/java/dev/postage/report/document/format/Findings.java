@@ -1,0 +1,78 @@
+package dev.postage.report.document.format;
+
+import dev.postage.report.cost.lines.LineCost;
+import dev.postage.report.document.ChangedCode;
+import dev.postage.report.document.Measured;
+import dev.postage.report.document.ReportDocument;
+import dev.postage.report.document.TestSuite;
+import dev.postage.report.document.format.Finding.Place;
+import dev.postage.report.document.text.CauseFormatter;
+import dev.postage.report.document.text.LineFormatter;
+import dev.postage.report.document.text.MetricWords;
+import dev.postage.report.verdict.LimitCheck.Outcome;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/** Collects the source lines behind the broken limits of a report. */
+final class Findings {
+    private Findings() {}
+
+    /** One finding for each line, however many scenarios and tests it fails, in the order of the report. */
+    static List<Finding> of(ReportDocument report) {
+        Map<Place, Finding> byPlace = new LinkedHashMap<>();
+        Stream.concat(
+                        report.measured().stream().flatMap(Findings::of),
+                        report.suites().stream().flatMap(Findings::of))
+                .forEach(finding -> byPlace.merge(finding.place(), finding, Finding::plus));
+        return List.copyOf(byPlace.values());
+    }
+
+    private static Stream<Finding> of(Measured measured) {
+        List<LineCost> lines = measured.culprits().lines();
+        // without a baseline, the further lines are merely expensive
+        Stream<LineCost> suspects = measured.culprits().compared()
+                ? lines.stream().flatMap(line -> Stream.concat(Stream.of(line), line.mostlyAt().stream()))
+                : lines.stream().limit(1);
+        return suspects.map(line -> new Finding(
+                new Place(line.className(), line.method(), line.file(), line.line()),
+                line.description(),
+                List.of(measured.name()),
+                List.of(LineFormatter.culprit(measured, line)
+                        + (measured.culprits().cold() ? " in the cold start of " : " per message in ")
+                        + measured.name()),
+                line.equals(lines.get(0))));
+    }
+
+    /** A changed library has no source file, and so no finding. */
+    private static Stream<Finding> of(TestSuite suite) {
+        return suite.causes().stream()
+                .filter(cause -> cause.code().file().isPresent())
+                .map(cause -> {
+                    ChangedCode code = cause.code();
+                    String sentence = CauseFormatter.name(code) + CauseFormatter.afterName(cause);
+                    return new Finding(
+                            new Place(
+                                    code.className(),
+                                    code.method().orElse(""),
+                                    code.file().orElseThrow(),
+                                    code.line().orElse(1)),
+                            "",
+                            cause.tests().stream().map(TestSuite.TestName::name).toList(),
+                            Stream.concat(
+                                            Stream.of(sentence),
+                                            cause.tests().stream().limit(1).flatMap(test -> growth(suite, test)))
+                                    .toList(),
+                            true);
+                });
+    }
+
+    private static Stream<String> growth(TestSuite suite, TestSuite.TestName test) {
+        return suite.limits(Outcome.BROKEN).stream()
+                .filter(check -> test.equals(new TestSuite.TestName(check.name(), check.descriptor())))
+                .flatMap(check -> check.baseline().stream()
+                        .map(before -> test.name() + ": "
+                                + MetricWords.change(check.measure().id(), before, check.actual())));
+    }
+}

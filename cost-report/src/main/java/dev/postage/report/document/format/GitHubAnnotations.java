@@ -1,0 +1,60 @@
+package dev.postage.report.document.format;
+
+import dev.postage.report.document.ReportDocument;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Renders the lines that broke a limit as workflow commands, which GitHub Actions shows in the diff of a pull request. */
+public final class GitHubAnnotations {
+    /** GitHub shows this many errors of a step, and as many warnings. */
+    private static final int MOST = 10;
+
+    /** The runner trims a line before it looks for the colons. */
+    private static final Pattern COMMAND = Pattern.compile("(?m)^([\\h\\f\\x0B\\x1C-\\x1F]*):(?=:)");
+
+    /** The runner still accepts its older syntax, anywhere in a line. */
+    private static final String OLDER_COMMAND = "##[";
+
+    private GitHubAnnotations() {}
+
+    /** An error for the first line of each failure, and warnings for the others. Each command ends with a line feed. */
+    public static String render(ReportDocument report, SourceLookup sources) {
+        List<Finding> findings = Findings.of(report);
+        return Stream.concat(
+                        findings.stream().filter(Finding::isCulprit).limit(MOST),
+                        findings.stream()
+                                .filter(finding -> !finding.isCulprit())
+                                .limit(MOST))
+                .map(finding -> command(finding, sources))
+                .collect(Collectors.joining());
+    }
+
+    /** Inserts a space wherever the runner would take a part of the text for a workflow command. */
+    public static String withoutCommands(String text) {
+        return COMMAND.matcher(text).replaceAll("$1: ").replace(OLDER_COMMAND, "## [");
+    }
+
+    private static String command(Finding finding, SourceLookup sources) {
+        String place = finding.place()
+                .path(sources)
+                .map(path ->
+                        "file=" + property(path) + ",line=" + finding.place().line() + ",")
+                .orElse("");
+        return (finding.isCulprit() ? "::error " : "::warning ") + place + "title=" + property(finding.title()) + "::"
+                + message(String.join("\n", finding.sentences())) + "\n";
+    }
+
+    private static String property(String text) {
+        return message(text).replace(":", "%3A").replace(",", "%2C");
+    }
+
+    /** A build tool may put something in front of the line, and then the runner tries the older syntax on it. */
+    private static String message(String text) {
+        return text.replace("%", "%25")
+                .replace("\r", "%0D")
+                .replace("\n", "%0A")
+                .replace(OLDER_COMMAND, "## [");
+    }
+}

@@ -1,0 +1,47 @@
+package dev.postage.report.document.format;
+
+import dev.postage.report.document.ReportDocument;
+import dev.postage.report.document.layout.Page;
+import dev.postage.report.document.layout.Text;
+import dev.postage.report.document.section.ReportSections;
+import dev.postage.report.document.section.Verbosity;
+import dev.postage.report.document.text.Resources;
+import dev.postage.report.document.text.XmlEscaper;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Renders a report as one HTML page. */
+public final class HtmlReport {
+    private static final Pattern PLACEHOLDER = Pattern.compile("\\{\\{([a-z]+)}}");
+
+    private HtmlReport() {}
+
+    /**
+     * Renders the page. The same report always gives the same text.
+     *
+     * @param flames the flame graphs to link to, in the order to show them
+     */
+    public static String render(ReportDocument report, List<FlameLink> flames) {
+        Page page = ReportSections.page(
+                report,
+                scenario -> flames.stream()
+                        .filter(flame -> flame.scenario().equals(scenario))
+                        .map(flame -> Text.of(new Text.Link(flame.title(), flame.address())))
+                        .toList(),
+                Verbosity.BRIEF);
+        HtmlWriter writer = new HtmlWriter();
+        Html content = writer.sections(page.byProminence());
+        Map<String, String> values = Map.of(
+                "style", Resources.text(HtmlReport.class, "report.css") + writer.tabRules(),
+                "colour", Html.cssClass(page.tone()),
+                "headline", XmlEscaper.escaped(page.headline()),
+                "counts", XmlEscaper.escaped(page.summary()),
+                "conditions", XmlEscaper.escaped(String.join(" \u00b7 ", page.conditions())),
+                "content", content.markup());
+        return PLACEHOLDER
+                .matcher(Resources.text(HtmlReport.class, "report.html"))
+                .replaceAll(placeholder -> Matcher.quoteReplacement(values.get(placeholder.group(1))));
+    }
+}

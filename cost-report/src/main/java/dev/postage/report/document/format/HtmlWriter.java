@@ -1,0 +1,98 @@
+package dev.postage.report.document.format;
+
+import dev.postage.report.document.layout.Block;
+import dev.postage.report.document.layout.Section;
+import dev.postage.report.document.layout.Table;
+import dev.postage.report.document.layout.Text;
+import java.util.List;
+
+/** Prints the sections of one page as HTML. */
+final class HtmlWriter {
+    private final StringBuilder tabRules = new StringBuilder();
+
+    Html sections(List<Section> sections) {
+        return Html.each(sections, section -> {
+            String title = section.title().plain();
+            Html heading = Html.text(title).inBlock("h2");
+            String tag = "section" + Html.attribute("aria-label", title);
+            return switch (section.prominence().inHtml()) {
+                case OPEN -> heading.then(blocks(section.content(), title)).inBlock(tag);
+                case FOLDED ->
+                    heading.in("summary")
+                            .then(blocks(section.content(), title))
+                            .in("details")
+                            .inBlock(tag);
+                case HIDDEN -> Html.EMPTY;
+            };
+        });
+    }
+
+    /** The CSS that hides the tabs that are not selected. Call it after {@link #sections}. */
+    String tabRules() {
+        return "@media screen {\n" + tabRules + "}\n";
+    }
+
+    /** @param title of the enclosing section, which names a table that has no caption for screen readers */
+    private Html blocks(List<Block> blocks, String title) {
+        return Html.each(blocks, block -> block(block, title));
+    }
+
+    private Html block(Block block, String title) {
+        if (block instanceof Block.Paragraph paragraph) {
+            return toned(paragraph.text(), "p");
+        }
+        if (block instanceof Block.Items list) {
+            return Html.each(list.items(), item -> toned(item, "li")).inBlock("ul");
+        }
+        if (block instanceof Table table) {
+            return HtmlTable.of(table, title, false);
+        }
+        if (block instanceof Block.Labelled labelled) {
+            return labelled(labelled, title);
+        }
+        if (block instanceof Block.Subsection subsection) {
+            Html content = blocks(subsection.content(), subsection.name()).inBlock("div class=\"subsection\"");
+            return Html.text(subsection.name()).inBlock("h3").then(content);
+        }
+        if (block instanceof Block.Details details) {
+            Html content =
+                    blocks(details.content(), details.name()).inBlock("div" + Html.attribute("id", details.id()));
+            Html summary = Html.text(details.name()).in("h3").inBlock("summary");
+            return summary.then(content).inBlock(details.open() ? "details open" : "details");
+        }
+        if (block instanceof Block.Tabs tabs) {
+            return tabs(tabs.tabs());
+        }
+        return block instanceof Block.BarChart chart ? HtmlBarChart.of(chart) : Html.EMPTY;
+    }
+
+    private Html labelled(Block.Labelled labelled, String title) {
+        if (labelled.label().isEmpty()) {
+            return blocks(labelled.content(), title);
+        }
+        if (labelled.content().size() == 1 && labelled.content().get(0) instanceof Table table) {
+            return HtmlTable.of(table, labelled.label().replaceFirst(":$", ""), true);
+        }
+        return Html.text(labelled.label()).inBlock("p").then(blocks(labelled.content(), title));
+    }
+
+    /** Radio buttons and CSS do the switching, because the page has no script. Without CSS all tabs are visible. */
+    private Html tabs(List<Block.Labelled> tabs) {
+        Html buttons = Html.text("Show").inBlock("legend");
+        Html panes = Html.EMPTY;
+        for (int i = 0; i < tabs.size(); i++) {
+            Html label = Html.text(tabs.get(i).label());
+            String button = "<input type=\"radio\" name=\"tab\" id=\"show-" + i + "\"" + (i == 0 ? " checked>" : ">");
+            buttons = buttons.then(new Html(button)).then(label.inBlock("label for=\"show-" + i + "\""));
+            Html content = blocks(tabs.get(i).content(), tabs.get(i).label());
+            panes = panes.then(
+                    label.inBlock("h3 class=\"tab-name\"").then(content).inBlock("div id=\"tab-" + i + "\""));
+            tabRules.append("  main:not(:has(#show-" + i + ":checked)) #tab-" + i + " { display: none; }\n");
+        }
+        return buttons.inBlock("fieldset class=\"tabs\"").then(panes);
+    }
+
+    private static Html toned(Text text, String element) {
+        return Html.text(text).inBlock(element + Html.attribute("class", Html.cssClass(text.tone())));
+    }
+}

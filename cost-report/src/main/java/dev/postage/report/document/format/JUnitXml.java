@@ -1,0 +1,122 @@
+package dev.postage.report.document.format;
+
+import dev.postage.report.document.Measured;
+import dev.postage.report.document.ReportDocument;
+import dev.postage.report.document.ReportDocument.Entry;
+import dev.postage.report.document.ReportDocument.Failure;
+import dev.postage.report.document.TestSuite;
+import dev.postage.report.document.text.PlainText;
+import dev.postage.report.document.text.VerdictFormatter;
+import dev.postage.report.verdict.ExitCode;
+import java.io.StringWriter;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import javax.xml.stream.XMLOutputFactory;
+import javax.xml.stream.XMLStreamException;
+import javax.xml.stream.XMLStreamWriter;
+
+/**
+ * Renders a report as JUnit XML, which every build server can show. Each scenario is a test case, and so is each suite
+ * of tests. A breach is a failure, and whatever could not be measured or judged is an error.
+ */
+public final class JUnitXml {
+    private static final String SUITE = "postage";
+
+    private JUnitXml() {}
+
+    /** Renders the report; ends with a line feed. */
+    public static String render(ReportDocument report) {
+        StringWriter text = new StringWriter();
+        try {
+            XMLStreamWriter xml = XMLOutputFactory.newFactory().createXMLStreamWriter(text);
+            xml.writeStartDocument("UTF-8", "1.0");
+            xml.writeCharacters("\n");
+            xml.writeStartElement("testsuites");
+            suite(report, xml);
+            xml.writeEndElement();
+            xml.writeEndDocument();
+            xml.close();
+        } catch (XMLStreamException e) {
+            throw new IllegalStateException("could not write the JUnit XML to a string", e);
+        }
+        return text + "\n";
+    }
+
+    private static void suite(ReportDocument report, XMLStreamWriter xml) throws XMLStreamException {
+        List<TestCase> cases = Stream.concat(
+                        report.scenarios().stream().map(entry -> testCase(entry, report.fingerprint())),
+                        report.suites().stream().map(JUnitXml::testCase))
+                .toList();
+        xml.writeStartElement("testsuite");
+        xml.writeAttribute("name", SUITE);
+        xml.writeAttribute("tests", Integer.toString(cases.size()));
+        xml.writeAttribute("failures", number(cases, Outcome.FAILURE));
+        xml.writeAttribute("errors", number(cases, Outcome.ERROR));
+        for (TestCase test : cases) {
+            write(test, xml);
+        }
+        xml.writeEndElement();
+    }
+
+    /** @param output the text that a build server shows for it */
+    private record TestCase(String name, Outcome outcome, String message, String output) {}
+
+    private static void write(TestCase test, XMLStreamWriter xml) throws XMLStreamException {
+        xml.writeStartElement("testcase");
+        xml.writeAttribute("classname", SUITE);
+        xml.writeAttribute("name", PlainText.printable(test.name()));
+        xml.writeStartElement(test.outcome().element);
+        if (test.outcome() != Outcome.PASS) {
+            xml.writeAttribute("message", PlainText.printable(test.message()));
+            xml.writeAttribute("type", test.outcome().element);
+        }
+        xml.writeCharacters(test.output());
+        xml.writeEndElement();
+        xml.writeEndElement();
+    }
+
+    private static TestCase testCase(Entry entry, Map<String, String> common) {
+        return new TestCase(
+                entry.name(),
+                entry instanceof Measured measured ? outcome(measured.verdict().exitCode()) : Outcome.ERROR,
+                entry instanceof Measured measured
+                        ? VerdictFormatter.withMovement(measured)
+                        : ((Failure) entry).failure(),
+                TestOutput.ofScenario(new ReportDocument(ReportDocument.SCHEMA, 0, common, List.of(entry), List.of())));
+    }
+
+    private static TestCase testCase(TestSuite suite) {
+        Outcome outcome = outcome(suite.outcome());
+        return new TestCase(
+                suite.withLabel("tests and listeners"),
+                outcome,
+                outcome == Outcome.FAILURE ? "over a limit" : "not comparable",
+                TerminalReport.render(ReportDocument.of(suite), false));
+    }
+
+    private static String number(List<TestCase> cases, Outcome wanted) {
+        return Long.toString(
+                cases.stream().filter(test -> test.outcome() == wanted).count());
+    }
+
+    private static Outcome outcome(ExitCode code) {
+        return switch (code) {
+            case WITHIN_LIMITS -> Outcome.PASS;
+            case LIMIT_BREACHED -> Outcome.FAILURE;
+            default -> Outcome.ERROR;
+        };
+    }
+
+    private enum Outcome {
+        PASS("system-out"),
+        FAILURE("failure"),
+        ERROR("error");
+
+        private final String element;
+
+        Outcome(String element) {
+            this.element = element;
+        }
+    }
+}

@@ -1,0 +1,85 @@
+package dev.postage.report.document.format;
+
+import dev.postage.report.document.ReportDocument;
+import dev.postage.report.document.layout.Page;
+import dev.postage.report.document.layout.Prominence.Display;
+import dev.postage.report.document.layout.Section;
+import dev.postage.report.document.layout.Text;
+import dev.postage.report.document.layout.Tone;
+import dev.postage.report.document.section.HistorySection;
+import dev.postage.report.document.section.ReportSections;
+import dev.postage.report.document.text.PlainText;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+
+/** Renders reports for a pull request: the verdict, the findings, and the rest in folds. Results end with a line feed. */
+public final class MarkdownReport {
+    /** The size limit in bytes of UTF-8. GitHub allows 65,536 characters in a comment and 1 MiB in a job summary. */
+    public static final int MOST_BYTES = 65_000;
+
+    /** Room for the exit code and for the line that names the omitted sections. */
+    private static final int RESERVED_BYTES = 1_000;
+
+    private MarkdownReport() {}
+
+    /**
+     * Renders the report. If it would exceed {@link #MOST_BYTES}, long tables and lists are cut. Sections that still do not
+     * fit are omitted, and the last line names them.
+     */
+    public static String render(ReportDocument report) {
+        Page page = ReportSections.page(report);
+        String complete = write(page, new MarkdownWriter(false), Integer.MAX_VALUE);
+        return bytes(complete) <= MOST_BYTES
+                ? complete
+                : write(page, new MarkdownWriter(true), MOST_BYTES - RESERVED_BYTES);
+    }
+
+    /** A table with one row for each release of a library, then the other metrics. The releases are the document's scenarios. */
+    public static String history(String library, ReportDocument releases) {
+        return new MarkdownWriter(false).block(HistorySection.table(Text.code(library), releases))
+                + HistorySection.otherMetrics(releases)
+                        .map(sentence -> "\n" + MarkdownEscaper.text(sentence) + "\n")
+                        .orElse("");
+    }
+
+    private static String write(Page page, MarkdownWriter writer, int maxBytes) {
+        StringBuilder out = new StringBuilder("### " + sign(page.tone()) + " Postage, " + page.summary() + "\n");
+        List<String> omitted = new ArrayList<>();
+        for (Section section : openThenFolded(page)) {
+            String text = "\n" + writer.section(section);
+            if (bytes(out + text) <= maxBytes) {
+                out.append(text);
+            } else {
+                omitted.add(MarkdownEscaper.text(section.title().plain()));
+            }
+        }
+        out.append("\n<sub>Exit code ").append(page.exitCode()).append("</sub>\n");
+        if (!omitted.isEmpty()) {
+            out.append("\nOmitted to fit GitHub's size limit: ")
+                    .append(PlainText.shortened(String.join("; ", omitted), RESERVED_BYTES / 5))
+                    .append(". The command's terminal output and JSON have everything.\n");
+        }
+        return out.toString();
+    }
+
+    private static List<Section> openThenFolded(Page page) {
+        return page.byProminence().stream()
+                .filter(section -> section.prominence().inMarkdown() != Display.HIDDEN)
+                .sorted(Comparator.comparing(section -> section.prominence().inMarkdown()))
+                .toList();
+    }
+
+    private static String sign(Tone tone) {
+        return switch (tone) {
+            case BAD -> "\u274c";
+            case WARNING -> "\u26a0\ufe0f";
+            default -> "\u2705";
+        };
+    }
+
+    private static int bytes(String text) {
+        return text.getBytes(StandardCharsets.UTF_8).length;
+    }
+}

@@ -1,0 +1,143 @@
+package dev.postage.report.document.format;
+
+import dev.postage.report.document.layout.Block;
+import dev.postage.report.document.layout.Cell;
+import dev.postage.report.document.layout.Prominence.Display;
+import dev.postage.report.document.layout.Section;
+import dev.postage.report.document.layout.Table;
+import dev.postage.report.document.layout.Text;
+import dev.postage.report.document.layout.Tone;
+import dev.postage.report.document.text.Numbers;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/**
+ * Prints sections and blocks as markdown. Each result ends with a line feed.
+ *
+ * @param abridged whether the end of a long table, list or section is dropped; otherwise it is folded
+ */
+record MarkdownWriter(boolean abridged) {
+    private static final int MAX_VISIBLE = 30;
+
+    String section(Section section) {
+        String title = MarkdownEscaper.text(section.title().plain());
+        String content = capped(visible(section.content()), this::blocks);
+        return section.prominence().inMarkdown() == Display.FOLDED
+                ? fold(title, content)
+                : "#### " + title + "\n\n" + content;
+    }
+
+    /** Returns an empty string for a block that markdown does not show. */
+    String block(Block block) {
+        if (block instanceof Block.Paragraph paragraph) {
+            return line(paragraph.text());
+        }
+        if (block instanceof Block.Items list) {
+            return capped(list.items(), items -> join(items, item -> "- " + line(item), ""));
+        }
+        if (block instanceof Table table) {
+            String header = header(table);
+            int columns = table.columns();
+            List<Table.Row> rows =
+                    table.rows().stream().filter(row -> !row.isEmpty()).toList();
+            return capped(rows, some -> header + join(some, row -> row(row, columns), ""));
+        }
+        if (block instanceof Block.Labelled labelled) {
+            return (labelled.label().isEmpty() ? "" : line(Text.of(labelled.label())) + "\n")
+                    + blocks(labelled.content());
+        }
+        if (block instanceof Block.Subsection subsection) {
+            return line(Text.code(subsection.name()).in(Tone.STRONG)) + "\n" + blocks(subsection.content());
+        }
+        return "";
+    }
+
+    private String blocks(List<Block> blocks) {
+        return join(visible(blocks), this::block, "\n");
+    }
+
+    private static List<Block> visible(List<Block> blocks) {
+        return blocks.stream().filter(block -> !(block instanceof Block.Gap)).toList();
+    }
+
+    private <T> String capped(List<T> all, Function<List<T>, String> write) {
+        if (all.size() <= MAX_VISIBLE) {
+            return write.apply(all);
+        }
+        List<T> rest = all.subList(MAX_VISIBLE, all.size());
+        String more = "and " + Numbers.whole(rest.size()) + " more";
+        return write.apply(all.subList(0, MAX_VISIBLE)) + "\n"
+                + (abridged ? more + "\n" : fold(more, write.apply(rest)));
+    }
+
+    private static String fold(String title, String content) {
+        return "<details><summary>" + title + "</summary>\n\n" + content + "\n</details>\n";
+    }
+
+    /** Markdown has only one header row, so each heading starts with the first phrase of its group's label. */
+    private static String header(Table table) {
+        List<String> headings = new ArrayList<>();
+        for (Cell group : table.groups().cells()) {
+            String label = MarkdownEscaper.text(group.text().plain().replaceFirst(",.*", ""));
+            headings.addAll(Collections.nCopies(group.span(), label));
+        }
+        List<String> alignments = new ArrayList<>();
+        for (Cell cell : table.header().cells()) {
+            alignments.addAll(Collections.nCopies(cell.span(), cell.isNumber() ? "--:" : ":--"));
+        }
+        pad(headings, table.columns(), "");
+        pad(alignments, table.columns(), ":--");
+        List<String> own = cells(table.header(), table.columns());
+        for (int column = 0; column < own.size(); column++) {
+            headings.set(column, (headings.get(column) + " " + own.get(column)).strip());
+        }
+        return tableLine(headings) + tableLine(alignments);
+    }
+
+    private static String row(Table.Row row, int columns) {
+        return tableLine(cells(row, columns));
+    }
+
+    /** Markdown cannot span columns: a spanning cell goes into the outermost column that it covers. */
+    private static List<String> cells(Table.Row row, int columns) {
+        List<String> cells = new ArrayList<>();
+        for (Cell cell : row.cells()) {
+            int end = cells.size() + cell.span();
+            pad(cells, cells.isEmpty() ? 0 : end - 1, "");
+            cells.add(inline(cell.text())
+                    + (cell.note().isEmpty() ? "" : "<br>" + inline(cell.note().in(Tone.PLAIN))));
+            pad(cells, end, "");
+        }
+        pad(cells, columns, "");
+        return cells;
+    }
+
+    private static void pad(List<String> cells, int size, String filler) {
+        cells.addAll(Collections.nCopies(Math.max(0, size - cells.size()), filler));
+    }
+
+    private static String tableLine(List<String> cells) {
+        return "| " + String.join(" | ", cells) + " |\n";
+    }
+
+    private static String line(Text text) {
+        return MarkdownEscaper.lineStart(inline(text)) + "\n";
+    }
+
+    private static String inline(Text text) {
+        String spans = join(text.spans(), MarkdownWriter::span, "").strip();
+        boolean bold = text.tone() == Tone.STRONG || text.tone() == Tone.BAD;
+        return bold && !spans.isEmpty() ? "**" + spans + "**" : spans;
+    }
+
+    private static String span(Text.Span span) {
+        return span instanceof Text.Plain ? MarkdownEscaper.text(span.text()) : MarkdownEscaper.code(span.text());
+    }
+
+    private static <T> String join(List<T> items, Function<T, String> write, String separator) {
+        return items.stream().map(write).collect(Collectors.joining(separator));
+    }
+}

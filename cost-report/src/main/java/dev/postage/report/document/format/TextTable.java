@@ -1,0 +1,122 @@
+package dev.postage.report.document.format;
+
+import dev.postage.report.document.layout.Cell;
+import dev.postage.report.document.layout.Table;
+import dev.postage.report.document.layout.Text;
+import dev.postage.report.document.layout.Tone;
+import dev.postage.report.document.text.PlainText;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/** Lays out a table in a monospaced font, making each column as wide as its widest cell. */
+final class TextTable {
+    private static final int GAP = 2;
+    private static final int MAX_NAME_WIDTH = 40;
+    private static final int MAX_WIDTH = 140;
+    private static final String HANGING_INDENT = "    ";
+
+    /** An empty row stands for a rule. */
+    private final List<List<Cell>> rows = new ArrayList<>();
+
+    private final int[] widths;
+    private final Function<Text, String> paint;
+
+    /** @param paint makes a text printable and adds its colour */
+    TextTable(Table table, Function<Text, String> paint) {
+        this.paint = paint;
+        widths = new int[table.columns()];
+        addHeader(table.groups(), Tone.FAINT);
+        addHeader(table.header(), table.isRuled() ? Tone.STRONG : Tone.FAINT);
+        if (table.isRuled()) {
+            rows.add(List.of());
+        }
+        table.rows().forEach(row -> add(withNotes(row)));
+    }
+
+    List<String> lines() {
+        Text rule = Text.of("-".repeat(width(0, widths.length))).in(Tone.FAINT);
+        if (width(0, widths.length) > MAX_WIDTH && rows.stream().anyMatch(TextTable::endsWithClauses)) {
+            return rows.stream()
+                    .filter(row -> !row.isEmpty())
+                    .flatMap(this::stacked)
+                    .toList();
+        }
+        return rows.stream()
+                .map(row -> row.isEmpty() ? paint.apply(rule) : line(row))
+                .toList();
+    }
+
+    private static boolean endsWithClauses(List<Cell> row) {
+        return !row.isEmpty() && row.get(row.size() - 1).kind() == Cell.Kind.CLAUSES;
+    }
+
+    /** The last cell goes below the others, with line breaks between its clauses. */
+    private Stream<String> stacked(List<Cell> row) {
+        Cell last = row.get(row.size() - 1);
+        List<String> below = new ArrayList<>();
+        for (String clause : shown(last).split("(?<=[,;]) ", -1)) {
+            int end = below.size() - 1;
+            if (end >= 0
+                    && !below.get(end).endsWith(";")
+                    && PlainText.width(below.get(end) + " " + clause) <= MAX_WIDTH) {
+                below.set(end, below.get(end) + " " + clause);
+            } else {
+                below.add(HANGING_INDENT + clause);
+            }
+        }
+        return Stream.concat(
+                Stream.of(line(row.subList(0, row.size() - 1))),
+                below.stream()
+                        .map(text -> paint.apply(Text.of(text).in(last.text().tone()))));
+    }
+
+    private void addHeader(Table.Row header, Tone tone) {
+        if (!header.isEmpty()) {
+            add(header.cells().stream().map(cell -> cell.in(tone)).toList());
+        }
+    }
+
+    private List<Cell> withNotes(Table.Row row) {
+        Stream<Cell> notes = row.cells().stream()
+                .filter(Cell::isNumber)
+                .map(cell -> Cell.of(Cell.Kind.NUMBER, cell.note()))
+                .limit(widths.length - row.columns());
+        return Stream.concat(row.cells().stream(), notes).toList();
+    }
+
+    private void add(List<Cell> row) {
+        int column = 0;
+        for (Cell cell : row) {
+            if (cell.span() == 1) {
+                widths[column] = Math.max(widths[column], PlainText.width(shown(cell)));
+            }
+            column += cell.span();
+        }
+        rows.add(row);
+    }
+
+    private String line(List<Cell> row) {
+        StringBuilder line = new StringBuilder();
+        int column = 0;
+        for (Cell cell : row) {
+            String shown = shown(cell);
+            String padding = " ".repeat(Math.max(0, width(column, cell.span()) - PlainText.width(shown)));
+            String painted = paint.apply(Text.of(shown).in(cell.text().tone()));
+            line.append(cell.isNumber() ? padding + painted : painted + padding).append(" ".repeat(GAP));
+            column += cell.span();
+        }
+        return line.toString();
+    }
+
+    private int width(int column, int span) {
+        return Arrays.stream(widths, column, column + span).sum() + GAP * Math.max(0, span - 1);
+    }
+
+    private static String shown(Cell cell) {
+        String text = PlainText.printable(cell.text().plain());
+        return cell.kind() == Cell.Kind.NAME ? PlainText.shortened(text, MAX_NAME_WIDTH) : text;
+    }
+}

@@ -1,0 +1,64 @@
+package dev.postage.report.document.layout;
+
+import java.math.BigDecimal;
+import java.util.List;
+
+/** An element of a {@link Section}. */
+public sealed interface Block
+        permits Table,
+                Block.Paragraph,
+                Block.Items,
+                Block.Labelled,
+                Block.Subsection,
+                Block.Gap,
+                Block.Details,
+                Block.Tabs,
+                Block.BarChart {
+
+    /** A paragraph, which is one line in a terminal. */
+    record Paragraph(Text text) implements Block {}
+
+    /** A bulleted list, which a terminal prints as plain lines. */
+    record Items(List<Text> items) implements Block {}
+
+    /**
+     * Content introduced by a label. A terminal indents it.
+     *
+     * @param label empty to indent the content without a label
+     */
+    record Labelled(String label, List<Block> content) implements Block {}
+
+    /** The part of a section that is about one scenario or group, headed by its name. */
+    record Subsection(String name, List<Block> content) implements Block {}
+
+    /** A blank line in a terminal. The other formats space their blocks themselves. */
+    record Gap() implements Block {}
+
+    /**
+     * A subsection that the reader can fold. Only the HTML page shows it.
+     *
+     * @param id the target of links to it; unique in the page, and made of letters, digits and hyphens
+     */
+    record Details(String id, String name, boolean open, List<Block> content) implements Block {}
+
+    /** Alternative views that the reader switches between. Only the HTML page shows them, and it may have just one. */
+    record Tabs(List<Labelled> tabs) implements Block {}
+
+    /**
+     * Stacked bars. Only the HTML page shows them.
+     *
+     * @param sharedScale whether all bars use the same scale; otherwise each fills the width
+     */
+    record BarChart(String title, List<Bar> bars, boolean sharedScale) implements Block {}
+
+    /** One bar of a chart. Segments at the same position in different bars get the same colour. */
+    record Bar(String name, String total, List<Segment> segments) {}
+
+    /**
+     * A part of a bar.
+     *
+     * @param size zero hides the segment; a negative size is listed but not drawn
+     * @param value the size, formatted for people
+     */
+    record Segment(String name, BigDecimal size, String value) {}
+}

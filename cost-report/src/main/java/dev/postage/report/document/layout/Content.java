@@ -1,0 +1,81 @@
+package dev.postage.report.document.layout;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/** Collects blocks. Lists and labelled content are left out if they are empty. Not thread-safe. */
+public final class Content {
+    private final List<Block> blocks = new ArrayList<>();
+
+    public Content add(Block block) {
+        blocks.add(block);
+        return this;
+    }
+
+    public Content add(Content other) {
+        blocks.addAll(other.blocks);
+        return this;
+    }
+
+    public Content gap() {
+        return add(new Block.Gap());
+    }
+
+    public Content paragraph(String text) {
+        return add(new Block.Paragraph(Text.of(text)));
+    }
+
+    /** Adds list items, continuing the list if the last block is one. */
+    public Content items(List<Text> items) {
+        if (items.isEmpty()) {
+            return this;
+        }
+        List<Text> all = new ArrayList<>(items);
+        if (!blocks.isEmpty() && blocks.get(blocks.size() - 1) instanceof Block.Items earlier) {
+            blocks.remove(blocks.size() - 1);
+            all.addAll(0, earlier.items());
+        }
+        return add(new Block.Items(List.copyOf(all)));
+    }
+
+    public Content items(Tone tone, List<String> lines) {
+        return items(lines.stream().map(line -> Text.of(line).in(tone)).toList());
+    }
+
+    public Content labelled(String label, Content content) {
+        return content.isEmpty() ? this : add(new Block.Labelled(label, content.blocks()));
+    }
+
+    public Content labelled(String label, Table table) {
+        return table.rows().isEmpty() ? this : labelled(label, new Content().add(table));
+    }
+
+    public Content labelled(String label, List<String> lines) {
+        return labelled(label, new Content().items(Tone.PLAIN, lines));
+    }
+
+    public Content indented(Content content) {
+        return labelled("", content);
+    }
+
+    public Content subsection(String name, Content content) {
+        return add(new Block.Subsection(name, content.blocks()));
+    }
+
+    public boolean isEmpty() {
+        return blocks.isEmpty();
+    }
+
+    public List<Block> blocks() {
+        return List.copyOf(blocks);
+    }
+
+    public Section toSection(String title, Tone tone, Prominence prominence) {
+        return new Section(Text.of(title).in(tone), true, prominence, blocks());
+    }
+
+    /** A section that a terminal prints without its title, directly below the previous one. */
+    public Section toUntitledSection(String title, Prominence prominence) {
+        return new Section(Text.of(title), false, prominence, blocks());
+    }
+}

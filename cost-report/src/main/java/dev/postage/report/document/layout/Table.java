@@ -1,0 +1,105 @@
+package dev.postage.report.document.layout;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/** A table that is filled row by row. A row may have fewer cells than the table has columns. Not thread-safe. */
+public final class Table implements Block {
+    private final boolean ruled;
+    private final Row groups = new Row();
+    private final Row header = new Row();
+    private final List<Row> rows = new ArrayList<>();
+
+    private Table(boolean ruled) {
+        this.ruled = ruled;
+    }
+
+    /** A main table, whose header a terminal prints in bold with a rule below it. */
+    public static Table ruled() {
+        return new Table(true);
+    }
+
+    /** A supporting table, whose header a terminal prints dimmed. */
+    public static Table light() {
+        return new Table(false);
+    }
+
+    public boolean isRuled() {
+        return ruled;
+    }
+
+    /** The optional row above the header, whose cells each label several columns. */
+    public Row groups() {
+        return groups;
+    }
+
+    /** The optional column headings. */
+    public Row header() {
+        return header;
+    }
+
+    /** Appends a row and returns it to be filled. A row that stays empty is a rule between the rows around it. */
+    public Row row() {
+        Row row = new Row();
+        rows.add(row);
+        return row;
+    }
+
+    public List<Row> rows() {
+        return Collections.unmodifiableList(rows);
+    }
+
+    /** The width of the widest row, in columns. It visits every row, so do not call it once per row. */
+    public int columns() {
+        return Stream.concat(Stream.of(groups, header), rows.stream())
+                .mapToInt(Row::columns)
+                .max()
+                .orElseThrow();
+    }
+
+    /** A row of cells. Each method that appends cells returns the row. */
+    public static final class Row {
+        private final List<Cell> cells = new ArrayList<>();
+
+        private Row() {}
+
+        public Row add(Cell cell) {
+            cells.add(cell);
+            return this;
+        }
+
+        /** Appends a cell for each item. */
+        public <T> Row each(List<T> items, Function<T, Cell> cell) {
+            items.stream().map(cell).forEach(cells::add);
+            return this;
+        }
+
+        public Row text(String... texts) {
+            return each(List.of(texts), Cell::text);
+        }
+
+        public Row numbers(String... numbers) {
+            return each(List.of(numbers), Cell::number);
+        }
+
+        /** Appends a right-aligned cell for each item. */
+        public <T> Row numbers(List<T> items, Function<T, String> number) {
+            return each(items, number.andThen(Cell::number));
+        }
+
+        public List<Cell> cells() {
+            return Collections.unmodifiableList(cells);
+        }
+
+        public int columns() {
+            return cells.stream().mapToInt(Cell::span).sum();
+        }
+
+        public boolean isEmpty() {
+            return cells.isEmpty();
+        }
+    }
+}

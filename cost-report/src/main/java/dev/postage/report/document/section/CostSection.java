@@ -1,0 +1,153 @@
+package dev.postage.report.document.section;
+
+import dev.postage.report.cost.Amount;
+import dev.postage.report.cost.Loop;
+import dev.postage.report.cost.MetricId;
+import dev.postage.report.document.Measured;
+import dev.postage.report.document.ReportDocument;
+import dev.postage.report.document.layout.Cell;
+import dev.postage.report.document.layout.Content;
+import dev.postage.report.document.layout.Prominence;
+import dev.postage.report.document.layout.Section;
+import dev.postage.report.document.layout.Table;
+import dev.postage.report.document.layout.Text;
+import dev.postage.report.document.layout.Tone;
+import dev.postage.report.document.text.ExactnessFormatter;
+import dev.postage.report.document.text.MetricFormatter;
+import dev.postage.report.document.text.Numbers;
+import dev.postage.report.document.text.PlainText;
+import dev.postage.report.document.text.SpreadFormatter;
+import dev.postage.report.document.text.UncheckedLimits;
+import dev.postage.report.document.text.UnitNotes;
+import dev.postage.report.document.text.VerdictFormatter;
+import java.util.List;
+
+/**
+ * The main table: a row for each scenario, then a row for the overhead of each layer. It always has the three standard
+ * metrics as its columns. The {@link OtherMetrics} follow below it.
+ */
+final class CostSection {
+    private static final List<MetricId> METRICS = MetricId.standard();
+
+    private final ReportDocument report;
+    private final Table table = Table.ruled();
+
+    private CostSection(ReportDocument report) {
+        this.report = report;
+    }
+
+    static Section of(ReportDocument report, boolean verbose) {
+        Content content =
+                new Content().gap().add(new CostSection(report).table()).add(OtherMetrics.of(report, verbose));
+        if (!report.measured().isEmpty()) {
+            content.gap().items(Tone.FAINT, ExactnessFormatter.meanings(report));
+        }
+        boolean compared = report.measured().stream()
+                .anyMatch(measured -> measured.before().isPresent());
+        return content.toSection(title(report), Tone.STRONG, compared ? Prominence.OVERVIEW : Prominence.LEAD);
+    }
+
+    private static String title(ReportDocument report) {
+        List<Long> messages =
+                report.measured().stream().map(Measured::messages).distinct().toList();
+        String over = messages.size() == 1 ? ", averaged over " + PlainText.counted(messages.get(0), "message") : "";
+        return "What one message costs" + over + UnitNotes.title(report);
+    }
+
+    private Table table() {
+        table.groups()
+                .add(Cell.EMPTY)
+                .add(Cell.number("steady, per message").spanning(METRICS.size()))
+                .add(Cell.number("cold, start and first message").spanning(METRICS.size()));
+        table.header()
+                .text("scenario")
+                .numbers(METRICS, MetricId::displayName)
+                .numbers(METRICS, MetricId::displayName)
+                .text("stability", "verdict");
+        for (int i = 0; i < report.scenarios().size(); i++) {
+            ReportDocument.Entry entry = report.scenarios().get(i);
+            if (entry instanceof Measured measured) {
+                addScenario(measured, Text.of(new Text.Link(entry.name(), "#" + BreakdownSection.id(i))));
+            } else {
+                table.row()
+                        .add(Cells.scenario(entry.name()))
+                        .add(Cell.EMPTY.spanning(2 * METRICS.size() + 1))
+                        .add(Cell.of(Cell.Kind.VERDICT, Text.of("failed").in(Tone.BAD)));
+            }
+        }
+        addOverheads();
+        return table;
+    }
+
+    private void addScenario(Measured measured, Text name) {
+        long measurements = measured.certainty().proof().measurements();
+        table.row()
+                .add(Cell.of(Cell.Kind.NAME, name))
+                .each(METRICS, metric -> steady(measured, metric))
+                .numbers(METRICS, metric -> cold(measured, metric))
+                .text(ExactnessFormatter.word(measured)
+                        + (measurements == 1 ? "" : " x" + measurements)
+                        + SpreadFormatter.byHowMuch(measured))
+                .add(Cell.of(
+                        Cell.Kind.VERDICT,
+                        Text.of(VerdictFormatter.of(measured)
+                                        + (VerdictFormatter.mixed(measured).isPresent() ? ", mixed" : ""))
+                                .in(tone(measured))));
+    }
+
+    private static Cell steady(Measured measured, MetricId metric) {
+        Amount now = measured.steady().of(metric);
+        Text change = MetricFormatter.before(measured, metric)
+                .map(before -> Cells.change(metric, now, before))
+                .orElse(Text.EMPTY);
+        return Cell.number(Numbers.cost(now)).withNote(change);
+    }
+
+    private static String cold(Measured measured, MetricId metric) {
+        return Numbers.whole(metric.of(measured.costs().cold()));
+    }
+
+    private static Tone tone(Measured measured) {
+        return switch (measured.verdict()) {
+            case PASS -> UncheckedLimits.nothingChecked(measured) ? Tone.WARNING : Tone.GOOD;
+            case IMPROVED -> Tone.IMPROVED;
+            case BREACH -> Tone.BAD;
+            default -> Tone.WARNING;
+        };
+    }
+
+    private void addOverheads() {
+        long groups = report.surcharges().stream().map(this::group).distinct().count();
+        if (groups > 0) {
+            table.row();
+        }
+        for (ReportDocument.Surplus overhead : report.surcharges()) {
+            String loops = loop(overhead.upper()) + " over " + loop(overhead.lower())
+                    + (groups == 1 ? "" : ", " + group(overhead));
+            String scenarios = overhead.upper() + " over " + overhead.lower();
+            table.row()
+                    .add(Cell.of(Cell.Kind.NAME, Text.of(loops))
+                            .withNote(Text.of(loops.equals(scenarios) ? "" : scenarios)))
+                    .each(METRICS, metric -> overhead(overhead, metric));
+        }
+    }
+
+    private Cell overhead(ReportDocument.Surplus overhead, MetricId metric) {
+        Amount more = overhead.more().of(metric);
+        String percent = report.measured(overhead.lower())
+                .map(lower -> Numbers.growth(more, lower.steady().of(metric)))
+                .orElse("");
+        return Cell.number(Numbers.signed(more)).withNote(Text.of(percent).in(Tone.FAINT));
+    }
+
+    private String group(ReportDocument.Surplus overhead) {
+        return report.measured(overhead.upper()).flatMap(Measured::group).orElse("");
+    }
+
+    private String loop(String scenario) {
+        return report.measured(scenario)
+                .flatMap(Measured::loop)
+                .map(Loop::label)
+                .orElse("");
+    }
+}

@@ -1,0 +1,116 @@
+package dev.postage.report.document.section;
+
+import dev.postage.report.cost.Amount;
+import dev.postage.report.cost.MetricId;
+import dev.postage.report.cost.lines.LineCost;
+import dev.postage.report.document.Judgement;
+import dev.postage.report.document.Measured;
+import dev.postage.report.document.ReportDocument;
+import dev.postage.report.document.SourceLines;
+import dev.postage.report.document.layout.Cell;
+import dev.postage.report.document.layout.Content;
+import dev.postage.report.document.layout.Prominence;
+import dev.postage.report.document.layout.Section;
+import dev.postage.report.document.layout.Table;
+import dev.postage.report.document.layout.Text;
+import dev.postage.report.document.layout.Tone;
+import dev.postage.report.document.text.LineFormatter;
+import dev.postage.report.document.text.MetricFormatter;
+import dev.postage.report.document.text.MetricWords;
+import dev.postage.report.verdict.Culprits;
+import java.util.List;
+import java.util.Optional;
+
+/** The source lines behind broken limits, and those that cost most. */
+public final class LineSections {
+    private static final String INCOMPLETE =
+            "Most of the growth cannot be attributed to a line: it is in library code that these lines do not call, for"
+                    + " example on another thread.";
+    private static final String NO_LINES_IN_BASELINE =
+            "The baseline has no source lines. Renew it, and later failures will show the lines that grew.";
+    private static final String NO_LINES =
+            "No source lines are available: the messages run none of your own code, or it was compiled without line"
+                    + " numbers.";
+
+    private LineSections() {}
+
+    /** Opens the report of a failure. */
+    static Section culprits(ReportDocument report) {
+        Content content = new Content();
+        for (Measured measured : report.measured()) {
+            Content lines = culprits(measured);
+            if (report.scenarios().size() == 1) {
+                content.add(lines);
+            } else if (!lines.isEmpty()) {
+                content.subsection(measured.name(), lines);
+            }
+        }
+        boolean cold = report.measured().stream()
+                .anyMatch(measured -> measured.culprits().cold());
+        return content.toSection(cold ? "Where to look" : "Where to look, per message", Tone.BAD, Prominence.LEAD);
+    }
+
+    /** The lines behind one scenario's broken limits; empty if it has none. */
+    public static Content culprits(Measured measured) {
+        Culprits culprits = measured.culprits();
+        Content lines = new Content()
+                .items(culprits.lines().stream()
+                        .map(line -> text(measured, line))
+                        .toList());
+        if (culprits.cold()) {
+            return new Content().labelled("Your most expensive lines in the start and the first message:", lines);
+        }
+        Content content = culprits.compared() ? lines : new Content().labelled("Your most expensive lines:", lines);
+        if (culprits.incomplete()) {
+            content.paragraph(INCOMPLETE);
+        }
+        if (!culprits.lines().isEmpty() && measured.sourceLines().orElseThrow().oldBaseline()) {
+            content.paragraph(NO_LINES_IN_BASELINE);
+        }
+        if (measured.verdict() == Judgement.Word.BREACH) {
+            measured.sourceLines().flatMap(LineSections::whyNone).ifPresent(content::paragraph);
+        }
+        return content;
+    }
+
+    private static Optional<String> whyNone(SourceLines lines) {
+        return lines.problem()
+                .map(problem -> "The run that finds the source lines failed: " + problem)
+                .or(() -> lines.costliest().isEmpty() ? Optional.of(NO_LINES) : Optional.empty());
+    }
+
+    private static Text text(Measured measured, LineCost line) {
+        Text text = Text.code(line.position()).then(LineFormatter.afterPosition(measured, line));
+        return line.mostlyAt()
+                .map(other -> text.then(", mostly where ")
+                        .then(Text.code(other.position()))
+                        .then(other.description().isEmpty() ? " runs" : LineFormatter.description(other)))
+                .orElse(text);
+    }
+
+    /** A table of the most expensive lines; empty unless they were measured. */
+    static Content costliest(Measured measured) {
+        List<LineCost> lines =
+                measured.sourceLines().map(SourceLines::costliest).orElse(List.of());
+        List<MetricId> columns = MethodTables.columns(
+                MetricFormatter.primaryAnd(measured.metrics(), metric -> !MetricWords.isLowLevel(metric)),
+                lines,
+                LineCost::counts);
+        Table table = Table.light();
+        table.header().text("line", "main cost").numbers(columns, MetricWords::scaledName);
+        for (LineCost line : lines) {
+            table.row()
+                    .add(Cell.code(line.position()))
+                    .text(line.description().isEmpty() ? "its own instructions" : line.description())
+                    .numbers(columns, metric -> value(metric, line, measured.messages()));
+        }
+        return new Content()
+                .labelled(
+                        "Most expensive lines, per message, including the JDK and library code that they call", table);
+    }
+
+    private static String value(MetricId metric, LineCost line, long messages) {
+        long total = metric.of(line.counts());
+        return total == 0 ? "0" : Cells.cost(metric, new Amount(total, messages));
+    }
+}

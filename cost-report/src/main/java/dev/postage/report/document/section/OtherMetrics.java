@@ -1,0 +1,123 @@
+package dev.postage.report.document.section;
+
+import dev.postage.report.cost.Amount;
+import dev.postage.report.cost.MetricId;
+import dev.postage.report.cost.MetricType;
+import dev.postage.report.document.Measured;
+import dev.postage.report.document.ReportDocument;
+import dev.postage.report.document.layout.Cell;
+import dev.postage.report.document.layout.Content;
+import dev.postage.report.document.layout.Table;
+import dev.postage.report.document.layout.Text;
+import dev.postage.report.document.text.MetricFormatter;
+import dev.postage.report.document.text.MetricWords;
+import dev.postage.report.document.text.Numbers;
+import dev.postage.report.document.text.TimeNotes;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** What follows the main table: the metrics that have no column there, and their items. */
+final class OtherMetrics {
+    private OtherMetrics() {}
+
+    /** @param verbose whether every item is listed, and not only the first SQL statements and retained types */
+    static Content of(ReportDocument report, boolean verbose) {
+        Content content = new Content();
+        Stream.of(inWords(report), requested(report), items(report, verbose))
+                .filter(part -> !part.isEmpty())
+                .forEach(part -> content.gap().add(part));
+        return content;
+    }
+
+    private static Content inWords(ReportDocument report) {
+        if (report.scenarios().size() != 1) {
+            return unlessEmpty(ofSeveral(report.measured()));
+        }
+        Content content = new Content();
+        for (Measured measured : report.measured()) {
+            String words = MetricFormatter.inWords(measured);
+            if (!words.isEmpty()) {
+                content.paragraph("Also per message: " + words + ".");
+            }
+            TimeNotes.sentence(measured).ifPresent(content::paragraph);
+        }
+        return content;
+    }
+
+    private static Table ofSeveral(List<Measured> scenarios) {
+        boolean timed =
+                scenarios.stream().anyMatch(measured -> measured.steady().has(MetricId.time()));
+        Table table = Table.light();
+        Table.Row header = table.header().text("scenario");
+        (timed ? header.numbers("estimated time") : header).text("also per message");
+        for (Measured measured : scenarios) {
+            String words = MetricFormatter.inWords(measured);
+            Optional<String> time = TimeNotes.estimate(measured);
+            if (!words.isEmpty() || time.isPresent()) {
+                Table.Row row = table.row().add(Cells.scenario(measured.name()));
+                (timed ? row.numbers(time.orElse("")) : row).text(words);
+            }
+        }
+        return table;
+    }
+
+    /** The user asked for these, so a zero is worth showing. */
+    private static Content requested(ReportDocument report) {
+        Table table = Table.ruled();
+        table.header().text("scenario", "metric").numbers("per message", "cold");
+        for (Measured measured : report.measured()) {
+            MetricId.extras(MetricFormatter.primary(measured.metrics()))
+                    .forEach(metric -> addRequested(table, measured, metric));
+        }
+        if (table.columns() > table.header().columns()) {
+            table.header().numbers("baseline", "change");
+        }
+        return unlessEmpty(table);
+    }
+
+    private static void addRequested(Table table, Measured measured, MetricId metric) {
+        Amount now = measured.steady().of(metric);
+        Table.Row row = table.row()
+                .add(Cells.scenario(measured.name()))
+                .add(Cell.code(metric.displayName()))
+                .numbers(
+                        Numbers.cost(now),
+                        Numbers.whole(metric.of(measured.costs().cold())));
+        MetricFormatter.before(measured, metric).ifPresent(before -> {
+            Text change = Cells.change(metric, now, before);
+            row.numbers(Numbers.cost(before), change.isEmpty() ? "none" : change.plain());
+        });
+    }
+
+    private static Content items(ReportDocument report, boolean verbose) {
+        Content content = new Content();
+        for (Measured measured : report.measured()) {
+            // a broken limit lists the items of its metric itself
+            List<MetricId> broken = MetricFormatter.broken(measured);
+            List<MetricId> metrics = MetricFormatter.builtIn(measured.metrics()).stream()
+                    .filter(metric -> measured.steady().of(metric).difference() > 0)
+                    .filter(metric -> verbose || (!MetricWords.isLowLevel(metric) && !isAmong(metric, broken)))
+                    .toList();
+            Content tables = (verbose ? TimeTables.all(measured) : new Content())
+                    .add(new ItemTables(verbose).costs(measured.metricDetails().items(), metrics));
+            if (report.scenarios().size() == 1) {
+                return tables;
+            }
+            content.labelled(measured.name(), tables);
+        }
+        return content;
+    }
+
+    private static boolean isAmong(MetricId metric, List<MetricId> others) {
+        return others.contains(metric)
+                || (metric.type().isRetained()
+                        && others.stream()
+                                .anyMatch(other -> other.type() == MetricType.RETAINED_BYTES
+                                        || other.type() == MetricType.RETAINED_OBJECTS));
+    }
+
+    private static Content unlessEmpty(Table table) {
+        return table.rows().isEmpty() ? new Content() : new Content().add(table);
+    }
+}

@@ -1,0 +1,166 @@
+package dev.postage.report.document.section;
+
+import dev.postage.report.cost.Amount;
+import dev.postage.report.cost.Metric;
+import dev.postage.report.cost.MetricId;
+import dev.postage.report.cost.RunCosts;
+import dev.postage.report.document.Amounts;
+import dev.postage.report.document.TestSuite;
+import dev.postage.report.document.TestSuite.Test;
+import dev.postage.report.document.layout.Cell;
+import dev.postage.report.document.layout.Table;
+import dev.postage.report.document.layout.Text;
+import dev.postage.report.document.text.FormattedLimitCheck;
+import dev.postage.report.document.text.Numbers;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/** The tables of a suite of tests and listeners. */
+final class SuiteTables {
+    private static final String NAME = "test or listener";
+
+    private final TestSuite suite;
+    private final Map<String, List<Test>> byName;
+    private final Optional<String> comparedWith;
+    private final boolean hasOneTime;
+
+    SuiteTables(TestSuite suite) {
+        this.suite = suite;
+        this.byName = suite.tests().stream().collect(Collectors.groupingBy(Test::name));
+        this.hasOneTime = suite.tests().stream().anyMatch(test -> test.oneTime().isPresent());
+        this.comparedWith = suite.baseline()
+                .map(TestSuite.Comparison::name)
+                .filter(name ->
+                        suite.tests().stream().anyMatch(test -> test.baseline().isPresent()));
+    }
+
+    /** The tests, starting with the most expensive. An extra metric is zero in most tests, so those are left out. */
+    List<Test> ranked(MetricId metric) {
+        return suite.tests().stream()
+                .filter(test -> metric instanceof Metric || peak(test, metric) > 0)
+                .sorted(Comparator.comparingLong(test -> -peak(test, metric)))
+                .toList();
+    }
+
+    private static long peak(Test test, MetricId metric) {
+        return metric.of(test.first().highest())
+                + test.later().map(later -> metric.of(later.highest())).orElse(0L);
+    }
+
+    /** A row for the first runs and one for the later runs of each test. Changes and ranges are those of the first metric. */
+    Table costs(List<Test> tests, List<MetricId> metrics) {
+        Table table = Table.light();
+        table.header().numbers(metrics, MetricId::displayName);
+        if (showsOneTime(metrics)) {
+            table.header().numbers("one-time");
+        }
+        comparedWith.ifPresent(baseline -> table.header().numbers("vs. " + baseline));
+        table.header().numbers("runs").text(NAME);
+        for (Test test : tests) {
+            Text name = name(test.name(), test.method().descriptor());
+            String firstRuns = test.first().runs() == 1 ? ", first run" : ", first runs";
+            addRuns(table.row(), metrics, new Runs(test, test.first(), TestSuite.Recorded::first))
+                    .add(Cell.text(test.later().isEmpty() ? name : name.then(firstRuns)));
+            test.later()
+                    .ifPresent(later -> addRuns(table.row(), metrics, new Runs(test, later, TestSuite.Recorded::later))
+                            .add(Cell.text(name.then(", later runs" + range(later, metrics.get(0))))));
+        }
+        return table;
+    }
+
+    /** Whether any test tells its own cost from one-time work. */
+    boolean hasOneTime() {
+        return hasOneTime;
+    }
+
+    private boolean showsOneTime(List<MetricId> metrics) {
+        return hasOneTime && metrics.get(0) == Metric.INSTRUCTIONS;
+    }
+
+    private Table.Row addRuns(Table.Row row, List<MetricId> metrics, Runs runs) {
+        row.numbers(metrics, metric -> mean(runs.costs().mean(metric)));
+        if (showsOneTime(metrics)) {
+            row.numbers(runs.oneTimeShare());
+        }
+        if (comparedWith.isPresent()) {
+            row.numbers(runs.sinceBaseline(metrics.get(0)));
+        }
+        return row.numbers(Numbers.whole(runs.costs().runs()));
+    }
+
+    /** The first or the later runs of a test, with the function that picks the same runs elsewhere. */
+    private record Runs(Test test, RunCosts costs, Function<TestSuite.Recorded, Optional<Amounts>> phase) {
+
+        String oneTimeShare() {
+            return test.oneTime()
+                    .flatMap(phase)
+                    .map(Amounts::instructions)
+                    .map(once -> once.difference() == 0 ? "" : Numbers.share(once, costs.mean(Metric.INSTRUCTIONS)))
+                    .orElse("-");
+        }
+
+        /** Leaves out one-time work if both sides have recorded it, as the limits do. */
+        String sinceBaseline(MetricId metric) {
+            Optional<Amounts> before = test.baseline().flatMap(phase);
+            if (before.filter(known -> known.has(metric)).isEmpty()) {
+                return before.isPresent() ? "-" : "new";
+            }
+            Optional<Amounts> once = test.oneTime().flatMap(phase);
+            Optional<Amounts> onceBefore = test.baselineOneTime().flatMap(phase);
+            return metric instanceof Metric && once.isPresent() && onceBefore.isPresent()
+                    ? change(
+                            costs.mean(metric).minus(once.get().of(metric)),
+                            before.get().of(metric).minus(onceBefore.get().of(metric)))
+                    : change(costs.mean(metric), before.get().of(metric));
+        }
+    }
+
+    /** A row for each checked limit. */
+    Table checks(List<TestSuite.Check> checks) {
+        Table table = Table.light();
+        LimitSections.addHeadings(table.header()).text(NAME);
+        for (TestSuite.Check check : checks) {
+            FormattedLimitCheck numbers =
+                    FormattedLimitCheck.of(check.measure(), check.actual(), check.baseline(), check.allowed());
+            LimitSections.addCheck(table.row(), check.measure(), check.outcome(), numbers, check.limit())
+                    .add(Cell.text(name(check.name(), check.descriptor())));
+        }
+        return table;
+    }
+
+    /** The name that limits match, with the parameters if the method is overloaded. */
+    Text name(String name, String descriptor) {
+        List<Test> overloads = byName.getOrDefault(name, List.of());
+        return overloads.stream()
+                .map(Test::method)
+                .filter(method -> overloads.size() > 1 && method.descriptor().equals(descriptor))
+                .findFirst()
+                .map(Cells::method)
+                .orElse(Text.code(name));
+    }
+
+    private static String mean(Amount mean) {
+        return mean.difference() % mean.messages() == 0
+                ? Numbers.whole(mean.difference() / mean.messages())
+                : Numbers.perMessage(mean);
+    }
+
+    private static String change(Amount now, Amount before) {
+        if (now.compareTo(before) == 0) {
+            return "same";
+        }
+        return before.difference() == 0 ? Numbers.signed(now) : Numbers.change(now, before);
+    }
+
+    private static String range(RunCosts runs, MetricId metric) {
+        long lowest = metric.of(runs.lowest());
+        long highest = metric.of(runs.highest());
+        return lowest == highest
+                ? ""
+                : ": " + Numbers.range(lowest, highest) + " " + metric.type().plural();
+    }
+}

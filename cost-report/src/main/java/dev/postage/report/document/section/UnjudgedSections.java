@@ -1,0 +1,102 @@
+package dev.postage.report.document.section;
+
+import dev.postage.report.document.Judgement.Word;
+import dev.postage.report.document.Measured;
+import dev.postage.report.document.ReportDocument;
+import dev.postage.report.document.layout.Content;
+import dev.postage.report.document.layout.Prominence;
+import dev.postage.report.document.layout.Section;
+import dev.postage.report.document.layout.Text;
+import dev.postage.report.document.layout.Tone;
+import dev.postage.report.document.text.BaselineNotes;
+import dev.postage.report.document.text.IncomparabilityFormatter;
+import dev.postage.report.document.text.IncomparabilityFormatter.Reason;
+import dev.postage.report.document.text.Numbers;
+import dev.postage.report.document.text.SpreadFormatter;
+import dev.postage.report.document.text.VerdictFormatter;
+import dev.postage.report.verdict.LimitCheck;
+import dev.postage.report.verdict.Verdict;
+import java.util.List;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** Explains why scenarios got neither a pass nor a breach, with one section for each kind of reason. */
+public final class UnjudgedSections {
+    private static final int MAX_DETAILS = 10;
+
+    private UnjudgedSections() {}
+
+    /** The sections in their order; those that apply to no scenario are empty. */
+    public static List<Section> of(ReportDocument report) {
+        List<Text> withoutBaseline = report.measured().stream()
+                .filter(measured -> measured.verdict() == Word.NO_BASELINE)
+                .map(measured -> Text.code(measured.name()).then(": " + BaselineNotes.missing(measured)))
+                .toList();
+        List<Text> failed = report.failed().stream()
+                .map(failure -> Text.code(failure.name()).then(": " + failure.failure()))
+                .toList();
+        return List.of(
+                section(report, "Undecided", VerdictFormatter::isUndecided, UnjudgedSections::undecided),
+                section(
+                        report,
+                        "Not exact",
+                        measured -> measured.verdict() == Word.NOT_EXACT && !VerdictFormatter.isUndecided(measured),
+                        VariationTables::of),
+                section(
+                        report,
+                        "Not comparable",
+                        measured -> measured.verdict() == Word.NOT_COMPARABLE,
+                        UnjudgedSections::notComparable),
+                new Content()
+                        .indented(new Content().items(withoutBaseline))
+                        .toSection("No baseline", Tone.WARNING, Prominence.PROBLEM),
+                new Content().indented(new Content().items(failed)).toSection("Failed", Tone.BAD, Prominence.PROBLEM));
+    }
+
+    private static Section section(
+            ReportDocument report, String title, Predicate<Measured> applies, Function<Measured, Content> explanation) {
+        Content content = new Content();
+        report.measured().stream()
+                .filter(applies)
+                .forEach(measured -> content.subsection(measured.name(), explanation.apply(measured)));
+        return content.toSection(title, Tone.WARNING, Prominence.PROBLEM);
+    }
+
+    private static Content undecided(Measured measured) {
+        List<String> limits = measured.judgement().limits().stream()
+                .filter(LimitCheck::undecided)
+                .map(check -> SpreadFormatter.undecided(measured, check) + ".")
+                .toList();
+        return new Content()
+                .items(Tone.PLAIN, limits)
+                .add(VariationTables.of(measured))
+                .paragraph("Until then, set the limit outside the measured range to get a verdict.");
+    }
+
+    private static Content notComparable(Measured measured) {
+        Content content = new Content();
+        for (Verdict.Obstacle obstacle : measured.judgement().obstacles()) {
+            List<Reason> reasons = IncomparabilityFormatter.reasons(
+                    obstacle, measured.judgement().baselineName());
+            // the advice on later work is about a delivery point, which a test does not have
+            boolean withoutAdvice = measured.comesFromTest() && obstacle instanceof Verdict.Obstacle.LaterWork;
+            for (Reason reason : withoutAdvice ? reasons.subList(0, 1) : reasons) {
+                if (reason.details().isEmpty()) {
+                    content.paragraph(reason.sentence());
+                } else {
+                    content.labelled(reason.sentence(), capped(reason.details()));
+                }
+            }
+        }
+        return content;
+    }
+
+    private static List<String> capped(List<String> details) {
+        int more = details.size() - MAX_DETAILS;
+        return more <= 0
+                ? details
+                : Stream.concat(details.stream().limit(MAX_DETAILS), Stream.of("and " + Numbers.whole(more) + " more"))
+                        .toList();
+    }
+}

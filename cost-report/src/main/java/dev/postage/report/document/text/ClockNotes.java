@@ -1,0 +1,103 @@
+package dev.postage.report.document.text;
+
+import dev.postage.report.document.Judgement;
+import dev.postage.report.document.Measured;
+import dev.postage.report.document.ReportDocument;
+import dev.postage.report.runs.Fingerprint;
+import dev.postage.report.runs.Observations;
+import dev.postage.report.verdict.LimitCheck;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+
+/** Notes on the date that each program read, and warnings where its clock or its fixed random seeds matter. */
+public final class ClockNotes {
+    private static final int MAX_NAMES = 5;
+
+    private ClockNotes() {}
+
+    /** One line for each date that programs read; empty if none did. */
+    public static List<String> dates(ReportDocument report) {
+        return grouped(
+                report,
+                measured ->
+                        report.condition(measured, Observations.DATE).filter(date -> !date.equals(Observations.UNREAD)),
+                (names, date) -> names + ": read "
+                        + (date.equals(Observations.FIXED)
+                                ? "a fixed date, " + Observations.FIXED_DATE
+                                        + ", because Postage saw no contact with the outside world."
+                                : "the real date" + date.replaceFirst(Observations.REAL, "") + "."));
+    }
+
+    /** The warnings, with advice for the command line; empty if there are none. */
+    public static List<String> warnings(ReportDocument report) {
+        return warnings(
+                report, measured -> "--save-baseline " + measured.judgement().baselineName());
+    }
+
+    /**
+     * The same with other advice.
+     *
+     * @param renewal the option that renews a scenario's baseline
+     */
+    public static List<String> warnings(ReportDocument report, Function<Measured, String> renewal) {
+        List<String> lines = new ArrayList<>(grouped(
+                report,
+                measured -> report.condition(measured, Fingerprint.CLOCK)
+                        .filter(clock -> clock.startsWith(Fingerprint.REAL_CLOCK)),
+                (names, clock) -> "The clock of " + names + " was " + clock + ": time-dependent work may vary."));
+        lines.addAll(grouped(
+                report,
+                measured -> report.condition(measured, Observations.RANDOM),
+                (names, classes) -> names + ": draws the same random numbers in every run, in "
+                        + listed(List.of(classes.split(" ", -1)))
+                        + ". If it stores them as IDs, they collide: add -Djava.util.secureRandomSeed=true to its JVM"
+                        + " options."));
+        lines.addAll(grouped(
+                report,
+                measured ->
+                        Optional.of(measured).filter(ClockNotes::movedByDate).map(renewal),
+                (names, option) -> names
+                        + ": the baseline was recorded when Postage gave every program a fixed date. Its counts may"
+                        + " differ with the real date, so whole runs are not compared. If the code is unchanged, renew"
+                        + " the baseline with "
+                        + option + "."));
+        return lines;
+    }
+
+    private static boolean movedByDate(Measured measured) {
+        return measured.judgement()
+                .baseline()
+                .filter(Judgement.Earlier::dateCorrected)
+                .filter(earlier -> measured.verdict() != Judgement.Word.PASS
+                        || !measured.judgement()
+                                .limits(LimitCheck.Outcome.UNCHECKED)
+                                .isEmpty()
+                        || BaselineNotes.costDiffers(measured))
+                .isPresent();
+    }
+
+    /** One line for all scenarios that have the same value. */
+    private static List<String> grouped(
+            ReportDocument report,
+            Function<Measured, Optional<String>> valueOf,
+            BiFunction<String, String, String> line) {
+        Map<String, List<String>> names = new LinkedHashMap<>();
+        for (Measured measured : report.measured()) {
+            valueOf.apply(measured)
+                    .ifPresent(value -> names.computeIfAbsent(value, first -> new ArrayList<>())
+                            .add(measured.name()));
+        }
+        return names.entrySet().stream()
+                .map(group -> line.apply(listed(group.getValue()), group.getKey()))
+                .toList();
+    }
+
+    private static String listed(List<String> names) {
+        return PlainText.abridged(names, ", ", MAX_NAMES);
+    }
+}

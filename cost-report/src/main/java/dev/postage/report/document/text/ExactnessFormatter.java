@@ -1,0 +1,226 @@
+package dev.postage.report.document.text;
+
+import dev.postage.report.cost.Amount;
+import dev.postage.report.cost.Linearity;
+import dev.postage.report.cost.Metric;
+import dev.postage.report.cost.Windows;
+import dev.postage.report.document.Certainty;
+import dev.postage.report.document.Certainty.Proof;
+import dev.postage.report.document.Certainty.Sameness;
+import dev.postage.report.document.Judgement.Word;
+import dev.postage.report.document.Measured;
+import dev.postage.report.document.ReportDocument;
+import dev.postage.report.runs.Counts;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/** The words that say how repeatable a result is, such as {@code exact} or {@code varies}, and their explanations. */
+public final class ExactnessFormatter {
+    private static final String EXACT = "exact";
+    private static final String ONCE = "once";
+    private static final String ONE_JVM = "one JVM";
+    private static final String VARIES = "varies";
+    private static final String VARIES_MEANS = VARIES + ": the same work gave different counts";
+    private static final String PROVED = "proved";
+    private static final String NOT_LINEAR = "not linear";
+
+    private static final String IDENTICAL = "each method's counts were identical in ";
+
+    private ExactnessFormatter() {}
+
+    /** The word for a scenario in the {@code stability} column. */
+    public static String word(Measured measured) {
+        Certainty certainty = measured.certainty();
+        Proof proof = certainty.proof();
+        if (certainty.exact()) {
+            return proof.linearity().isPresent() ? PROVED : EXACT;
+        }
+        if (proof.jvms() == 0 && proof.measurements() == 1) {
+            return ONCE;
+        }
+        if (isFromOneJvm(measured)) {
+            return ONE_JVM;
+        }
+        if (proof.windows().isPresent()) {
+            return NOT_LINEAR;
+        }
+        boolean repeatable = proof.repeated().equals(Optional.of(Sameness.IDENTICAL));
+        return repeatable && grows(measured).isPresent() ? NOT_LINEAR : VARIES;
+    }
+
+    /** Whether only one JVM was measured, and all parts of its run cost the same. */
+    public static boolean isFromOneJvm(Measured measured) {
+        return measured.certainty().proof().jvms() == 1
+                && measured.causes().differingMethods().isEmpty();
+    }
+
+    /** A line with the cost of two windows of the run; empty if they cost the same. */
+    public static Optional<String> windows(Measured measured) {
+        long messages = measured.messages();
+        return measured.certainty()
+                .proof()
+                .windows()
+                .map(windows -> NOT_LINEAR + (isFromOneJvm(measured) ? ": " : ": the JVMs agree, but ")
+                        + messages(messages / 2 + 1, messages) + " cost "
+                        + each(windows.middle(), windows, measured) + " each, and " + messages(messages + 1, messages)
+                        + " cost "
+                        + each(windows.secondHalf(), windows, measured)
+                        + ". Measuring more messages usually gets past a warm-up.");
+    }
+
+    private static String each(Counts total, Windows windows, Measured measured) {
+        Counts difference = windows.secondHalf().minus(windows.middle());
+        return MetricFormatter.primaryAnd(measured.metrics(), metric -> metric.of(difference) != 0).stream()
+                .filter(metric -> metric != Metric.BYTES)
+                .map(metric -> Numbers.perMessage(new Amount(metric.of(total), measured.messages())) + " "
+                        + MetricWords.name(metric))
+                .collect(Collectors.joining(" and "));
+    }
+
+    /** Explains the word {@code one JVM}; empty if no scenario has it. */
+    public static List<String> oneJvmMeanings(ReportDocument report) {
+        return report.measured().stream()
+                .filter(ExactnessFormatter::isFromOneJvm)
+                .map(measured -> ONE_JVM + ": " + IDENTICAL
+                        + compared(measured.certainty().proof())
+                        + ". No second JVM has confirmed them.")
+                .distinct()
+                .toList();
+    }
+
+    /** The failed linearity check, if later messages cost more or less than earlier ones. */
+    public static Optional<Linearity> grows(Measured measured) {
+        return measured.certainty().proof().linearity().filter(linearity -> !linearity.linear());
+    }
+
+    /** The legend for the words that the report uses, one line each. */
+    public static List<String> meanings(ReportDocument report) {
+        List<String> lines = new ArrayList<>();
+        evidence(report, EXACT, ExactnessFormatter::compared, ", or in ")
+                .ifPresent(runs -> lines.add(EXACT + ": " + IDENTICAL + runs + "."));
+        evidence(report, PROVED, ExactnessFormatter::proof, " or ")
+                .ifPresent(proof -> lines.add(PROVED + ": the cost of each method is " + proof + "."));
+        lines.addAll(oneJvmMeanings(report));
+        varies(report).ifPresent(lines::add);
+        if (any(report, NOT_LINEAR)) {
+            lines.add(NOT_LINEAR + ": repeatable, but the cost of later messages differs from that of earlier ones.");
+        }
+        if (any(report, ONCE)) {
+            lines.add("once: measured only once; use --repeat 2 to check that the counts are repeatable.");
+        }
+        return lines;
+    }
+
+    /** Explains the word {@code varies} and how to get the causes; empty if nothing varies. */
+    public static Optional<String> varies(ReportDocument report) {
+        if (!any(report, VARIES)) {
+            return Optional.empty();
+        }
+        boolean named = report.measured().stream()
+                .filter(measured -> word(measured).equals(VARIES))
+                .allMatch(measured -> measured.verdict() == Word.NOT_EXACT);
+        if (!named && report.upgrade().isPresent()) {
+            // there is no command that would measure the same again
+            return report.measured().stream()
+                    .flatMap(measured -> variesIn(measured).stream())
+                    .findFirst();
+        }
+        return Optional.of(VARIES_MEANS + "; "
+                + (named ? "this report" : "postage count --exact, or 'expect: exact' in postage.yaml,")
+                + " names the methods and causes.");
+    }
+
+    /** Explains {@code varies} with the method that differs most and its cause, for a test, which cannot ask for them. */
+    public static Optional<String> variesIn(Measured measured) {
+        String method = measured.causes()
+                .differingMethods()
+                .flatMap(methods -> methods.stream().findFirst())
+                .map(spread -> ", mostly in " + MethodNames.of(spread.method()))
+                .orElse("");
+        String cause = SpreadFormatter.firstCause(measured)
+                .map(first -> "; likely cause: " + first.label())
+                .orElse("");
+        return word(measured).equals(VARIES) ? Optional.of(VARIES_MEANS + method + cause + ".") : Optional.empty();
+    }
+
+    private static boolean any(ReportDocument report, String word) {
+        return report.measured().stream().anyMatch(measured -> word(measured).equals(word));
+    }
+
+    /** The different proofs of the scenarios that are labelled with a word; empty if none is. */
+    private static Optional<String> evidence(
+            ReportDocument report, String word, Function<Proof, String> meaning, String separator) {
+        String meanings = report.measured().stream()
+                .filter(measured -> word(measured).equals(word))
+                .map(measured -> meaning.apply(measured.certainty().proof()))
+                .distinct()
+                .collect(Collectors.joining(separator));
+        return Optional.of(meanings).filter(text -> !text.isEmpty());
+    }
+
+    private static String proof(Proof proof) {
+        String linear = proof.linearity()
+                .map(linearity -> "linear (" + earlier(linearity) + " cost the same as " + later(linearity) + ")")
+                .orElse("");
+        String runs = proof.runs().stream().map(Numbers::whole).collect(Collectors.joining(", "));
+        return linear + " and repeatable (runs of " + runs.replaceFirst(", ([^ ]*)$", " and $1") + " messages, each in "
+                + PlainText.counted(proof.measurements(), "fresh JVM") + ")";
+    }
+
+    /** The earlier of the two ranges of messages that were compared. */
+    public static String earlier(Linearity linearity) {
+        return messages(linearity.first(), linearity.messages());
+    }
+
+    /** The later of the two ranges of messages that were compared. */
+    public static String later(Linearity linearity) {
+        return messages(linearity.first() + linearity.messages(), linearity.messages());
+    }
+
+    private static String messages(long first, long number) {
+        return number == 1
+                ? "message " + Numbers.whole(first)
+                : "messages " + Numbers.whole(first) + " to " + Numbers.whole(first + number - 1);
+    }
+
+    /** Describes what was compared: {@code the first 999 messages of 2 fresh JVMs}. */
+    public static String compared(Proof proof) {
+        if (proof.middle().isPresent()) {
+            long messages = proof.middle().getAsLong();
+            return messages(messages / 2 + 1, messages) + " of " + PlainText.counted(proof.jvms(), "fresh JVM");
+        }
+        if (proof.run().isPresent() && proof.jvms() == 1) {
+            return "each later quarter of " + PlainText.counted(proof.run().getAsLong(), "message")
+                    + " in one fresh JVM";
+        }
+        if (proof.run().isPresent()) {
+            return "the run of " + PlainText.counted(proof.run().getAsLong(), "message") + " in "
+                    + PlainText.counted(proof.jvms(), "fresh JVM");
+        }
+        if (proof.deliveries().isPresent()) {
+            return "the first " + PlainText.counted(proof.deliveries().getAsLong(), "message") + " of "
+                    + PlainText.counted(proof.jvms(), "fresh JVM") + all(proof);
+        }
+        if (proof.measurements() == 1 && proof.jvms() > 1 && proof.controlled().isEmpty()) {
+            return "the additional messages of " + PlainText.counted(proof.jvms(), "fresh JVM");
+        }
+        return proof.controlled().isEmpty()
+                ? PlainText.counted(proof.measurements(), "measurement")
+                : "the runs of " + controlled(proof, " and ") + " messages, each in 2 fresh JVMs";
+    }
+
+    private static String all(Proof proof) {
+        return switch (proof.controlled().size()) {
+            case 0 -> "";
+            case 1 -> " and in all " + controlled(proof, "") + " messages of two of them";
+            default -> " and in all " + controlled(proof, " and all ") + " messages of two JVMs each";
+        };
+    }
+
+    private static String controlled(Proof proof, String and) {
+        return proof.controlled().stream().map(Numbers::whole).collect(Collectors.joining(and));
+    }
+}

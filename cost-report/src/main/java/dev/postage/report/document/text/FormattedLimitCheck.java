@@ -1,0 +1,63 @@
+package dev.postage.report.document.text;
+
+import dev.postage.report.cost.Amount;
+import dev.postage.report.cost.Measure;
+import dev.postage.report.cost.Phase;
+import dev.postage.report.verdict.Allowance;
+import dev.postage.report.verdict.LimitCheck;
+import java.math.BigDecimal;
+import java.math.RoundingMode;
+import java.util.Optional;
+
+/**
+ * The numbers of one checked limit, formatted with enough decimals to tell the value from the allowed maximum. Totals of
+ * whole runs have no decimals, and a missing number is a hyphen.
+ */
+public record FormattedLimitCheck(String before, String now, String change, String allowed) {
+    private static final String NONE = "-";
+
+    public static FormattedLimitCheck of(LimitCheck check) {
+        return of(check.limit().measure(), check.actual(), check.before(), check.allowed());
+    }
+
+    public static FormattedLimitCheck of(
+            Measure measure, Amount actual, Optional<Amount> baseline, Optional<Allowance> allowance) {
+        if (measure.id().type().isTime()) {
+            return ofTime(actual, baseline, allowance.map(Numbers::value));
+        }
+        BigDecimal now = Numbers.value(actual);
+        Optional<BigDecimal> allowed = allowance.map(Numbers::value);
+        int decimals = measure.phase() != Phase.STEADY
+                ? 0
+                : allowed.map(value -> Numbers.decimalsToDistinguish(now, value))
+                        .orElse(Numbers.decimals(now));
+        return new FormattedLimitCheck(
+                baseline.map(Numbers::value)
+                        .map(value -> rounded(value, decimals))
+                        .orElse(NONE),
+                rounded(now, decimals),
+                baseline.map(before -> change(actual, before)).orElse(NONE),
+                allowed.map(value ->
+                                decimals == 0 ? Numbers.fixed(value, 0, RoundingMode.FLOOR) : rounded(value, decimals))
+                        .orElse(NONE));
+    }
+
+    private static FormattedLimitCheck ofTime(Amount actual, Optional<Amount> baseline, Optional<BigDecimal> allowed) {
+        BigDecimal now = Numbers.value(actual);
+        return new FormattedLimitCheck(
+                baseline.map(Durations::of).orElse(NONE),
+                Durations.distinct(now, allowed.orElse(now)),
+                baseline.map(before -> before.difference() == 0 ? "new" : Durations.growth(actual, before))
+                        .orElse(NONE),
+                allowed.map(most -> Durations.distinct(most, now)).orElse(NONE));
+    }
+
+    private static String rounded(BigDecimal value, int decimals) {
+        return Numbers.fixed(value, decimals, RoundingMode.HALF_UP);
+    }
+
+    private static String change(Amount now, Amount before) {
+        String growth = Numbers.change(now, before);
+        return growth.isEmpty() ? "new" : growth;
+    }
+}

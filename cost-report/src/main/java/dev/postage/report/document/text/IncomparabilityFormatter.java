@@ -1,0 +1,176 @@
+package dev.postage.report.document.text;
+
+import dev.postage.report.cost.Amount;
+import dev.postage.report.cost.Metric;
+import dev.postage.report.cost.MetricId;
+import dev.postage.report.runs.Fingerprint;
+import dev.postage.report.runs.Items;
+import dev.postage.report.runs.Unit;
+import dev.postage.report.verdict.Verdict.Obstacle;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Explains why a result cannot be compared with its baseline or its limits. */
+public final class IncomparabilityFormatter {
+    /** Old and new values that are longer than this together are shown as their difference. */
+    private static final int MAX_VALUES_LENGTH = 100;
+
+    /**
+     * One statement about an obstacle.
+     *
+     * @param details the items that the sentence introduces, such as class names; may be empty
+     */
+    public record Reason(String sentence, List<String> details) {}
+
+    private IncomparabilityFormatter() {}
+
+    /** The {@link #reasons} as indented, printable lines, for error messages. */
+    public static List<String> lines(Obstacle obstacle, String baseline) {
+        return reasons(obstacle, baseline).stream()
+                .flatMap(reason -> Stream.concat(
+                        Stream.of("  " + reason.sentence()),
+                        reason.details().stream().map(detail -> "    " + detail)))
+                .map(PlainText::printable)
+                .toList();
+    }
+
+    /** Explains one obstacle to the comparison with the named baseline. */
+    public static List<Reason> reasons(Obstacle obstacle, String baseline) {
+        if (obstacle instanceof Obstacle.OtherFingerprint other) {
+            return conditions(other.differences(), baseline);
+        }
+        if (obstacle instanceof Obstacle.FailedClasses failed) {
+            return List.of(new Reason(
+                    PlainText.counted(failed.classes().size(), "class")
+                            + " could not be instrumented, so the counts are a lower bound:",
+                    failed.classes().stream()
+                            .map(each -> each.className() + ": " + each.reason())
+                            .toList()));
+        }
+        if (obstacle instanceof Obstacle.LowerCoverage lower) {
+            String what = lower.kind() == Obstacle.LowerCoverage.Kind.HIDDEN ? "hidden class" : "excluded class";
+            return List.of(reason(PlainText.counted(lower.now(), what) + " ran uncounted, compared with "
+                    + Numbers.whole(lower.before()) + " when baseline " + baseline + " was recorded"));
+        }
+        if (obstacle instanceof Obstacle.OtherUnit other) {
+            return List.of(reason("Limits are in " + Unit.INSTRUCTIONS.label() + ", but this run counted "
+                    + other.unit().label()
+                    + ". Remove the program's own JIT flags, or give it a separate baseline."));
+        }
+        if (obstacle instanceof Obstacle.OtherThreads others) {
+            return otherThreads(others);
+        }
+        if (obstacle instanceof Obstacle.LaterWork later) {
+            if (later.more().instructions() <= 0) {
+                return List.of(
+                        reason("The larger run cost less than the smaller one, so the cost of a message is unknown."),
+                        reason("Measure more messages, or name the handler with --delivery or --inside."));
+            }
+            return List.of(
+                    reason("Work continues after the last message has been handled, and is not included in these"
+                            + " counts: "
+                            + Numbers.perMessage(new Amount(later.more().instructions(), later.messages()))
+                            + " instructions per message."),
+                    reason("Remove the delivery point to compare whole runs, or name the method that does this work."));
+        }
+        if (obstacle instanceof Obstacle.UnmeasuredMetric unmeasured) {
+            return List.of(reason(
+                    unmeasured.inBaseline()
+                            ? "Baseline " + baseline + " does not have " + unmeasured.metric()
+                                    + ", so its growth cannot be checked. Save the baseline again."
+                            : unmeasured.metric() + " was not measured, so its limit cannot be checked."));
+        }
+        Obstacle.OtherMessages messages = (Obstacle.OtherMessages) obstacle;
+        return List.of(reason("This run measured " + PlainText.counted(messages.now(), "message") + ", but baseline "
+                + baseline + " measured " + Numbers.whole(messages.before())));
+    }
+
+    /** The old and the new value of a condition. Of two long lists, such as JVM flags, only the words that differ. */
+    public static String difference(Fingerprint.Difference difference) {
+        String before = value(difference.before());
+        String now = value(difference.now());
+        String removed = onlyIn(before, now);
+        String added = onlyIn(now, before);
+        if (before.length() + now.length() <= MAX_VALUES_LENGTH || (removed.isEmpty() && added.isEmpty())) {
+            return difference.name() + ": " + before + " -> " + now;
+        }
+        List<String> changes = new ArrayList<>();
+        if (!removed.isEmpty()) {
+            changes.add("no longer " + removed);
+        }
+        if (!added.isEmpty()) {
+            changes.add("now with " + added);
+        }
+        return difference.name() + ": " + String.join(", ", changes);
+    }
+
+    private static List<Reason> otherThreads(Obstacle.OtherThreads others) {
+        List<String> pools = new ArrayList<>();
+        others.pools()
+                .forEach((pool, work) -> pools.add((pool.isEmpty() ? "(unnamed threads)" : pool) + ": "
+                        + MetricFormatter.list(
+                                MetricFormatter.primary(MetricId.standardAnd(
+                                                Items.removedFrom(work).extra().keySet()))
+                                        .stream()
+                                        .filter(metric -> metric != Metric.BYTES)
+                                        .toList(),
+                                metric -> Numbers.perMessage(new Amount(metric.of(work), others.messages())))
+                        + " per message"));
+        String delivering = threadOptions(others.delivering().stream());
+        return List.of(
+                new Reason("Other threads also do work for each message, which these counts do not include:", pools),
+                new Reason(
+                        "Choose which threads to count, with these options or with 'threads' in postage.yaml:",
+                        List.of(
+                                delivering + "  for only the threads that handle messages",
+                                delivering + " " + threadOptions(others.pools().keySet().stream())
+                                        + "  for all of them")));
+    }
+
+    private static String threadOptions(Stream<String> pools) {
+        return pools.map(pool -> "--threads '" + pool.replace('#', '*') + "'").collect(Collectors.joining(" "));
+    }
+
+    // Another JDK or unit also changes flags and classes, so these two are named first, each with its own advice.
+    private static List<Reason> conditions(List<Fingerprint.Difference> differences, String baseline) {
+        List<Reason> reasons = new ArrayList<>();
+        List<String> others = new ArrayList<>();
+        for (Fingerprint.Difference difference : differences) {
+            String before = value(difference.before());
+            String now = value(difference.now());
+            switch (difference.name()) {
+                case Fingerprint.JAVA_VERSION ->
+                    reasons.add(
+                            0,
+                            reason("Baseline " + baseline + " was recorded with Java " + before
+                                    + ", but this run used Java " + now
+                                    + ". Use the same version, or save a baseline for this one."));
+                case Fingerprint.UNIT ->
+                    reasons.add(reason("Baseline " + baseline + " counts " + before + ", but this run counts " + now
+                            + ". Run both with the same JIT flags."));
+                default -> others.add(difference(difference));
+            }
+        }
+        if (!others.isEmpty()) {
+            reasons.add(new Reason("Baseline " + baseline + " was recorded under different conditions:", others));
+        }
+        return reasons;
+    }
+
+    private static Reason reason(String sentence) {
+        return new Reason(sentence, List.of());
+    }
+
+    private static String value(Optional<String> value) {
+        return value.map(text -> text.isEmpty() ? "(none)" : text).orElse("(absent)");
+    }
+
+    private static String onlyIn(String here, String there) {
+        List<String> words = new ArrayList<>(List.of(here.split(" ")));
+        words.removeAll(List.of(there.split(" ")));
+        return String.join(" ", words);
+    }
+}

@@ -1,0 +1,87 @@
+package dev.postage.report.document.text;
+
+import java.util.List;
+import org.jline.utils.WCWidth;
+
+/** Makes arbitrary text safe to print, and measures and shortens it in terminal columns. */
+public final class PlainText {
+    private static final String ELLIPSIS = "...";
+
+    private PlainText() {}
+
+    /** Replaces each control or formatting character with a question mark. */
+    public static String printable(String text) {
+        return text.codePoints()
+                .map(point -> isControl(point) || WCWidth.wcwidth(point) < 0 ? '?' : point)
+                .collect(StringBuilder::new, StringBuilder::appendCodePoint, StringBuilder::append)
+                .toString();
+    }
+
+    /** Whether the code point is not a character by itself, or may break the line or change the text direction. */
+    static boolean isControl(int point) {
+        return switch (Character.getType(point)) {
+            case Character.CONTROL,
+                    Character.FORMAT,
+                    Character.SURROGATE,
+                    Character.LINE_SEPARATOR,
+                    Character.PARAGRAPH_SEPARATOR -> true;
+            // U+FFFE and U+FFFF, which XML forbids, and their like in the other planes
+            default -> (point & 0xfffe) == 0xfffe;
+        };
+    }
+
+    /** The width in columns: wide characters take two, combining characters none. */
+    public static int width(String text) {
+        return text.codePoints()
+                .map(point -> Math.max(0, WCWidth.wcwidth(point)))
+                .sum();
+    }
+
+    /** Replaces the middle of the text with three dots if it is wider than {@code width} columns. */
+    public static String shortened(String text, int width) {
+        if (width(text) <= width) {
+            return text;
+        }
+        int kept = width - ELLIPSIS.length();
+        String end = reversed(fitting(reversed(text), kept / 2));
+        return fitting(text, kept - width(end)) + ELLIPSIS + end;
+    }
+
+    /** A number with its noun in singular or plural: {@code 1 limit}, {@code 2 limits}. */
+    public static String counted(long number, String what) {
+        return Numbers.whole(number) + " " + what + (number == 1 ? "" : what.endsWith("s") ? "es" : "s");
+    }
+
+    /** The items as a sentence lists them: {@code a, b and c}. */
+    public static String enumerated(List<String> items) {
+        int last = items.size() - 1;
+        return last < 1
+                ? String.join("", items)
+                : String.join(", ", items.subList(0, last)) + " and " + items.get(last);
+    }
+
+    /** The first {@code most} items, followed by the number of the others: {@code a, b and 3 more}. */
+    public static String abridged(List<String> items, String separator, int most) {
+        int more = items.size() - most;
+        return more <= 0
+                ? String.join(separator, items)
+                : String.join(separator, items.subList(0, most)) + " and " + Numbers.whole(more) + " more";
+    }
+
+    private static String fitting(String text, int width) {
+        StringBuilder fitting = new StringBuilder();
+        int left = width;
+        for (int point : text.codePoints().toArray()) {
+            left -= Math.max(0, WCWidth.wcwidth(point));
+            if (left < 0) {
+                break;
+            }
+            fitting.appendCodePoint(point);
+        }
+        return fitting.toString();
+    }
+
+    private static String reversed(String text) {
+        return new StringBuilder(text).reverse().toString();
+    }
+}

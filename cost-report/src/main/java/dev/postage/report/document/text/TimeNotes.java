@@ -1,0 +1,90 @@
+package dev.postage.report.document.text;
+
+import dev.postage.report.cost.Amount;
+import dev.postage.report.cost.MetricId;
+import dev.postage.report.cost.MetricType;
+import dev.postage.report.document.Measured;
+import dev.postage.report.document.ReportDocument;
+import java.math.BigDecimal;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+
+/** Sentences about the estimate of time: its value, what it leaves out, and a limit that it waives. */
+public final class TimeNotes {
+    private static final MetricId TIME = MetricId.time();
+    private static final long NANOS_PER_MICRO = 1_000;
+    private static final int MAX_NAMED = 3;
+
+    /** A native method that fewer messages call is taken for housekeeping. */
+    private static final Amount REGULAR = new Amount(1, 2);
+
+    private TimeNotes() {}
+
+    /** For example {@code Estimated time: about 86 µs per message.}; empty without an estimate. */
+    public static Optional<String> sentence(Measured measured) {
+        return estimate(measured).map(time -> "Estimated time: " + time + " per message" + waiting(measured) + ".");
+    }
+
+    /** For example {@code about 86 µs}, or a range if the JVMs differ that much; empty without an estimate. */
+    public static Optional<String> estimate(Measured measured) {
+        if (!measured.steady().has(TIME)) {
+            return Optional.empty();
+        }
+        return Optional.of("about "
+                + Durations.range(MetricFormatter.lowest(measured, TIME), MetricFormatter.highest(measured, TIME)));
+    }
+
+    private static String waiting(Measured measured) {
+        Amount micros = measured.steady().extra().get(MetricType.WAIT_MICROS.key());
+        return micros == null || micros.difference() <= 0
+                ? ""
+                : ", not including "
+                        + Durations.of(Numbers.value(micros).multiply(BigDecimal.valueOf(NANOS_PER_MICRO)))
+                        + " of waiting";
+    }
+
+    /** A line for each scenario that regularly calls native methods without a price. */
+    public static List<String> unpriced(ReportDocument report) {
+        return ofEach(report, TimeNotes::unpriced);
+    }
+
+    private static Optional<String> unpriced(Measured measured) {
+        List<String> methods = measured.metricDetails().time().stream()
+                .flatMap(time -> time.unpricedCalls().entrySet().stream())
+                .filter(calls -> calls.getValue().compareTo(REGULAR) >= 0)
+                .sorted(Map.Entry.<String, Amount>comparingByValue().reversed())
+                .map(Map.Entry::getKey)
+                .toList();
+        return methods.isEmpty()
+                ? Optional.empty()
+                : Optional.of("The estimated time leaves out native code whose cost is unknown: "
+                        + PlainText.abridged(methods, ", ", MAX_NAMED) + ".");
+    }
+
+    /** A line for each scenario whose default limit on instructions is waived. */
+    public static List<String> waivers(ReportDocument report) {
+        return ofEach(report, TimeNotes::waiver);
+    }
+
+    private static Optional<String> waiver(Measured measured) {
+        return measured.judgement().limits().stream()
+                .filter(check -> check.waiver().isPresent())
+                .findFirst()
+                .flatMap(check -> MetricFormatter.before(measured, TIME)
+                        .map(before -> "Instructions grew by "
+                                + FormattedLimitCheck.of(check).change().replace("+", "")
+                                + ", but their default limit is waived because the estimated time clearly fell, from about "
+                                + Durations.of(before) + " to "
+                                + Durations.of(measured.steady().of(TIME)) + "."));
+    }
+
+    /** Names the scenario if the report has several. */
+    private static List<String> ofEach(ReportDocument report, Function<Measured, Optional<String>> note) {
+        return report.measured().stream()
+                .flatMap(measured -> note.apply(measured).stream()
+                        .map(text -> report.scenarios().size() == 1 ? text : measured.name() + ": " + text))
+                .toList();
+    }
+}

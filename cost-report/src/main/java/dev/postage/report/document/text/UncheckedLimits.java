@@ -1,0 +1,94 @@
+package dev.postage.report.document.text;
+
+import dev.postage.report.document.Amounts;
+import dev.postage.report.document.Judgement.Earlier;
+import dev.postage.report.document.Judgement.Word;
+import dev.postage.report.document.Measured;
+import dev.postage.report.document.ReportDocument;
+import dev.postage.report.verdict.LimitCheck;
+import dev.postage.report.verdict.LimitCheck.Outcome;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/** Says which limits on growth were not checked, and what grew regardless. */
+public final class UncheckedLimits {
+    private UncheckedLimits() {}
+
+    /** Whether the scenario passed only because none of its limits could be checked. */
+    public static boolean nothingChecked(Measured measured) {
+        return measured.verdict() == Word.PASS
+                && measured.judgement().limits(Outcome.HELD).isEmpty()
+                && !unchecked(measured).isEmpty();
+    }
+
+    /** Whether any scenario passed without a single limit being checked. */
+    public static boolean any(ReportDocument report) {
+        return report.measured().stream().anyMatch(UncheckedLimits::nothingChecked);
+    }
+
+    /** A line for each scenario that passed with unchecked limits. */
+    public static List<String> notes(ReportDocument report) {
+        return report.measured().stream()
+                .flatMap(measured -> note(measured).map(note -> measured.name() + " " + note).stream())
+                .toList();
+    }
+
+    /** The same for one scenario, to follow its name; empty if it did not pass or every limit was checked. */
+    private static Optional<String> note(Measured measured) {
+        List<LimitCheck> unchecked = unchecked(measured);
+        if (measured.verdict() != Word.PASS || unchecked.isEmpty()) {
+            return Optional.empty();
+        }
+        String limits = "was NOT CHECKED against " + LimitFormatter.counted(unchecked);
+        if (measured.judgement().baseline().isEmpty()) {
+            // default limits apply without a named baseline only under upgrade --base, which cannot save one
+            String advice = LimitFormatter.defaults(unchecked) > 0 || measured.comesFromTest()
+                    ? ""
+                    : " Save one with --save-baseline NAME and pass --baseline NAME.";
+            return Optional.of(limits + " on growth, because there is no baseline to compare with." + advice);
+        }
+        // for another Java build or another date, BaselineNotes or ClockNotes gives the reason
+        Earlier baseline = measured.judgement().baseline().get();
+        boolean lacksSpread =
+                (baseline.otherBuild().isEmpty() && !baseline.dateCorrected()) || nothingChecked(measured);
+        return measured.before()
+                .filter(before -> lacksSpread)
+                .map(before -> limits + ": it is declared to vary, and its spread in "
+                        + measured.judgement().baselineName()
+                        + " is unknown. " + growth(measured.steady(), before)
+                        + " Renew the baseline with --varies or 'expect: varies'"
+                        + " in effect, or set a limit on growth.");
+    }
+
+    /** One line that counts the unchecked limits of the scenarios that have no {@link #note}; empty if there are none. */
+    public static List<String> others(ReportDocument report) {
+        List<LimitCheck> unchecked = report.measured().stream()
+                .filter(measured -> note(measured).isEmpty())
+                .flatMap(measured -> unchecked(measured).stream())
+                .toList();
+        return unchecked.isEmpty()
+                ? List.of()
+                : List.of(
+                        LimitFormatter.counted(unchecked) + " on growth not checked: there is no comparable baseline.");
+    }
+
+    private static List<LimitCheck> unchecked(Measured measured) {
+        return measured.judgement().limits(Outcome.UNCHECKED).stream()
+                .filter(check -> !check.undecided())
+                .toList();
+    }
+
+    private static String growth(Amounts now, Amounts before) {
+        String grown = now.metrics().stream()
+                .filter(before::has)
+                .filter(metric ->
+                        now.of(metric).difference() > before.of(metric).difference())
+                .filter(metric -> !metric.type().isTime()
+                        || !Durations.of(now.of(metric)).equals(Durations.of(before.of(metric))))
+                .map(metric -> MetricWords.name(metric) + " from " + MetricWords.value(metric, before.of(metric))
+                        + " to " + MetricWords.value(metric, now.of(metric)))
+                .collect(Collectors.joining(", "));
+        return grown.isEmpty() ? "Nothing grew." : "Per message, these grew: " + grown + ".";
+    }
+}

@@ -1,0 +1,81 @@
+package dev.postage.report.document.text;
+
+import dev.postage.report.cost.MetricId;
+import dev.postage.report.document.Measured;
+import dev.postage.report.document.MetricDetails;
+import dev.postage.report.document.ReportDocument;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Names the metrics that could not be counted, with one line for each reason. */
+public final class UncountedMetrics {
+    private static final int MAX_NAMED = 3;
+
+    private UncountedMetrics() {}
+
+    /** The lines for all scenarios of a report. A line names its scenarios unless it applies to all. */
+    public static List<String> notes(ReportDocument report) {
+        Map<String, List<String>> scenariosByNote = new LinkedHashMap<>();
+        for (Measured measured : report.measured()) {
+            notes(measured)
+                    .forEach(note -> scenariosByNote
+                            .computeIfAbsent(note, key -> new ArrayList<>())
+                            .add(measured.name()));
+        }
+        return scenariosByNote.entrySet().stream()
+                .map(note -> note.getValue().size() == report.measured().size()
+                        ? note.getKey()
+                        : PlainText.abridged(note.getValue(), ", ", MAX_NAMED) + ": " + note.getKey())
+                .toList();
+    }
+
+    private static List<String> notes(Measured measured) {
+        MetricDetails details = measured.metricDetails();
+        // the engine spends no JVM on retained memory while the other counts are exactly those of the baseline
+        List<MetricId> unchecked = details.skippedDefaults().stream()
+                .filter(metric ->
+                        !metric.type().isRetained() || details.uncounted().containsKey(metric.label()))
+                .toList();
+        List<String> notes = notes(details.uncounted(), unchecked);
+        if (lacksRunForRetainedMemory(measured)) {
+            notes.add("Retained memory was not measured, because that takes three runs, such as --at 1,1000,2000.");
+        }
+        return notes;
+    }
+
+    private static boolean lacksRunForRetainedMemory(Measured measured) {
+        List<MetricId> builtIn = MetricFormatter.builtIn(measured.metrics());
+        return measured.costs().runs().size() == 2
+                && !measured.comesFromTest()
+                && !ExactnessFormatter.isFromOneJvm(measured)
+                && !builtIn.isEmpty()
+                && builtIn.stream().noneMatch(metric -> metric.type().isRetained());
+    }
+
+    /**
+     * The lines for one scenario or suite.
+     *
+     * @param reasons by the label of a metric
+     * @param limited metrics that have a limit, which therefore went unchecked
+     */
+    public static List<String> notes(Map<String, String> reasons, List<MetricId> limited) {
+        Map<String, List<String>> labelsByReason = new LinkedHashMap<>();
+        reasons.forEach((label, reason) ->
+                labelsByReason.computeIfAbsent(reason, key -> new ArrayList<>()).add(label));
+        List<String> notes = new ArrayList<>();
+        labelsByReason.forEach((reason, labels) ->
+                notes.add("Could not count " + PlainText.enumerated(labels) + ": " + sentence(reason)));
+        if (!limited.isEmpty()) {
+            notes.add("NOT CHECKED, because they were not measured: the limits on "
+                    + PlainText.enumerated(limited.stream().map(MetricId::label).toList()) + ".");
+        }
+        return notes;
+    }
+
+    /** The reason, ending with a full stop. */
+    static String sentence(String reason) {
+        return reason.endsWith(".") ? reason : reason + ".";
+    }
+}

@@ -1,0 +1,141 @@
+package dev.postage.report.launch;
+
+import dev.postage.report.launch.classpath.ClassFiles;
+import dev.postage.report.launch.classpath.ClassPath;
+import dev.postage.report.launch.classpath.DeclaredMethods;
+import dev.postage.report.runs.MethodKey;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Explains what is wrong with a {@code delivery} or {@code inside} method that never ran. It searches the class path,
+ * because the counts contain nothing that ran outside those methods.
+ */
+public final class MethodNameHint {
+    private static final int MAX_NAMED = 5;
+
+    /** Damaged class files may extend each other. */
+    private static final int MAX_PARENTS = 50;
+
+    private final ClassFiles classes;
+
+    public MethodNameHint(ClassPath classPath) {
+        this.classes = new ClassFiles(classPath);
+    }
+
+    /**
+     * A warning for each wrong name among several {@code inside} methods. Such a name fails no run, because the others
+     * are still counted and a method may be renamed from one release to the next.
+     */
+    public List<String> warnings(String scenario, List<String> inside) {
+        if (inside.size() < 2) {
+            return List.of();
+        }
+        return inside.stream()
+                .flatMap(method -> of("inside", List.of(method)).stream())
+                .map(mistake -> "'" + scenario + "' may count too little: " + mistake)
+                .toList();
+    }
+
+    /**
+     * Describes the first wrong name and how to correct it; empty if all may be right.
+     *
+     * @param option the option that the names were given with
+     */
+    public Optional<String> of(String option, List<String> points) {
+        return points.stream()
+                .flatMap(point ->
+                        mistake(point).map(words -> option + " '" + point + "' matches nothing: " + words).stream())
+                .findFirst();
+    }
+
+    private Optional<String> mistake(String point) {
+        int hash = point.indexOf('#');
+        String sign = point.startsWith("@") ? "@" : "";
+        String type =
+                point.substring(sign.length(), hash < 0 ? point.length() : hash).replace('/', '.');
+        String member = hash < 0 ? "" : point.substring(hash);
+        if (classes.find(type).isPresent()) {
+            return hash < 0
+                    ? Optional.empty()
+                    : declarations(type).flatMap(known -> ofMethod(type, known, member.substring(1)));
+        }
+        boolean ofJdk = ClassLoader.getPlatformClassLoader().getResource(type.replace('.', '/') + ".class") != null;
+        return ofJdk ? Optional.empty() : ofClass(sign, type, member);
+    }
+
+    /**
+     * Empty without a similar name, because the program's own class loaders may find classes outside the class path.
+     */
+    private Optional<String> ofClass(String sign, String type, String member) {
+        List<String> near = SimilarNames.to(type, classes.names());
+        String method = name(member.replace("#", ""));
+        List<String> declaring = near.stream()
+                .filter(name -> declarations(name)
+                        .filter(known -> !known.called(method).isEmpty())
+                        .isPresent())
+                .toList();
+        return near.isEmpty()
+                ? Optional.empty()
+                : Optional.of("there is no class " + type + " on the class path. Use the fully qualified name: "
+                        + write((declaring.isEmpty() ? near : declaring)
+                                .stream().map(name -> sign + name + member)));
+    }
+
+    private Optional<String> ofMethod(String type, DeclaredMethods known, String method) {
+        if (known.methods().stream()
+                .anyMatch(each -> method.equals(each.name()) || method.equals(each.name() + each.descriptor()))) {
+            return Optional.empty();
+        }
+        List<MethodKey> overloads = known.called(name(method));
+        if (!overloads.isEmpty()) {
+            return Optional.of("no overload has that descriptor. Leave it out, or use the JVM's notation: "
+                    + write(Stream.concat(Stream.of(""), overloads.stream().map(MethodKey::descriptor))
+                            .map(descriptor -> type + "#" + name(method) + descriptor)));
+        }
+        return Optional.of(type + " does not declare a method " + name(method) + ". To fix this, "
+                + inherited(known, name(method)).orElseGet(() -> similar(type, known, name(method))));
+    }
+
+    private Optional<String> inherited(DeclaredMethods child, String name) {
+        return Stream.iterate(
+                        Optional.of(child),
+                        Optional::isPresent,
+                        known -> declarations(known.orElseThrow().parent()))
+                .limit(MAX_PARENTS)
+                .flatMap(known -> known.orElseThrow().called(name).stream())
+                .findFirst()
+                .map(method -> write(Stream.of(method.className() + "#" + name)));
+    }
+
+    private static String similar(String type, DeclaredMethods known, String name) {
+        List<String> names = known.methods().stream()
+                .map(MethodKey::name)
+                .filter(each -> !each.startsWith("<") && !each.contains("$"))
+                .distinct()
+                .toList();
+        List<String> near = SimilarNames.to(name, names);
+        if (!near.isEmpty()) {
+            return write(near.stream().map(each -> type + "#" + each));
+        }
+        return "name the class that declares it"
+                + (names.isEmpty()
+                        ? ""
+                        : ", or a method such as "
+                                + names.stream().limit(MAX_NAMED).collect(Collectors.joining(", ")));
+    }
+
+    private Optional<DeclaredMethods> declarations(String type) {
+        return classes.find(type).flatMap(DeclaredMethods::in);
+    }
+
+    private static String name(String method) {
+        return method.replaceFirst("\\(.*", "");
+    }
+
+    private static String write(Stream<String> points) {
+        return points.limit(MAX_NAMED).collect(Collectors.joining("' or '", "write '", "'"));
+    }
+}

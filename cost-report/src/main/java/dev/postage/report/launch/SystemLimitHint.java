@@ -1,0 +1,47 @@
+package dev.postage.report.launch;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Recognises in a process's output that it hit a limit of the operating system, and says which limit to raise. */
+public enum SystemLimitHint {
+    FILES("error=24\\b|Too many open files", "more open files", "ulimit -n"),
+    THREADS(
+            "error=11\\b|unable to create native thread|pthread_create failed",
+            "more processes or threads",
+            "ulimit -u, or the container's limit"),
+    MEMORY(
+            "error=12\\b|Cannot allocate memory|Native memory allocation \\(\\w+\\) failed|Could not allocate compressed class"
+                    + " space|Could not reserve enough space|Failed to reserve memory",
+            "more memory",
+            "ulimit -v, or the container's limit; -Xmx sets the program's heap size");
+
+    private final Pattern words;
+    private final String refused;
+    private final String limit;
+
+    SystemLimitHint(String words, String refused, String limit) {
+        this.words = Pattern.compile(words);
+        this.refused = refused;
+        this.limit = limit;
+    }
+
+    /**
+     * Appends advice to the sentence if it or the output shows that a limit was hit.
+     *
+     * @param sentence says what has failed
+     * @param lines the end of what was printed
+     */
+    public static String explained(String sentence, List<String> lines) {
+        // the first refusal is the cause, and may lead to others
+        Optional<SystemLimitHint> found = Stream.concat(Stream.of(sentence), lines.stream())
+                .flatMap(line -> Stream.of(values())
+                        .filter(limit -> limit.words.matcher(line).find()))
+                .findFirst();
+        return found.map(limit -> sentence + ". The system does not allow " + limit.refused + ": raise the limit ("
+                        + limit.limit + ")")
+                .orElse(sentence);
+    }
+}

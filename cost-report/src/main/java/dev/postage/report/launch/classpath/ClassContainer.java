@@ -1,0 +1,106 @@
+package dev.postage.report.launch.classpath;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import java.util.zip.ZipFile;
+
+/** A place that a class loader reads class files from. */
+sealed interface ClassContainer {
+    String SUFFIX = ".class";
+
+    /** The binary names of all its classes. */
+    Stream<String> classNames();
+
+    /**
+     * Reads those of the class files that it has.
+     *
+     * @param files paths with slashes and extension, which are also the keys of the result
+     * @param javaRelease selects the classes of a multi-release jar
+     */
+    Map<String, byte[]> read(Set<String> files, int javaRelease) throws IOException;
+
+    /** A folder of packages. */
+    record Folder(Path root) implements ClassContainer {
+        @Override
+        public Stream<String> classNames() {
+            return Folders.classes(root).stream();
+        }
+
+        @Override
+        public Map<String, byte[]> read(Set<String> files, int javaRelease) throws IOException {
+            Map<String, byte[]> found = new HashMap<>();
+            for (String name : files) {
+                if (has(name)) {
+                    found.put(name, Files.readAllBytes(root.resolve(name)));
+                }
+            }
+            return found;
+        }
+
+        private boolean has(String name) {
+            try {
+                return Files.isRegularFile(root.resolve(name));
+            } catch (InvalidPathException e) {
+                return false;
+            }
+        }
+    }
+
+    /**
+     * A jar, or a folder or another jar within it.
+     *
+     * @param nested the entry of the file that is the inner jar, if any
+     * @param folder empty, or ends with a slash
+     * @param entries of the jar that has the classes
+     */
+    record Archive(Path file, Optional<String> nested, String folder, Set<String> entries) implements ClassContainer {
+        private static final String VERSIONS = "META-INF/versions/";
+        private static final int FIRST_VERSION = 9;
+
+        @Override
+        public Stream<String> classNames() {
+            return entries.stream()
+                    .filter(entry -> entry.startsWith(folder) && entry.endsWith(SUFFIX))
+                    .map(entry -> entry.substring(folder.length(), entry.length() - SUFFIX.length()))
+                    // a hyphen marks META-INF, BOOT-INF, module-info and package-info
+                    .filter(name -> name.indexOf('-') < 0)
+                    .map(name -> name.replace('/', '.'));
+        }
+
+        @Override
+        public Map<String, byte[]> read(Set<String> files, int javaRelease) throws IOException {
+            Map<String, String> byEntry = new HashMap<>();
+            files.stream()
+                    .filter(name -> entries.contains(folder.concat(name)))
+                    .forEach(name -> byEntry.put(newest(folder + name, javaRelease), name));
+            Map<String, byte[]> found = new HashMap<>();
+            if (!byEntry.isEmpty()) {
+                try (ZipFile zip = new ZipFile(file.toFile())) {
+                    Jar.Reader outer = Jar.reader(zip);
+                    Jar.Reader reader = nested.isPresent()
+                            ? Jar.of(outer.read(nested.get())).reader()
+                            : outer;
+                    reader.readAll(byEntry.keySet()).forEach((entry, bytes) -> found.put(byEntry.get(entry), bytes));
+                }
+            }
+            return found;
+        }
+
+        private String newest(String entry, int javaRelease) {
+            for (int version = javaRelease; version >= FIRST_VERSION; version--) {
+                String versioned = VERSIONS + version + "/" + entry;
+                if (entries.contains(versioned)) {
+                    return versioned;
+                }
+            }
+            return entry;
+        }
+    }
+}

@@ -1,0 +1,74 @@
+package dev.postage.report.launch.classpath;
+
+import dev.postage.report.runs.MethodKey;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+
+/**
+ * Looks up class files on a class path; anything unreadable counts as absent. Callers ask for thousands of classes, so
+ * the jars are indexed once, on first use. Not thread-safe.
+ */
+public final class ClassFiles implements Function<String, Set<MethodKey>> {
+
+    private final List<Path> locations;
+    private Optional<List<CodeSource>> sources = Optional.empty();
+
+    public ClassFiles(ClassPath classPath) {
+        this(classPath.locations());
+    }
+
+    /** @param locations the absolute paths of jars and class folders, in search order */
+    public ClassFiles(List<Path> locations) {
+        this.locations = List.copyOf(locations);
+    }
+
+    /** The methods that a class refers to; none if it is not found. */
+    @Override
+    public Set<MethodKey> apply(String className) {
+        return find(className).map(MethodReferences::in).orElse(Set.of());
+    }
+
+    /** The class file for a binary name. */
+    public Optional<byte[]> find(String className) {
+        return Optional.ofNullable(
+                findAll(Set.of(className), Runtime.version().feature()).get(className));
+    }
+
+    /** The class files for many binary names, by name. It opens each jar once, and leaves out the classes that it does not find. */
+    Map<String, byte[]> findAll(Set<String> classNames, int javaRelease) {
+        Map<String, String> missing = new HashMap<>();
+        classNames.forEach(name -> missing.put(name.replace('.', '/') + ClassContainer.SUFFIX, name));
+        Map<String, byte[]> found = new HashMap<>();
+        for (CodeSource source : sources()) {
+            try {
+                source.container()
+                        .read(missing.keySet(), javaRelease)
+                        .forEach((file, bytes) -> found.put(missing.remove(file), bytes));
+            } catch (IOException e) {
+                // the JVM finds no classes there either
+            }
+        }
+        return found;
+    }
+
+    /** The binary names of all classes. */
+    public List<String> names() {
+        return sources().stream()
+                .flatMap(source -> source.container().classNames())
+                .distinct()
+                .toList();
+    }
+
+    private List<CodeSource> sources() {
+        if (sources.isEmpty()) {
+            sources = Optional.of(CodeSources.read(locations));
+        }
+        return sources.get();
+    }
+}

@@ -1,0 +1,36 @@
+package dev.postage.report.launch.classpath;
+
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Lists the packages of a program's own code for its fingerprint. Thread-safe. */
+public final class OwnPackages {
+    private final Map<Key, String> known = new HashMap<>();
+
+    /** The last class path that was read. The scenarios of a command mostly share one, while each release of a library has its own. */
+    private final Map<List<Path>, List<CodeSource>> latest = new HashMap<>();
+
+    private record Key(List<Path> locations, EntryPoints entryPoints, Path directory) {}
+
+    /**
+     * The prefixes that {@code OwnCode} reads, sorted and separated by spaces; empty if all own classes are in no package.
+     *
+     * @param directory the program's working directory
+     * @param test the {@code @MessageCost} test that the program runs, as {@code Class#method}
+     * @param methods the scenario's delivery points and counted methods
+     */
+    public synchronized String of(ClassPath classPath, Path directory, Optional<String> test, List<String> methods) {
+        Key key = new Key(classPath.locations(), EntryPoints.of(classPath, test, methods), directory);
+        return known.computeIfAbsent(key, this::find);
+    }
+
+    private String find(Key key) {
+        latest.keySet().retainAll(List.of(key.locations()));
+        List<CodeSource> sources = latest.computeIfAbsent(key.locations(), CodeSources::read);
+        ClassOrigins origins = new ClassOrigins(sources, key.entryPoints(), key.directory());
+        return String.join(" ", Prefixes.covering(origins.own(), origins.libraries()));
+    }
+}

@@ -1,0 +1,101 @@
+package dev.postage.report.launch.classpath;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Finds the source file of a class in a repository, which is searched once, on first use. Not thread-safe. */
+public final class SourceFiles {
+    /** Where GitHub and GitLab check out, which matters only if the job has no {@code .git}. */
+    private static final List<String> CHECKOUT_VARIABLES = List.of("GITHUB_WORKSPACE", "CI_PROJECT_DIR");
+
+    /** Kotlin may quote a part in backticks, and Scala may declare a package in several steps. */
+    private static final Pattern PACKAGE =
+            Pattern.compile("(?m)^\\uFEFF?[ \\t]*package\\s+(?!object\\b)([\\p{L}\\p{N}_$.`]+)");
+
+    private static final Pattern TEST_FOLDER = Pattern.compile("(^|/)src/(test\\w*|\\w+Test)/");
+
+    private final Path directory;
+    private final Path root;
+    private final Map<String, List<Path>> byName = new HashMap<>();
+
+    /**
+     * @param directory the working directory, which is in the repository
+     * @param environment the variables of the job
+     */
+    public SourceFiles(Path directory, Map<String, String> environment) {
+        this.directory = directory.toAbsolutePath().normalize();
+        this.root = above(folder -> Files.exists(folder.resolve(".git")))
+                .or(() -> above(folder -> CHECKOUT_VARIABLES.stream()
+                        .anyMatch(name -> folder.toString().equals(environment.get(name)))))
+                .or(() -> Project.root(this.directory))
+                .orElse(this.directory);
+    }
+
+    /**
+     * The path from the root of the repository, with forward slashes. Empty if no file fits, or if several fit equally well.
+     *
+     * @param className a binary name
+     * @param fileName the name of its source file as the class file records it, such as {@code Tariff.kt}
+     */
+    public Optional<String> find(String className, String fileName) {
+        if (byName.isEmpty()) {
+            index(root, false);
+        }
+        List<Path> candidates = byName.getOrDefault(fileName, List.of()).stream()
+                .filter(file -> declaredPackage(file).equals(Prefixes.packageOf(className)))
+                .toList();
+        candidates = preferring(candidates, file -> file.startsWith(directory));
+        candidates = preferring(
+                candidates, file -> !TEST_FOLDER.matcher(relative(file)).find());
+        return candidates.size() == 1 ? Optional.of(relative(candidates.get(0))) : Optional.empty();
+    }
+
+    private Optional<Path> above(Predicate<Path> wanted) {
+        return Project.ancestors(directory).filter(wanted).findFirst();
+    }
+
+    /** Below {@code src}, a folder named {@code build} or {@code target} is a package. */
+    private void index(Path folder, boolean inSources) {
+        for (Path child : Folders.children(folder)) {
+            String name = Folders.name(child);
+            if (!Files.isDirectory(child, LinkOption.NOFOLLOW_LINKS)) {
+                byName.computeIfAbsent(name, first -> new ArrayList<>(1)).add(child);
+            } else if (!name.startsWith(".") && (inSources || !Project.isGenerated(child))) {
+                index(child, inSources || name.equals("src"));
+            }
+        }
+    }
+
+    private static String declaredPackage(Path file) {
+        try {
+            Stream<String> parts = PACKAGE.matcher(new String(Files.readAllBytes(file), StandardCharsets.UTF_8))
+                    .results()
+                    .map(found -> found.group(1).replace("`", ""));
+            return Folders.name(file).endsWith(".scala")
+                    ? parts.collect(Collectors.joining("."))
+                    : parts.findFirst().orElse("");
+        } catch (IOException e) {
+            return "";
+        }
+    }
+
+    private static List<Path> preferring(List<Path> files, Predicate<Path> better) {
+        return files.stream().anyMatch(better) ? files.stream().filter(better).toList() : files;
+    }
+
+    private String relative(Path file) {
+        return root.relativize(file).toString().replace(file.getFileSystem().getSeparator(), "/");
+    }
+}

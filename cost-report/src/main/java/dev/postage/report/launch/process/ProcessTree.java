@@ -1,0 +1,107 @@
+package dev.postage.report.launch.process;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+
+/**
+ * A process and its descendants. They are collected while it runs, because the children of a process that has exited
+ * can no longer be found through it. Thread-safe.
+ */
+final class ProcessTree {
+    private static final long GRACE_MS = 3_000;
+    private static final long AFTER_KILL_MS = 2_000;
+
+    private final Process process;
+    private final ProcessHandle root;
+    private final OrphanKiller killer;
+    private final Set<ProcessHandle> descendants = new LinkedHashSet<>();
+
+    private ProcessTree(Process process, OrphanKiller killer) {
+        this.process = process;
+        this.root = process.toHandle();
+        this.killer = killer;
+        killer.watch(List.of(root));
+    }
+
+    /**
+     * Starts a process, which the caller must {@link #end}.
+     *
+     * @param killer kills the tree if this process is killed first
+     * @throws ProcessException if it cannot be started
+     */
+    static ProcessTree start(Command command, OrphanKiller killer) throws ProcessException {
+        try {
+            ArgumentEncoding.requireEncodable(command);
+            return new ProcessTree(command.builder().start(), killer);
+        } catch (ProcessException e) {
+            killer.close();
+            throw e;
+        } catch (IOException | OutOfMemoryError e) {
+            // OutOfMemoryError means that the system refuses another thread
+            killer.close();
+            throw new ProcessException(
+                    "could not start " + command.words().get(0) + " in " + command.directory() + ": " + e.getMessage());
+        }
+    }
+
+    Process process() {
+        return process;
+    }
+
+    /** Adds the descendants that have started since the last call. */
+    synchronized void findDescendants() {
+        Descendants.of(root).forEach(descendants::add);
+        for (ProcessHandle seen : List.copyOf(descendants)) {
+            Descendants.of(seen).forEach(descendants::add);
+        }
+        descendants.removeIf(seen -> !seen.isAlive());
+        killer.watch(all());
+    }
+
+    /** Sends SIGTERM to all of them, and SIGKILL to those that are left after three seconds. */
+    void end() {
+        findDescendants();
+        List<ProcessHandle> all = all();
+        all.forEach(ProcessHandle::destroy);
+        if (!ended(all, GRACE_MS)) {
+            // a process asked to end may have started another one meanwhile
+            findDescendants();
+            all = all();
+            all.forEach(ProcessHandle::destroyForcibly);
+            ended(all, AFTER_KILL_MS);
+        }
+        release();
+    }
+
+    private synchronized void release() {
+        killer.close();
+    }
+
+    private synchronized List<ProcessHandle> all() {
+        List<ProcessHandle> all = new ArrayList<>();
+        all.add(root);
+        all.addAll(descendants);
+        return all;
+    }
+
+    private static boolean ended(List<ProcessHandle> processes, long limitMs) {
+        CompletableFuture<?>[] exits =
+                processes.stream().map(ProcessHandle::onExit).toArray(CompletableFuture<?>[]::new);
+        try {
+            CompletableFuture.allOf(exits).get(limitMs, TimeUnit.MILLISECONDS);
+            return true;
+        } catch (TimeoutException | ExecutionException e) {
+            return false;
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return false;
+        }
+    }
+}

@@ -1,0 +1,114 @@
+package dev.postage.report.measure;
+
+import dev.postage.report.cost.Cost;
+import dev.postage.report.cost.OutlierFilter;
+import dev.postage.report.runs.Run;
+import dev.postage.report.runs.RunException;
+import dev.postage.report.runs.RunSet;
+import dev.postage.report.verdict.Judged;
+import dev.postage.report.verdict.Verdict;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+
+/**
+ * Adds runs to a single measurement whose JVMs disagree, for as long as another run can help. It may show which JVM was
+ * disturbed, or on which side of a limit a varying number lies.
+ *
+ * @param measurement yields one measurement
+ * @param mayVary whether the scenario is allowed to have numbers that are not exact
+ * @param judge checks a measurement against the scenario's limits
+ */
+public record RetryUntilDecided(
+        RunStrategy measurement, Deliveries deliveries, boolean mayVary, Function<RunSet, Judged> judge)
+        implements RunStrategy {
+    /** The lowest and the highest of fewer JVMs say little about the spread. */
+    private static final int MIN_JVMS_IF_VARYING = 3;
+
+    /** More JVMs would hardly change the verdict. */
+    private static final int MAX_JVMS_IF_VARYING = 6;
+
+    /** If three JVMs do not expose a single outlier, the numbers are not exact. */
+    private static final int MAX_JVMS_IF_EXACT = 3;
+
+    @Override
+    public Step next(List<Run> made) throws RunException {
+        Step step = measurement.next(made);
+        if (!(step instanceof Done first)) {
+            return step;
+        }
+        List<Run> retries = made.subList(first.runsUsed(), made.size());
+        RunSet all = first.measurements().get(0);
+        for (Run retry : retries) {
+            all = all.with(retry);
+        }
+        if (retriesInPairs(all) && retries.size() % 2 == 1) {
+            return again(all.upper());
+        }
+        Optional<RunSet> result = result(all);
+        return result.isPresent() ? new Done(result.get(), made.size()) : again(toRepeat(all));
+    }
+
+    @Override
+    public List<Next> following(List<Run> made) throws RunException {
+        return measurement.following(made);
+    }
+
+    @Override
+    public int expectedRuns() {
+        return measurement.expectedRuns();
+    }
+
+    /** Empty if another run is worthwhile. */
+    private Optional<RunSet> result(RunSet all) {
+        if (OutlierFilter.agreed(all) || isConfirmedByBaseline(all)) {
+            return Optional.of(all);
+        }
+        return OutlierFilter.of(all).or(() -> Optional.of(all).filter(this::isEnough));
+    }
+
+    /** The JVMs that recorded the baseline take the place of a second one. */
+    private boolean isConfirmedByBaseline(RunSet all) {
+        return all.oneJvm() && all.controls().isEmpty() && judge.apply(all).repeatsBaseline();
+    }
+
+    private boolean isEnough(RunSet all) {
+        int jvms = all.largest().size();
+        if (!mayVary) {
+            return jvms >= MAX_JVMS_IF_EXACT;
+        }
+        return jvms >= MAX_JVMS_IF_VARYING || (jvms >= MIN_JVMS_IF_VARYING && isDecided(judge.apply(all)));
+    }
+
+    /**
+     * A limit that seems to be broken deserves another look, since one more low number may show that it holds. There is no such
+     * number if the JVMs differ only outside the messages that are measured.
+     */
+    private static boolean isDecided(Judged judged) {
+        Verdict verdict = judged.verdict();
+        Cost cost = judged.cost();
+        boolean agreed = cost.repeatable() && cost.otherWindow().stream().allMatch(Cost::repeatable);
+        return agreed || !(verdict instanceof Verdict.Undecided || verdict instanceof Verdict.Breach);
+    }
+
+    /** Without a delivery point only the difference of two runs means anything, so both are repeated. */
+    private static boolean retriesInPairs(RunSet all) {
+        return all.upper().window().isEmpty();
+    }
+
+    /** The smaller run if it is the only one that nothing confirms, otherwise the largest. */
+    private static Run toRepeat(RunSet all) {
+        if (all.oneJvm()) {
+            return all.upper();
+        }
+        boolean largestAgree = all.largest().stream()
+                .allMatch(run -> run.measured().agreesWith(all.upper().measured()));
+        boolean smallerAlone = largestAgree && all.repeated(all.lower()).size() == 1;
+        return smallerAlone || retriesInPairs(all) ? all.lower() : all.upper();
+    }
+
+    /** A retry starts like the runs that it is compared with. */
+    private Next again(Run run) {
+        return deliveries.run(run.n(), 1);
+    }
+}

@@ -1,0 +1,133 @@
+package dev.postage.report.measure.junit;
+
+import dev.postage.agent.counts.BuildOutput;
+import dev.postage.report.measure.runner.ResultCache;
+import java.io.File;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.FileVisitOption;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import java.util.zip.CRC32;
+import java.util.zip.CheckedOutputStream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipFile;
+
+/** The classes, resources and libraries of a class path, without what differs between two builds of the same sources. */
+final class ClassPathContent {
+    /** Each build tool and IDE adds jars of its own to run tests. */
+    private static final Pattern LAUNCHER = Pattern.compile(
+            "(surefire|gradle-worker|idea_rt|junit\\d?-(rt|platform|jupiter|vintage)|apiguardian|opentest4j|postage-junit).*\\.jar");
+
+    /** These describe the build, often with its time or commit. */
+    private static final Pattern BUILD_INFO = Pattern.compile(
+            "META-INF/(MANIFEST\\.MF|maven/.*|build-info\\.properties|.*\\.kotlin_module)|git\\.properties");
+
+    /** A build may write a password into a resource, and a digest of it would let anyone test their guesses. */
+    private static final Pattern SECRET = Pattern.compile(
+            "(?i)((?<!by)pass(word|wd|phrase)?|pwd|secret|token|credentials?|(api|access|private|secret).?key)\"? *[=:>] *+"
+                    + "(?!\"?(true|false)\\b)(\"[^\"]*\"|.*)"
+                    + "|://[^/@\\s]*@");
+
+    /** Larger resources are taken for data, and are not searched for names. */
+    private static final int MAX_TEXT_BYTES = 1 << 20;
+
+    /** By binary name; several entries of the class path may have the same class. */
+    final SortedMap<String, List<ProjectClass>> classes = new TreeMap<>();
+
+    /** A digest of each resource and library. */
+    final SortedSet<String> others = new TreeSet<>();
+
+    final Mentions inResources = new Mentions();
+
+    /**
+     * Reads folders and jars.
+     *
+     * @throws IOException if one cannot be read
+     */
+    ClassPathContent(List<Path> entries) throws IOException {
+        for (Path entry : entries) {
+            if (Files.isDirectory(entry)) {
+                addFolder(entry);
+            } else if (!LAUNCHER.matcher(entry.getFileName().toString()).matches()) {
+                addJar(entry);
+            }
+        }
+    }
+
+    private void addFolder(Path folder) throws IOException {
+        try (Stream<Path> files = Files.walk(folder, FileVisitOption.FOLLOW_LINKS)) {
+            for (Path file : files.filter(Files::isRegularFile).sorted().toList()) {
+                try (InputStream in = Files.newInputStream(file)) {
+                    add(folder.relativize(file).toString().replace(File.separatorChar, '/'), in);
+                }
+            }
+        } catch (UncheckedIOException e) {
+            throw e.getCause();
+        }
+    }
+
+    private void addJar(Path path) throws IOException {
+        try (ZipFile jar = new ZipFile(path.toFile())) {
+            List<? extends ZipEntry> files =
+                    jar.stream().filter(entry -> !entry.isDirectory()).toList();
+            if (!BuildOutput.contains(path.normalize().toString())) {
+                addLibrary(files);
+                return;
+            }
+            for (ZipEntry file : files) {
+                try (InputStream in = jar.getInputStream(file)) {
+                    add(file.getName(), in);
+                }
+            }
+        }
+    }
+
+    private void addLibrary(List<? extends ZipEntry> files) {
+        others.add(ResultCache.digest(files.stream()
+                .filter(file -> !BUILD_INFO.matcher(file.getName()).matches())
+                .map(file -> file.getName() + " " + file.getCrc())
+                .sorted()
+                .collect(Collectors.joining("\n"))));
+    }
+
+    private void add(String name, InputStream in) throws IOException {
+        boolean isClass = name.endsWith(".class");
+        byte[] start = isClass ? in.readAllBytes() : in.readNBytes(MAX_TEXT_BYTES);
+        Optional<ProjectClass> type = isClass ? ProjectClass.read(start) : Optional.empty();
+        if (type.isPresent()) {
+            classes.computeIfAbsent(type.get().name(), key -> new ArrayList<>()).add(type.get());
+        } else if (!BUILD_INFO.matcher(name).matches()) {
+            String text = new String(start, StandardCharsets.ISO_8859_1);
+            boolean isText = start.length < MAX_TEXT_BYTES && text.indexOf(0) < 0;
+            others.add(name + " " + (isText ? addText(text) : checksum(start, in)));
+        }
+    }
+
+    /** Returns a digest that ignores line endings, which Git may convert. */
+    private String addText(String text) {
+        inResources.add(text);
+        return ResultCache.digest(
+                text.lines().map(line -> SECRET.matcher(line).replaceAll("")).collect(Collectors.joining("\n")));
+    }
+
+    private static String checksum(byte[] start, InputStream rest) throws IOException {
+        CRC32 checksum = new CRC32();
+        checksum.update(start);
+        rest.transferTo(new CheckedOutputStream(OutputStream.nullOutputStream(), checksum));
+        return Long.toString(checksum.getValue());
+    }
+}

@@ -1,0 +1,19 @@
+package dev.postage.report.measure.junit;
+
+/** What a build asks of its tests through the system property {@code postage.cost}. */
+public enum TestMode {
+    /** The default: compare with the baseline, and save a missing one unless this is a build server. */
+    CHECK,
+    /** Like {@link #CHECK}, but save a missing baseline on a build server too. */
+    RECORD,
+    /** Replace the baseline. */
+    RENEW,
+    /** Like {@link #RECORD}, and compare with the baseline even if a test has only fixed limits. For {@code postage upgrade}. */
+    COMPARE,
+    /** Like {@link #CHECK}, with a separate JVM for each number of messages. */
+    PROVE;
+
+    boolean savesOnBuildServers() {
+        return this == RECORD || this == RENEW || this == COMPARE;
+    }
+}

@@ -1,0 +1,66 @@
+package dev.postage.report.measure.runner;
+
+import dev.postage.report.launch.Inputs;
+import dev.postage.report.launch.Program;
+import dev.postage.report.launch.ScenarioPlan;
+import dev.postage.report.runs.Fingerprint;
+import dev.postage.report.runs.Redaction;
+import java.io.IOException;
+import java.io.LineNumberReader;
+import java.io.Reader;
+import java.io.Writer;
+import java.nio.charset.CharacterCodingException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/**
+ * Records a program's environment variables and standard input. Either may hold a secret, and even a digest would let
+ * anyone check guesses. So only names, harmless values and the number of lines are recorded.
+ */
+final class InputConditions {
+    private InputConditions() {}
+
+    /**
+     * The fingerprint entries; empty for a program without inputs.
+     *
+     * @param program with its placeholders, so that runs of all sizes get the same entries
+     * @throws IOException if the file for standard input cannot be read
+     */
+    static SortedMap<String, String> of(Program program) throws IOException {
+        TreeMap<String, String> entries = new TreeMap<>();
+        Inputs inputs = program.inputs();
+        if (!inputs.variables().isEmpty()) {
+            entries.put(
+                    Fingerprint.ENVIRONMENT,
+                    inputs.variables().entrySet().stream()
+                            .map(variable -> variable.getKey()
+                                    + variable.getValue()
+                                            .map(value -> "=" + Redaction.value(variable.getKey(), value))
+                                            .orElse(""))
+                            .collect(Collectors.joining(" ")));
+        }
+        if (inputs.standardInput().isPresent()) {
+            entries.put(
+                    Fingerprint.STANDARD_INPUT,
+                    content(program.directory(), inputs.standardInput().get()));
+        }
+        return entries;
+    }
+
+    private static String content(Path directory, String name) throws IOException {
+        if (name.contains(ScenarioPlan.DELIVERIES)) {
+            return "a file for each run";
+        }
+        try (Reader text = Files.newBufferedReader(directory.resolve(name))) {
+            LineNumberReader lines = new LineNumberReader(text);
+            lines.transferTo(Writer.nullWriter());
+            return lines.getLineNumber() + (lines.getLineNumber() == 1 ? " line" : " lines");
+        } catch (CharacterCodingException e) {
+            // a binary key has line breaks by chance
+            return Redaction.HIDDEN;
+        }
+    }
+}

@@ -1,0 +1,52 @@
+package dev.postage.report.measure.runner;
+
+import dev.postage.report.launch.ClockHint;
+import dev.postage.report.runs.Observations;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * What one run shows about the date and the random numbers that its program had.
+ *
+ * @param date the value of {@link Observations#DATE}, if there is one
+ * @param randomClasses the classes that drew the same random numbers as in every other run, if others may have stored them
+ */
+public record RunObservations(Optional<String> date, List<String> randomClasses) {
+
+    /** The JDK's own switch, which the agent extends to all generators. */
+    private static final String FRESH_SEEDS = "-Djava.util.secureRandomSeed=true";
+
+    /** The entries for the run's fingerprint. */
+    public Map<String, String> entries() {
+        Map<String, String> entries = new TreeMap<>();
+        date.ifPresent(value -> entries.put(Observations.DATE, value));
+        if (!randomClasses.isEmpty()) {
+            entries.put(Observations.RANDOM, String.join(" ", randomClasses));
+        }
+        return entries;
+    }
+
+    /**
+     * What the fixed date or the fixed seeds may have to do with a failure, to be appended to its message; may be empty.
+     *
+     * @param lastLines the end of what the program printed
+     * @param inTest whether the program is a test with {@code @MessageCost}
+     */
+    public String hints(List<String> lastLines, boolean inTest) {
+        return date.filter(Observations.FIXED::equals)
+                        .flatMap(fixed -> ClockHint.of(lastLines, inTest))
+                        .orElse("")
+                + seedHint();
+    }
+
+    private String seedHint() {
+        if (randomClasses.isEmpty()) {
+            return "";
+        }
+        return "; it draws the same random numbers in every run, in " + randomClasses.get(0)
+                + (randomClasses.size() > 1 ? " and other classes" : "")
+                + ". If it stores them as IDs, they will collide: add " + FRESH_SEEDS + " to its JVM options";
+    }
+}

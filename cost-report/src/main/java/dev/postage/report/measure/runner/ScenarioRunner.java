@@ -1,0 +1,273 @@
+package dev.postage.report.measure.runner;
+
+import dev.postage.report.launch.ChildJvm;
+import dev.postage.report.launch.FailureReason;
+import dev.postage.report.launch.InputHint;
+import dev.postage.report.launch.Inputs;
+import dev.postage.report.launch.JvmCommands;
+import dev.postage.report.launch.LaunchException;
+import dev.postage.report.launch.Processes;
+import dev.postage.report.launch.Program;
+import dev.postage.report.launch.ScenarioLauncher;
+import dev.postage.report.launch.ScenarioLauncher.Action;
+import dev.postage.report.launch.ScenarioPlan;
+import dev.postage.report.launch.classpath.IndirectOptions;
+import dev.postage.report.launch.classpath.JavaArguments;
+import dev.postage.report.launch.process.ChildProcess;
+import dev.postage.report.launch.process.Command;
+import dev.postage.report.launch.process.ProcessResult;
+import dev.postage.report.runs.Run;
+import dev.postage.report.runs.RunException;
+import dev.postage.report.runs.RunFile;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Runs a scenario in a fresh JVM with the agent, and reads the counts. Each thread needs its own runner. */
+public final class ScenarioRunner {
+    private final SharedRunState shared;
+    private final ScenarioLauncher launcher;
+    private final PrintStream copy;
+    private final AgentFiles files;
+    private final WaitingJvms waiting;
+    private boolean startsAhead;
+    private List<Expected> expected = List.of();
+
+    /** The scenario whose classes were last restored from the cache. All of its runs must start with the same ones. */
+    private Optional<ScenarioPlan> restored = Optional.empty();
+
+    /** Which instrumented classes a run starts with. This affects the counts of the startup, so compared runs must agree. */
+    public enum Start {
+        /** Only those that earlier commands have cached. */
+        FRESH,
+        /** Also those that the previous run instrumented. */
+        REUSE
+    }
+
+    /** A run that is likely to be asked for with {@link Start#REUSE}. */
+    public record Expected(long deliveries, boolean liveMemory) {}
+
+    /** Several runs of one scenario, and what is computed from them. */
+    @FunctionalInterface
+    public interface Runs<R, E extends Exception> {
+        R make() throws E, InterruptedException;
+    }
+
+    /**
+     * @param copy receives all output of the programs
+     * @param folder for the agent's files; no other runner may use it
+     */
+    public ScenarioRunner(SharedRunState shared, ScenarioLauncher launcher, PrintStream copy, Path folder) {
+        this.shared = shared;
+        this.launcher = launcher;
+        this.copy = copy;
+        this.files = AgentFiles.in(folder);
+        this.waiting = new WaitingJvms(
+                files,
+                System::nanoTime,
+                (order, own) -> Processes.startHeld(command(order, own, List.of("hold=on")), copy, launcher.cleanup()));
+    }
+
+    /** Allows JVMs to start while the previous run is still going. To be called before the first run. */
+    public void startAhead() {
+        startsAhead = true;
+    }
+
+    /** Names the runs that follow the next one. The caller must {@link #endWaitingJvms} after the last. */
+    public void expect(List<Expected> runs) {
+        expected = runs;
+    }
+
+    /** Ends the JVMs that were started for runs which will not be made. */
+    public void endWaitingJvms() {
+        expected = List.of();
+        waiting.end();
+    }
+
+    /**
+     * Makes runs that are compared with each other, and so need the same date. If one of them shows that the scenario needs the
+     * real date after others have read the fixed one, all are made again.
+     *
+     * @throws E if the runs throw it
+     */
+    public <R, E extends Exception> R withOneDate(ScenarioPlan plan, Runs<R, E> runs) throws E, InterruptedException {
+        boolean known = shared.dates().isReal(plan);
+        R result = runs.make();
+        return !known && shared.dates().isMixed(plan) ? runs.make() : result;
+    }
+
+    /**
+     * Runs a scenario once.
+     *
+     * @param deliveries how many messages it is to handle, at least 1
+     * @param liveMemory whether to measure what the program keeps alive. That takes a full collection after the last delivery,
+     *     which changes the counts of the whole run a little
+     * @throws LaunchException if the feeder, the program or the agent fails, if the program times out, or if the counts are
+     *     unusable
+     */
+    public Run run(ScenarioPlan plan, long deliveries, Start start, boolean liveMemory)
+            throws LaunchException, InterruptedException {
+        return run(plan, deliveries, start, options(liveMemory));
+    }
+
+    private static List<String> options(boolean liveMemory) {
+        return liveMemory ? List.of("retained=on") : List.of();
+    }
+
+    /**
+     * Runs a scenario once with some of its classes split by source line. The runner must count by call path.
+     *
+     * @param classes packages and classes; {@code -} stands for the unnamed package
+     * @param warmUp how many deliveries end before call paths are told apart; 0 to do so from the start
+     * @throws LaunchException as {@link #run(ScenarioPlan, long, Start, boolean)}
+     */
+    public Run runByLine(ScenarioPlan plan, long deliveries, List<String> classes, long warmUp)
+            throws LaunchException, InterruptedException {
+        Stream<String> lines = classes.stream().map(name -> "lines=" + name);
+        Stream<String> skipped = warmUp > 0 ? Stream.of("warmup=" + warmUp) : Stream.empty();
+        return run(plan, deliveries, Start.FRESH, Stream.concat(lines, skipped).toList());
+    }
+
+    private Run run(ScenarioPlan plan, long deliveries, Start start, List<String> options)
+            throws LaunchException, InterruptedException {
+        if (start == Start.REUSE) {
+            boolean held = mayWait(plan) && waiting.useClasses(files.instrumented());
+            return run(plan, deliveries, options, held ? this::releaseWaiting : this::startNow);
+        }
+        files.deleteInstrumented();
+        ProgramClassCache cache = new ProgramClassCache(
+                shared.jvm(), plan.isTest() ? SharedJvmPlan.hosting(plan) : plan, files.instrumented());
+        if (restored.filter(plan::equals).isEmpty()) {
+            if (startsAhead && !plan.needsBroker()) {
+                shared.readClassPathAhead(plan);
+            }
+            cache.restore();
+            restored = Optional.of(plan);
+        }
+        // unless the program has changed, this run will hand on the classes that it finds in the cache
+        boolean ahead = !expected.isEmpty() && mayWait(plan) && waiting.useClasses(cache.restored());
+        Run run = run(plan, deliveries, options, ahead ? this::startWithNext : this::startNow);
+        cache.store();
+        return run;
+    }
+
+    /** A queue is only created for the run that is due, and a waiting JVM needs its standard input for the signal. */
+    private boolean mayWait(ScenarioPlan plan) {
+        Inputs inputs = plan.program().inputs();
+        return startsAhead
+                && !plan.isTest()
+                && !plan.needsBroker()
+                && inputs.standardInput().isEmpty()
+                && inputs.variables().keySet().stream().noneMatch(IndirectOptions::isVariable)
+                && new JavaArguments(plan.program().words()).startsPassively();
+    }
+
+    private Run run(ScenarioPlan plan, long deliveries, List<String> options, Action<RunOrder, Optional<Run>> attempt)
+            throws LaunchException, InterruptedException {
+        return launcher.withProgram(plan, deliveries, program -> {
+            Optional<Run> run = Optional.empty();
+            // at most twice: the second attempt has the real date from its start
+            while (run.isEmpty()) {
+                boolean real = !isFixable(plan, program)
+                        || shared.dates().startsReal(plan, program, shared.jvm().environment());
+                run = attempt.apply(new RunOrder(plan, program, deliveries, options, real));
+            }
+            return run.get();
+        });
+    }
+
+    private boolean isFixable(ScenarioPlan plan, Program program) throws LaunchException, InterruptedException {
+        return shared.jdk(plan.clock()).hasWorkClock(program);
+    }
+
+    private Optional<Run> startNow(RunOrder order) throws LaunchException, InterruptedException {
+        return finish(order, files, launcher.run(command(order, files, List.of()), copy));
+    }
+
+    private Optional<Run> startWithNext(RunOrder order) throws LaunchException, InterruptedException {
+        waiting.prepare(after(order, 1));
+        return startNow(order);
+    }
+
+    private Optional<Run> releaseWaiting(RunOrder order) throws LaunchException, InterruptedException {
+        try (WaitingJvms.Jvm jvm = waiting.take(order)) {
+            ChildProcess process = jvm.process().value();
+            process.release();
+            waiting.prepare(after(order, WaitingJvms.MOST));
+            return finish(order, jvm.files(), process.await(launcher.limit()));
+        }
+    }
+
+    private List<RunOrder> after(RunOrder order, int most) {
+        return expected.stream()
+                .limit(most)
+                .map(run -> order.with(run.deliveries(), options(run.liveMemory())))
+                .toList();
+    }
+
+    private Command command(RunOrder order, AgentFiles own, List<String> further)
+            throws LaunchException, InterruptedException {
+        ChildJvm jvm = shared.jvm();
+        PatchedJdk jdk = shared.jdk(order.plan().clock());
+        List<String> options =
+                Stream.concat(order.options().stream(), further.stream()).toList();
+        String agent = new AgentArguments(jvm.agent(), order.plan(), own, jdk)
+                .flag(order.deliveries(), order.realDate(), options);
+        return JvmCommands.measured(jvm, order.plan(), order.program(), jdk.options(order.program()), agent);
+    }
+
+    /** Empty if the program had the fixed date and turned out to need the real one. */
+    private Optional<Run> finish(RunOrder order, AgentFiles own, ProcessResult result)
+            throws LaunchException, InterruptedException {
+        ScenarioPlan plan = order.plan();
+        try {
+            ContactLog log = ContactLog.read(own.contacts());
+            log.deleteTemporaryFiles(order.program().directory());
+            if (!order.realDate() && shared.dates().mustRepeat(plan, order.program(), log)) {
+                return Optional.empty();
+            }
+            RunObservations observed = new RunObservations(
+                    shared.dates().observed(plan, isFixable(plan, order.program()), order.realDate(), log),
+                    log.classesSharingRandomNumbers());
+            launcher.requireSuccess(
+                    plan, order.deliveries(), result, observed.hints(result.lastLines(), plan.isTest()));
+            return Optional.of(read(order, own.counts(), result).withFingerprint(observed.entries()));
+        } finally {
+            own.deleteCounts();
+        }
+    }
+
+    private Run read(RunOrder order, Path counts, ProcessResult result) throws LaunchException, InterruptedException {
+        ScenarioPlan plan = order.plan();
+        Program program = order.program();
+        long deliveries = order.deliveries();
+        String name = ScenarioLauncher.describe(plan, deliveries);
+        List<String> lastLines = result.lastLines();
+        try {
+            Run run = RunFile.read(counts, deliveries, plan.threads(), plan.hasDeliveryPoint());
+            return RunConditions.addTo(
+                    run,
+                    shared.jvm(),
+                    plan,
+                    program,
+                    shared.jdk(plan.clock()),
+                    shared.classPathDigest(program),
+                    shared.ownPackages(plan));
+        } catch (NoSuchFileException e) {
+            throw new LaunchException(
+                    name + " exited normally, but the agent wrote no counts: "
+                            + FailureReason.ofAgent(lastLines)
+                                    .orElse("the program must exit by returning from main or calling System.exit"),
+                    lastLines);
+        } catch (RunException e) {
+            String reason = UnusableCountsHint.why(e, plan, program, InputHint.of(result.command(), lastLines));
+            throw new LaunchException(name + ": " + reason, lastLines);
+        } catch (IOException e) {
+            throw new LaunchException(name + ": " + e.getMessage(), lastLines);
+        }
+    }
+}

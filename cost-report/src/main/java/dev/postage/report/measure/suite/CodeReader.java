@@ -1,0 +1,88 @@
+package dev.postage.report.measure.suite;
+
+import dev.postage.agent.counts.CodeCounts;
+import dev.postage.agent.counts.Mark;
+import dev.postage.agent.counts.MethodName;
+import dev.postage.agent.counts.PointCounts;
+import dev.postage.agent.counts.RawCounts;
+import dev.postage.report.cost.TestDetails;
+import dev.postage.report.cost.code.MethodCode;
+import dev.postage.report.cost.code.ProjectCode;
+import dev.postage.report.cost.code.ProjectDigester;
+import dev.postage.report.runs.Counts;
+import dev.postage.report.runs.MethodKey;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** Collects the code in the counts files of several JVMs. Not thread-safe. */
+final class CodeReader {
+    private final ProjectDigester classes = new ProjectDigester();
+    private final Set<MethodCode> libraries = new LinkedHashSet<>();
+    private final Set<MethodKey> expectingException = new HashSet<>();
+    private final Map<MethodKey, Long> executed = new HashMap<>();
+
+    /** Adds the code of one JVM, and returns the details of each of its points. */
+    List<TestDetails> add(RawCounts counts, CodeCounts code) {
+        code.classFiles().stream()
+                .flatMap(file -> classes.add(file.bytes(), file.ofTests()).stream())
+                .filter(MethodCode::expectsException)
+                .forEach(method -> expectingException.add(method.key()));
+        addExecuted(counts);
+        List<MethodKey> units = code.units().stream().map(this::key).toList();
+        List<TestDetails> details = new ArrayList<>();
+        for (int i = 0; i < code.points().size(); i++) {
+            CodeCounts.Point point = code.points().get(i);
+            details.add(new TestDetails(
+                    counts(point.firstOneTime()),
+                    counts(point.laterOneTime()),
+                    code.classFiles().isEmpty() ? List.of() : uses(point, units),
+                    point.arguments(),
+                    expectingException.contains(key(counts.points().get(i).method()))));
+        }
+        return details;
+    }
+
+    private void addExecuted(RawCounts counts) {
+        counts.snapshots().stream()
+                .filter(snapshot -> snapshot.mark().kind() == Mark.Kind.EXIT)
+                .flatMap(snapshot -> snapshot.threads().stream())
+                .flatMap(thread -> thread.methods().stream())
+                .forEach(cost ->
+                        executed.merge(key(counts.methods().get(cost.method())), cost.instructions(), Long::sum));
+    }
+
+    private static List<TestDetails.Use> uses(CodeCounts.Point point, List<MethodKey> units) {
+        return point.uses().stream()
+                .map(use -> new TestDetails.Use(
+                        units.get(use.unit()), new Counts(use.instructions(), use.blocks(), use.bytes())))
+                .toList();
+    }
+
+    private MethodKey key(CodeCounts.Unit unit) {
+        if (unit instanceof CodeCounts.Library jar) {
+            MethodCode library = MethodCode.library(jar.fileName(), jar.digest());
+            libraries.add(library);
+            return library.key();
+        }
+        return key(((CodeCounts.Method) unit).name());
+    }
+
+    private static MethodKey key(MethodName method) {
+        return new MethodKey(method.className(), method.name(), method.descriptor());
+    }
+
+    private static Counts counts(PointCounts.Cost cost) {
+        return new Counts(cost.instructions(), cost.blocks(), cost.bytes());
+    }
+
+    ProjectCode code() {
+        List<MethodCode> all = new ArrayList<>(classes.methods());
+        all.addAll(libraries);
+        return new ProjectCode(List.copyOf(all), executed);
+    }
+}

@@ -1,0 +1,166 @@
+package dev.postage.report.measure.suite;
+
+import dev.postage.report.baseline.Baselines;
+import dev.postage.report.baseline.SavedSuite;
+import dev.postage.report.baseline.SuiteBaseline;
+import dev.postage.report.cost.Measure;
+import dev.postage.report.cost.MetricId;
+import dev.postage.report.cost.Phase;
+import dev.postage.report.cost.SuiteCost;
+import dev.postage.report.runs.Fingerprint;
+import dev.postage.report.runs.MethodKey;
+import dev.postage.report.verdict.JudgedSuite;
+import dev.postage.report.verdict.JudgedTest;
+import dev.postage.report.verdict.LimitCheck;
+import dev.postage.report.verdict.LimitException;
+import dev.postage.report.verdict.ScopedLimit;
+import dev.postage.report.verdict.SuiteJudge;
+import dev.postage.report.verdict.cause.CauseFinder;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/**
+ * Checks a suite against the limits and the baseline that the user asked for, and saves it as a baseline.
+ *
+ * @param directory the working directory, which holds the folder of baselines
+ * @param limits as the user wrote them: {@code GLOB:METRIC<=VALUE}
+ * @param baseline the {@linkplain Baselines#isName valid} name of the baseline to compare with
+ * @param savedBaseline the valid name of the baseline to save
+ */
+public record SuiteGate(
+        Path directory, List<String> limits, Optional<String> baseline, Optional<String> savedBaseline) {
+
+    /**
+     * Judges the suite. The baseline may be missing only if one is being saved; the result then names none.
+     *
+     * @throws LimitException if a limit is malformed or cannot apply to this suite
+     * @throws IOException if the baseline is missing or damaged
+     */
+    public JudgedSuite judge(SuiteCost suite) throws LimitException, IOException {
+        List<ScopedLimit> parsed = new ArrayList<>();
+        for (String text : limits) {
+            parsed.add(applicable(text, suite));
+        }
+        Optional<SavedSuite> recorded = readBaseline();
+        JudgedSuite judged = new SuiteJudge(recorded, parsed).judge(suite);
+        for (JudgedTest test : judged.tests()) {
+            for (LimitCheck check : test.checks()) {
+                requireMeasured(check.limit().measure().id(), suite);
+            }
+        }
+        if (recorded.isPresent() && recorded.get().file().scenarios().isEmpty()) {
+            // the judge takes the conditions from the entries, and this baseline has none
+            Fingerprint conditions = named(recorded.get().file().name()).conditions();
+            return new JudgedSuite(
+                    suite,
+                    judged.baseline(),
+                    conditions.differencesTo(suite.fingerprint()),
+                    judged.tests(),
+                    judged.unmeasured(),
+                    judged.causes());
+        }
+        return recorded.map(saved -> CauseFinder.explain(judged, saved)).orElse(judged);
+    }
+
+    /**
+     * Saves the baseline, if one is to be saved and the counts are complete.
+     *
+     * @return the file that was written
+     * @throws IOException if it cannot be written
+     */
+    public Optional<Path> save(SuiteCost suite) throws IOException {
+        Optional<SuiteBaseline> target =
+                savedBaseline.filter(name -> suite.isComplete()).map(this::named);
+        if (target.isPresent()) {
+            target.get().save(suite);
+        }
+        return target.map(SuiteBaseline::file);
+    }
+
+    /**
+     * How many tests {@link #save} would drop from the baseline: those that did not run now and have other conditions.
+     *
+     * @throws IOException if the baseline is damaged
+     */
+    public long droppedBySaving(SuiteCost suite) throws IOException {
+        return savedBaseline.isPresent() && suite.isComplete()
+                ? named(savedBaseline.get()).droppedBySaving(suite)
+                : 0;
+    }
+
+    /**
+     * Fails early, before any file is read.
+     *
+     * @throws IOException if {@link #save} could not write its file
+     */
+    public void requireWritable() throws IOException {
+        if (savedBaseline.isPresent()) {
+            named(savedBaseline.get()).requireWritable();
+        }
+    }
+
+    private ScopedLimit applicable(String text, SuiteCost suite) throws LimitException {
+        ScopedLimit scoped = ScopedLimit.parse(text);
+        Measure measure = scoped.limit().measure();
+        if (measure.phase() == Phase.RUN) {
+            throw new LimitException(text, "applies to a whole program run. For a test or listener, leave out 'run.'");
+        }
+        if (suite.tests().stream().allMatch(test -> scoped.fitsNone(test.names()))) {
+            requireNotLeftOut(scoped, text, suite);
+            String name = suite.tests().get(0).names().get(0);
+            throw new LimitException(
+                    text,
+                    "matches no test or listener. For example, the pattern '*" + name.substring(name.lastIndexOf('.'))
+                            + "' matches " + name);
+        }
+        if (scoped.limit().needsBaseline() && baseline.isEmpty()) {
+            throw new LimitException(text, "limits growth, which needs a baseline. Add --baseline NAME");
+        }
+        return scoped;
+    }
+
+    private static void requireNotLeftOut(ScopedLimit limit, String text, SuiteCost suite) throws LimitException {
+        for (Map.Entry<MethodKey, String> test : suite.leftOut().entrySet()) {
+            String name = test.getKey().className() + "." + test.getKey().name();
+            if (!limit.fitsNone(List.of(name))) {
+                throw new LimitException(
+                        text, "cannot be checked. " + name + " is left out, because " + test.getValue());
+            }
+        }
+    }
+
+    /** Without this, a limit of the command line or of the baseline would take a metric that is absent for zero. */
+    private static void requireMeasured(MetricId metric, SuiteCost suite) throws LimitException {
+        if (!suite.metrics().contains(metric)) {
+            throw new LimitException(
+                    metric.label(),
+                    "needs a metric that the counts files do not have (they have "
+                            + suite.metrics().stream()
+                                    .map(MetricId::displayName)
+                                    .collect(Collectors.joining(", ")) + "). Run the tests again"
+                            + " with the agent option metrics=" + metric.label());
+        }
+    }
+
+    private Optional<SavedSuite> readBaseline() throws IOException {
+        if (baseline.isEmpty()) {
+            return Optional.empty();
+        }
+        SuiteBaseline source = named(baseline.get());
+        Optional<SavedSuite> content = source.read();
+        if (content.isEmpty() && savedBaseline.isEmpty()) {
+            throw new IOException("the baseline " + directory.relativize(source.file())
+                    + " does not exist. Save it with --save-baseline " + baseline.get());
+        }
+        return content;
+    }
+
+    private SuiteBaseline named(String name) {
+        return new SuiteBaseline(new Baselines(directory.resolve("baselines")), name);
+    }
+}

@@ -1,0 +1,249 @@
+package dev.postage.report.measure.suite;
+
+import dev.postage.agent.counts.CountedMetric;
+import dev.postage.agent.counts.CountsReader;
+import dev.postage.agent.counts.PointCounts;
+import dev.postage.agent.counts.RawCounts;
+import dev.postage.report.cost.MetricId;
+import dev.postage.report.cost.RunCosts;
+import dev.postage.report.cost.SuiteCost;
+import dev.postage.report.cost.TestCost;
+import dev.postage.report.cost.TestDetails;
+import dev.postage.report.files.TextFile;
+import dev.postage.report.runs.CallTreeBuilder;
+import dev.postage.report.runs.Counts;
+import dev.postage.report.runs.CountsDecoder;
+import dev.postage.report.runs.Coverage;
+import dev.postage.report.runs.Fingerprint;
+import dev.postage.report.runs.Items;
+import dev.postage.report.runs.MethodKey;
+import dev.postage.report.runs.MetricLabels;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/** Adds up the counts files of several JVMs, such as the forks of a build. */
+public final class SuiteReader {
+    /** Puts {@code $spock_feature_0_9} before {@code $spock_feature_0_10}. */
+    private static final Comparator<String> BY_POSITION =
+            Comparator.comparingInt(String::length).thenComparing(Comparator.naturalOrder());
+
+    private final Path firstFile;
+    private final Fingerprint fingerprint;
+    private final SortedSet<String> requested;
+
+    /** The metrics that every file so far has. Files of earlier releases lack the built-in ones. */
+    private final SortedSet<String> metrics;
+
+    private final TreeMap<String, String> uncountedBuiltIns = new TreeMap<>();
+    private final Set<String> countedMetrics = new HashSet<>();
+    private final SortedMap<String, String> metricProblems = new TreeMap<>();
+    private final SortedMap<String, String> uncountable = new TreeMap<>();
+    private final SortedMap<MethodKey, TestCost> tests = new TreeMap<>();
+    private final Set<Coverage.Uncounted> failed = new HashSet<>();
+    private final SortedMap<MethodKey, String> leftOut = new TreeMap<>();
+    private final CodeReader code = new CodeReader();
+    private final CallTreeBuilder paths = new CallTreeBuilder();
+
+    private SuiteReader(Path firstFile, RawCounts first) {
+        this.firstFile = firstFile;
+        this.fingerprint = SuiteFingerprint.of(first);
+        this.requested = requested(first);
+        this.metrics = labels(first);
+    }
+
+    /**
+     * Reads the counts files that the user named.
+     *
+     * @param directory what the names are relative to
+     * @param names files, folders and patterns; if empty, the folders that the manual suggests
+     * @throws IOException if a file is missing or damaged, the files were counted under different conditions, no test ran, or
+     *     a requested metric could not be counted. The message tells the user what to do
+     */
+    public static SuiteCost read(Path directory, List<String> names) throws IOException {
+        List<Path> files = List.copyOf(new CountsFiles(directory).find(names));
+        RawCounts first = counts(files.get(0));
+        SuiteReader reader = new SuiteReader(files.get(0), first);
+        reader.add(first);
+        for (Path file : files.subList(1, files.size())) {
+            RawCounts counts = counts(file);
+            reader.requireSameConditions(file, counts);
+            reader.add(counts);
+        }
+        return reader.suite(files);
+    }
+
+    private static RawCounts counts(Path file) throws IOException {
+        try {
+            return CountsReader.read(file);
+        } catch (OutOfMemoryError e) {
+            throw TextFile.tooLargeForHeap(file, e);
+        } catch (IOException e) {
+            throw new IOException(file + ": " + e.getMessage(), e);
+        }
+    }
+
+    private void requireSameConditions(Path file, RawCounts counts) throws IOException {
+        List<Fingerprint.Difference> differences = fingerprint.differencesTo(SuiteFingerprint.of(counts));
+        if (!differences.isEmpty()) {
+            Fingerprint.Difference first = differences.get(0);
+            throw incompatible(
+                    file, first.name(), first.now().orElse(""), first.before().orElse(""));
+        }
+        if (!requested(counts).equals(requested)) {
+            throw incompatible(file, "metrics", String.join(", ", requested(counts)), String.join(", ", requested));
+        }
+    }
+
+    private IOException incompatible(Path file, String condition, String value, String firstValue) {
+        return new IOException(
+                file + " was counted with " + condition + " '" + value + "' and " + firstFile + " with '" + firstValue
+                        + "', so their numbers cannot be added. Delete the outdated file, or read them one by one");
+    }
+
+    private void add(RawCounts counts) {
+        CountsDecoder decoder = new CountsDecoder(counts);
+        Optional<List<TestDetails>> details = counts.code().map(recorded -> code.add(counts, recorded));
+        for (int i = 0; i < counts.points().size(); i++) {
+            int index = i;
+            PointCounts test = counts.points().get(index);
+            MethodKey method = MethodKey.normalised(
+                    test.className(),
+                    uniqueName(test, counts.points()),
+                    test.method().descriptor());
+            tests.merge(method, cost(method, test, decoder, details.map(all -> all.get(index))), TestCost::plus);
+            counts.code()
+                    .map(recorded -> recorded.points().get(index).problem())
+                    .filter(problem -> !problem.isEmpty())
+                    .ifPresent(problem -> leftOut.put(method, problem));
+        }
+        addMetrics(counts, decoder);
+        failed.addAll(CountsDecoder.uncounted(counts.coverage().failed().stream()
+                // the agent has named the tests that such a problem affects
+                .filter(problem -> counts.code().isEmpty() || !problem.isTransient())
+                .toList()));
+        SuiteCallTree.add(counts, paths);
+    }
+
+    private void addMetrics(RawCounts counts, CountsDecoder decoder) {
+        decoder.uncountedMetrics().forEach(uncountedBuiltIns::putIfAbsent);
+        metrics.retainAll(labels(counts));
+        metrics.removeAll(uncountedBuiltIns.keySet());
+        for (CountedMetric metric : counts.metrics()) {
+            if (metric.problem().isEmpty()) {
+                countedMetrics.add(MetricLabels.canonical(metric.label()));
+            } else if (metric.lacksClass()) {
+                metricProblems.putIfAbsent(MetricLabels.canonical(metric.label()), metric.problem());
+            } else if (MetricLabels.isRequested(metric.label())) {
+                uncountable.putIfAbsent(MetricLabels.canonical(metric.label()), metric.problem());
+            }
+        }
+    }
+
+    /** Spock lets features share a name. All but the first are numbered, so that they do not count as runs of one test. */
+    private static String uniqueName(PointCounts test, List<PointCounts> all) {
+        String name = test.sourceName();
+        if (name.equals(test.method().name())) {
+            return name;
+        }
+        long earlier = all.stream()
+                .filter(other ->
+                        other.sourceName().equals(name) && other.className().equals(test.className()))
+                .map(PointCounts::method)
+                .filter(other -> other.descriptor().equals(test.method().descriptor()))
+                .filter(other -> BY_POSITION.compare(other.name(), test.method().name()) < 0)
+                .count();
+        return earlier == 0 ? name : name + " (" + (earlier + 1) + ")";
+    }
+
+    private static TestCost cost(
+            MethodKey method, PointCounts test, CountsDecoder decoder, Optional<TestDetails> details) {
+        Counts first = decoder.of(test.first());
+        Counts range = Items.removedFrom(first);
+        Optional<RunCosts> later = test.runs() > 1
+                ? Optional.of(new RunCosts(
+                        test.runs() - 1,
+                        decoder.of(test.later()),
+                        decoder.of(test.lowest()),
+                        decoder.of(test.highest())))
+                : Optional.empty();
+        return new TestCost(
+                method, test.method().name(), test.thrown(), new RunCosts(1, first, range, range), later, details);
+    }
+
+    private SuiteCost suite(List<Path> files) throws IOException {
+        tests.keySet().removeAll(leftOut.keySet());
+        if (tests.isEmpty() && !leftOut.isEmpty()) {
+            MethodKey test = leftOut.firstKey();
+            throw new IOException("no test or listener could be counted. " + test.className() + "." + test.name()
+                    + " is left out, because " + leftOut.get(test));
+        }
+        if (tests.isEmpty() && !CountsFiles.unfinished(files).isEmpty()) {
+            throw new IOException("the counts files contain no tests, and "
+                    + CountsFiles.unfinished(files).get(0)
+                    + " is missing because its JVM is still running or was killed. Run the tests again");
+        }
+        if (tests.isEmpty()) {
+            throw new NoTestsException(
+                    "the counts files contain no tests or listeners. Name yours with the agent option"
+                            + " test=package.Class#method or delivery=package.Class#method. With apart=off or pin=on,"
+                            + " the agent"
+                            + " does not count tests separately");
+        }
+        requireAllCounted();
+        for (String label : metrics) {
+            if (MetricId.parse(label).isEmpty()) {
+                throw new IOException(firstFile + " has the metric " + label
+                        + ", which this release does not know. Read it with the release whose agent wrote it");
+            }
+        }
+        return new SuiteCost(
+                files.size(),
+                fingerprint,
+                MetricId.standardAnd(metrics),
+                List.copyOf(tests.values()),
+                paths.build(),
+                failed.stream()
+                        .sorted(Comparator.comparing(Coverage.Uncounted::className))
+                        .toList(),
+                CountsFiles.unfinished(files),
+                metricProblems,
+                uncountedBuiltIns,
+                leftOut,
+                code.code());
+    }
+
+    /** A missing class is an error only if no JVM has it. */
+    private void requireAllCounted() throws IOException {
+        SortedMap<String, String> problems = new TreeMap<>(metricProblems);
+        problems.keySet().removeAll(countedMetrics);
+        problems.putAll(uncountable);
+        if (!problems.isEmpty()) {
+            throw new IOException(
+                    CountsDecoder.cannotCount(problems) + " Correct the agent option metrics= and run the tests again");
+        }
+    }
+
+    private static SortedSet<String> requested(RawCounts counts) {
+        SortedSet<String> labels = labels(counts);
+        labels.removeIf(label -> !MetricLabels.isRequested(label));
+        return labels;
+    }
+
+    private static SortedSet<String> labels(RawCounts counts) {
+        return counts.metrics().stream()
+                .map(CountedMetric::label)
+                .filter(label -> !CountsDecoder.isWork(label))
+                .map(MetricLabels::canonical)
+                .collect(Collectors.toCollection(TreeSet::new));
+    }
+}

@@ -1,0 +1,60 @@
+package dev.postage.report.measure.timing;
+
+import dev.postage.report.launch.LaunchException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Writes the settings file and the JVM options that start a Flight Recorder recording. */
+final class FlightRecorderSettings {
+    /** Deeper than calls through any framework known. */
+    private static final int FRAMES = 1024;
+
+    private FlightRecorderSettings() {}
+
+    /**
+     * The options for a JVM that records from its start to its end.
+     *
+     * @param events what is recorded beside the bytes each thread has allocated
+     * @throws LaunchException if the settings cannot be written beside the recording
+     */
+    static List<String> options(Path recording, List<String> events) throws LaunchException {
+        Path settings = recording.resolveSibling("settings.jfc");
+        List<String> names = new ArrayList<>(events);
+        names.add(ThreadAllocationEvent.NAME);
+        try {
+            Files.writeString(settings, settings(names));
+        } catch (IOException e) {
+            throw new LaunchException("the file " + settings + " cannot be written: " + e.getMessage());
+        }
+        return List.of(
+                "-XX:StartFlightRecording=dumponexit=true,filename=" + recording + ",settings=" + settings,
+                "-XX:FlightRecorderOptions=stackdepth=" + FRAMES);
+    }
+
+    private static String settings(List<String> events) {
+        StringBuilder text =
+                new StringBuilder("<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n<configuration version=\"2.0\">\n");
+        for (String event : events) {
+            text.append("  <event name=\"").append(event).append("\">\n");
+            setting(text, "enabled", "true");
+            setting(text, "stackTrace", "true");
+            // each event ignores the settings that it does not have
+            setting(text, "period", event.equals(ThreadAllocationEvent.NAME) ? "20 ms" : "10 ms");
+            setting(text, "throttle", "1000/s");
+            setting(text, "threshold", "10 us");
+            text.append("  </event>\n");
+        }
+        return text.append("</configuration>\n").toString();
+    }
+
+    private static void setting(StringBuilder text, String name, String value) {
+        text.append("    <setting name=\"")
+                .append(name)
+                .append("\">")
+                .append(value)
+                .append("</setting>\n");
+    }
+}

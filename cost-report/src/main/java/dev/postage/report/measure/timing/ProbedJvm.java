@@ -1,0 +1,91 @@
+package dev.postage.report.measure.timing;
+
+import dev.postage.report.launch.LaunchException;
+import dev.postage.report.launch.PlainRunner;
+import dev.postage.report.launch.ScenarioPlan;
+import dev.postage.report.measure.Listener;
+import java.io.DataInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.jar.Attributes;
+import java.util.jar.JarEntry;
+import java.util.jar.JarOutputStream;
+import java.util.jar.Manifest;
+
+/** Runs a scenario with {@link UsageProbe} and no other flag of Postage's. Not thread-safe. */
+final class ProbedJvm implements Stopwatch {
+    /** Runs are sized to take a few seconds, so a program that takes this much longer cannot handle that many messages. */
+    private static final Duration PATIENCE = Duration.ofSeconds(20);
+
+    private final ScenarioPlan plan;
+    private final Listener listener;
+    private final Path totals;
+    private final List<String> options;
+    private PlainRunner runner;
+    private boolean hasRun;
+
+    /** @throws LaunchException if the probe's jar cannot be written */
+    ProbedJvm(PlainRunner runner, ScenarioPlan plan, Listener listener) throws LaunchException {
+        this.runner = runner;
+        this.plan = plan;
+        this.listener = listener;
+        this.totals = runner.folder().resolve("usage");
+        Path jar = runner.folder().resolve("probe.jar");
+        // a program on the module path may not require the module that the probe reads from
+        this.options = List.of("--add-modules=jdk.management", "-javaagent:" + jar + "=" + totals);
+        try {
+            writeProbe(jar);
+        } catch (IOException e) {
+            throw new LaunchException("the file " + jar + " cannot be written: " + e.getMessage());
+        }
+    }
+
+    @Override
+    public Usage run(long messages) throws LaunchException, InterruptedException {
+        listener.runBegins("timing " + plan.name(), messages);
+        runner.run(plan, messages, options);
+        Usage usage = takeTotals(messages);
+        if (!hasRun) {
+            hasRun = true;
+            runner = runner.within(
+                    PATIENCE.plusSeconds(3 * Duration.ofNanos(usage.elapsedNs()).toSeconds()));
+        }
+        listener.runEnds(plan.name(), messages);
+        return usage;
+    }
+
+    private Usage takeTotals(long messages) throws LaunchException {
+        try {
+            Usage usage;
+            try (DataInputStream in = new DataInputStream(Files.newInputStream(totals))) {
+                usage = Usage.read(messages, in);
+            }
+            Files.delete(totals);
+            return usage;
+        } catch (IOException e) {
+            throw new LaunchException("the JVM ended without reporting its time, as it does after Runtime.halt");
+        }
+    }
+
+    private static void writeProbe(Path jar) throws IOException {
+        Manifest manifest = new Manifest();
+        manifest.getMainAttributes().put(Attributes.Name.MANIFEST_VERSION, "1.0");
+        manifest.getMainAttributes().putValue("Premain-Class", UsageProbe.class.getName());
+        String name = UsageProbe.class.getName().replace('.', '/') + ".class";
+        // postage.jar hides the classes of the command line under another extension
+        try (InputStream in = resource(name).or(() -> resource(name + "data")).orElseThrow();
+                JarOutputStream out = new JarOutputStream(Files.newOutputStream(jar), manifest)) {
+            out.putNextEntry(new JarEntry(name));
+            in.transferTo(out);
+        }
+    }
+
+    private static Optional<InputStream> resource(String name) {
+        return Optional.ofNullable(UsageProbe.class.getResourceAsStream("/" + name));
+    }
+}

@@ -1,0 +1,169 @@
+package dev.postage.report.measure.timing;
+
+import dev.postage.report.launch.LaunchException;
+import dev.postage.report.launch.PlainRunner;
+import dev.postage.report.launch.ScenarioPlan;
+import dev.postage.report.measure.timing.SampledProfile.Window;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.LongConsumer;
+
+/**
+ * Samples one scenario. Short runs estimate the time per message and define the warm-up; longer runs are then sampled.
+ */
+public final class Profiler {
+    private static final long FIRST = 1_000;
+    private static final long GROWTH = 8;
+    private static final long MOST = 1_000_000_000;
+
+    /** How many messages of half a kilobyte safely fit into a broker with a heap of 64 MB. */
+    private static final long MAX_IN_QUEUE = 50_000;
+
+    /** Startup times vary, so a run must take this much longer than the previous one to show the time per message. */
+    private static final long TELLING_MS = 1_000;
+
+    private static final int MAX_JVMS = 10;
+
+    private final PlainRunner runner;
+    private final ScenarioPlan plan;
+    private final ProfiledEvent event;
+    private final Sampler sampler;
+    private final LongConsumer begins;
+    private final SampledThreads threads;
+
+    /**
+     * @param sampler what takes the samples
+     * @param begins gets the number of messages whenever a run begins
+     */
+    public Profiler(PlainRunner runner, ScenarioPlan plan, ProfiledEvent event, Sampler sampler, LongConsumer begins) {
+        this.runner = runner;
+        this.plan = plan;
+        this.event = event;
+        this.sampler = sampler;
+        this.begins = begins;
+        this.threads = new SampledThreads(plan.threads());
+    }
+
+    /**
+     * Samples one JVM that handles a given number of messages.
+     *
+     * @param messages at least 2; up to half of them are its warm-up
+     * @throws LaunchException if a run fails
+     * @throws IOException if a recording cannot be read or kept
+     */
+    public SampledProfile of(long messages) throws LaunchException, IOException, InterruptedException {
+        long first = Math.min(FIRST * GROWTH, messages / 2);
+        return after(first, messages - first);
+    }
+
+    /**
+     * Samples one JVM after a given warm-up.
+     *
+     * @param warmUp how many messages are not sampled, at least 1
+     * @param messages how many follow them, at least 1
+     * @throws LaunchException if a run fails
+     * @throws IOException if a recording cannot be read or kept
+     */
+    public SampledProfile after(long warmUp, long messages) throws LaunchException, IOException, InterruptedException {
+        return sampled(new WarmUp(warmUp, run(warmUp)), messages, messages, Duration.ZERO);
+    }
+
+    /** The largest number of messages for one uncounted run of a scenario. */
+    public static long mostMessages(ScenarioPlan plan) {
+        return plan.needsQueue() ? MAX_IN_QUEUE : MOST;
+    }
+
+    /**
+     * Samples for some time: in one JVM, or in several where a queue does not hold enough for one.
+     *
+     * @param time how long after the warm-up, about
+     * @throws LaunchException if a run fails
+     * @throws IOException if a recording cannot be read or kept
+     */
+    public SampledProfile lasting(Duration time) throws LaunchException, IOException, InterruptedException {
+        long most = mostMessages(plan);
+        long messages = FIRST;
+        AllocationTimeline shorter = run(messages);
+        while (true) {
+            long more = messages * GROWTH;
+            AllocationTimeline longer = run(more);
+            long tookMs =
+                    Duration.ofNanos(longer.lastedNs() - shorter.lastedNs()).toMillis();
+            if (tookMs >= TELLING_MS || more * GROWTH > most) {
+                long wanted = (more - messages) * time.toMillis() / Math.max(1, tookMs);
+                long room = most - more;
+                return sampled(new WarmUp(more, longer), Math.min(room, Math.max(more, wanted)), room, time);
+            }
+            messages = more;
+            shorter = longer;
+        }
+    }
+
+    /**
+     * @param wanted how many messages come after the warm-up in the first JVM
+     * @param room how many there can be in one
+     */
+    private SampledProfile sampled(WarmUp warmUp, long wanted, long room, Duration time)
+            throws LaunchException, IOException, InterruptedException {
+        SampleAggregator samples = new SampleAggregator(event, threads);
+        Path recording = runner.folder().resolve("all.jfr");
+        List<Window> windows = new ArrayList<>();
+        long more = wanted;
+        long leftMs = time.toMillis();
+        do {
+            AllocationTimeline run = run(warmUp.messages() + more);
+            long fromNs = run.doneNs(warmUp.run(), more);
+            samples.add(new Recording(recording()), fromNs);
+            append(recording(), recording);
+            long bytes = run.bytes() - warmUp.run().bytes();
+            Window window = new Window(warmUp.messages(), more, run.endNs() - fromNs, bytes);
+            windows.add(window);
+            leftMs -= window.lastedMs();
+            // messages may be faster than the warm-up suggested
+            more = Math.min(room, Math.max(more, more * Math.max(0, leftMs) / Math.max(1, window.lastedMs())));
+        } while (leftMs > time.toMillis() / 4 && windows.size() < MAX_JVMS);
+        return new SampledProfile(
+                runner.java().feature(),
+                event,
+                sampler,
+                samples.tree(),
+                samples.shown(),
+                samples.others(),
+                windows,
+                recording);
+    }
+
+    private AllocationTimeline run(long messages) throws LaunchException, IOException, InterruptedException {
+        begins.accept(messages);
+        List<String> options = new ArrayList<>();
+        if (sampler instanceof Sampler.AsyncProfiler profiler) {
+            options.add(profiler.option(event, recording()));
+            options.addAll(FlightRecorderSettings.options(flight(), List.of()));
+        } else {
+            options.addAll(FlightRecorderSettings.options(flight(), event.flightEvents()));
+        }
+        runner.run(plan, messages, options);
+        return AllocationTimeline.of(new Recording(flight()), threads);
+    }
+
+    private Path flight() {
+        return runner.folder().resolve("flight.jfr");
+    }
+
+    private Path recording() {
+        return sampler instanceof Sampler.AsyncProfiler ? runner.folder().resolve("sampled.jfr") : flight();
+    }
+
+    /** Concatenated recordings are a valid recording. */
+    private static void append(Path recording, Path all) throws IOException {
+        try (OutputStream out = Files.newOutputStream(all, StandardOpenOption.CREATE, StandardOpenOption.APPEND)) {
+            Files.copy(recording, out);
+        }
+    }
+}

@@ -1,0 +1,80 @@
+package dev.postage.report.measure.timing;
+
+import java.io.DataInputStream;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.Channels;
+import java.nio.channels.SeekableByteChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import one.jfr.JfrReader;
+import one.jfr.event.Event;
+
+/**
+ * Reads a JFR file, as the Flight Recorder and async-profiler write it, after checking that its chunks are complete.
+ */
+record Recording(Path file) {
+    private static final int SIGNATURE = 0x464c5200;
+    private static final int HEADER = 68;
+
+    /** Gets each event while the reader holds the constants it refers to. */
+    @FunctionalInterface
+    interface Visitor {
+        void visit(JfrReader reader, Event event);
+    }
+
+    /**
+     * Visits all events in file order.
+     *
+     * @throws RecordingException if the recording is damaged
+     * @throws IOException if it cannot be read
+     */
+    void forEach(Visitor visitor) throws IOException {
+        requireWholeChunks();
+        long events = 0;
+        try (JfrReader reader = new JfrReader(file.toString())) {
+            reader.registerEvent(ThreadAllocationEvent.NAME, ThreadAllocationEvent.class);
+            for (Event event = reader.readEvent(); event != null; event = reader.readEvent()) {
+                visitor.visit(reader, event);
+                events++;
+            }
+        } catch (IOException | RuntimeException | StackOverflowError | OutOfMemoryError e) {
+            // the reader does not validate the lengths, offsets and depths in a damaged file
+            throw new RecordingException(file, 0, "unreadable data after " + events + " events (" + e + ")");
+        }
+    }
+
+    private void requireWholeChunks() throws IOException {
+        try (SeekableByteChannel channel = Files.newByteChannel(file)) {
+            long start = 0;
+            do {
+                start += chunk(channel, start);
+            } while (start < channel.size());
+        }
+    }
+
+    /** The length of the chunk that begins there. */
+    private long chunk(SeekableByteChannel channel, long start) throws IOException {
+        long left = channel.size() - start;
+        if (left < HEADER) {
+            throw new RecordingException(file, start, "a truncated chunk header of " + left + " bytes");
+        }
+        ByteBuffer header = ByteBuffer.allocate(HEADER);
+        new DataInputStream(Channels.newInputStream(channel.position(start))).readFully(header.array());
+        if (header.getInt(0) != SIGNATURE) {
+            throw new RecordingException(file, start, "no chunk signature");
+        }
+        long length = header.getLong(8);
+        if (length < HEADER || length > left) {
+            throw new RecordingException(file, start, "a chunk of " + length + " bytes with only " + left + " left");
+        }
+        for (int place : new int[] {16, 24}) {
+            long offset = header.getLong(place);
+            if (offset < HEADER || offset >= length) {
+                throw new RecordingException(
+                        file, start + place, "an offset of " + offset + " that points outside its chunk");
+            }
+        }
+        return length;
+    }
+}

@@ -1,0 +1,58 @@
+package dev.postage.report.measure.timing;
+
+import dev.postage.report.runs.CallTree;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+
+/**
+ * The result of profiling a scenario.
+ *
+ * @param java the feature release of the JVM
+ * @param event what was sampled
+ * @param sampler which profiler took the samples
+ * @param tree by call path; its instructions hold samples or nanoseconds of waiting for locks, its objects hold
+ *     samples, and its bytes hold the bytes that allocation samples stand for
+ * @param samples how many samples the tree contains
+ * @param others how many more came from other threads, such as compilers and collectors
+ * @param windows the sampled part of each JVM; one or more
+ * @param recording a temporary file with all samples, including those of the warm-up
+ */
+public record SampledProfile(
+        int java,
+        ProfiledEvent event,
+        Sampler sampler,
+        CallTree tree,
+        long samples,
+        long others,
+        List<Window> windows,
+        Path recording) {
+
+    public SampledProfile {
+        windows = List.copyOf(windows);
+    }
+
+    /**
+     * The part of one JVM that was sampled.
+     *
+     * @param warmUp messages it had handled before
+     * @param messages those it handled in it, about; at least 1
+     * @param lastedNs its length in nanoseconds
+     * @param bytes what the threads that do the work allocated in it, as the VM counts them
+     */
+    public record Window(long warmUp, long messages, long lastedNs, long bytes) {
+        long lastedMs() {
+            return Duration.ofNanos(lastedNs).toMillis();
+        }
+    }
+
+    /** How many messages were handled while samples were taken, about. */
+    public long messages() {
+        return windows.stream().mapToLong(Window::messages).sum();
+    }
+
+    /** How long samples were taken, in nanoseconds. */
+    public long lastedNs() {
+        return windows.stream().mapToLong(Window::lastedNs).sum();
+    }
+}

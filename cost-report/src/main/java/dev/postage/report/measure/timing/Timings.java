@@ -1,0 +1,34 @@
+package dev.postage.report.measure.timing;
+
+import dev.postage.report.document.Timing;
+import dev.postage.report.launch.ScenarioPlan;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Turns timed runs into their part of a report. */
+public final class Timings {
+    private Timings() {}
+
+    /**
+     * The timing of a scenario.
+     *
+     * @param before the old side of an upgrade, if that was timed too
+     */
+    public static Timing of(ScenarioPlan plan, TimedProgram now, Optional<TimedProgram> before) {
+        List<String> notes = new ArrayList<>();
+        now.failure().ifPresent(reason -> notes.add("Not timed: " + reason + "."));
+        before.flatMap(TimedProgram::failure)
+                .ifPresent(reason -> notes.add("The old version was not timed: " + reason + "."));
+        Optional<Timing.Comparison> comparison = before.filter(
+                        old -> now.failure().isEmpty())
+                .flatMap(old -> old.figures()
+                        .map(figures -> new Timing.Comparison(
+                                figures,
+                                Intervals.ratio(now.processorNs(), old.processorNs()),
+                                Intervals.ratio(now.elapsedNs(), old.elapsedNs()),
+                                Intervals.ratio(now.bytes(), old.bytes()),
+                                Intervals.difference(now.bytes(), old.bytes()))));
+        return new Timing(plan.name(), !plan.inside().isEmpty(), now.figures(), comparison, List.of(), notes);
+    }
+}

@@ -1,2 +1,0 @@
-/** Runs {@code postage profile}: samples a scenario, compares the samples with exact counts, and draws them. */
-package dev.postage.report.profile.report;

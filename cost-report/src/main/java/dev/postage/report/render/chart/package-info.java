@@ -1,2 +1,0 @@
-/** Draws reports as a self-contained SVG bar chart. */
-package dev.postage.report.render.chart;

@@ -1,8 +1,0 @@
-/**
- * The format-neutral model of a report: a {@link dev.postage.report.render.layout.Page} of sections that hold paragraphs,
- * lists, tables and bar charts. The package {@code render.section} builds it; the terminal, markdown and HTML writers print
- * it. Strings in the model are never escaped, so every writer must escape them for its own format.
- *
- * <p>May import: the JDK only.
- */
-package dev.postage.report.render.layout;

@@ -1,2 +1,0 @@
-/** Adds the conditions that the agent cannot know to a run's fingerprint. */
-package dev.postage.report.runner.fingerprint;

@@ -1,2 +1,0 @@
-/** Measures a program and writes its first {@code postage.yaml}. */
-package dev.postage.report.starter;

@@ -1,7 +1,0 @@
-/**
- * The work of {@code postage read}: finds the counts files of JVMs that users start themselves, adds them up into the cost of
- * each test and listener, has that cost judged, and saves it as a baseline. It prints nothing.
- *
- * <p>May import: {@code agent.counts}, {@code verdict}, {@code baseline}, {@code cost}, {@code runs}, {@code files}.
- */
-package dev.postage.report.suite;

@@ -1,0 +1,199 @@
+package dev.postage.report.verdict.cause;
+
+import dev.postage.report.baseline.SavedSuite;
+import dev.postage.report.cost.SuiteCost;
+import dev.postage.report.cost.code.CodeChange;
+import dev.postage.report.cost.code.CodeDiff;
+import dev.postage.report.runs.Counts;
+import dev.postage.report.runs.MethodKey;
+import dev.postage.report.verdict.GrowthCause;
+import dev.postage.report.verdict.JudgedSuite;
+import dev.postage.report.verdict.JudgedTest;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Explains the growth of tests by the changes in the code that they ran, and waives the default limits of those whose
+ * growth no change explains. Tests are identified by their methods. Not thread-safe.
+ */
+public final class CauseFinder {
+    /** The least growth, as a share of a test's cost, that is blamed on a change with no visible link to the test. */
+    private static final double WITHOUT_LINK = 1;
+
+    /** The same for a test that was edited too, and so may well do several times as much. */
+    private static final double DESPITE_EDIT = 100;
+
+    /** The same for a change that only other tests ran, in a class whose static fields the test reads. */
+    private static final double THROUGH_STATE = 10;
+
+    private final Map<MethodKey, Waiver> waivers = new HashMap<>();
+    private final Map<CodeChange, List<OwnGrowth>> affected = new LinkedHashMap<>();
+    private final List<OwnGrowth> unaffected = new ArrayList<>();
+    private final Map<CodeChange, Counts> selfCosts = new HashMap<>();
+    private final Map<CodeChange, GrowthCause> causes = new LinkedHashMap<>();
+    private final SavedSuite baseline;
+    private final ChangeReach reach;
+    private final NoiseLevel noise;
+    private final boolean wholeSuite;
+
+    private CauseFinder(SavedSuite baseline, SuiteCost suite, List<JudgedTest> tests) {
+        this.baseline = baseline;
+        this.reach =
+                new ChangeReach(CodeDiff.between(baseline.code(), suite.code()), suite.code(), suite.methodCosts());
+        this.noise = new NoiseLevel(baseline, tests);
+        this.wholeSuite = baseline.tests()
+                == tests.stream().filter(test -> test.firstBefore().isPresent()).count();
+    }
+
+    /** The same verdicts with causes and waivers. Nothing changes if an earlier release saved the baseline. */
+    public static JudgedSuite explain(JudgedSuite judged, SavedSuite baseline) {
+        List<JudgedTest> tests = judged.tests();
+        if (baseline.code().classes().isEmpty()
+                || tests.stream().allMatch(test -> test.grown().isEmpty())) {
+            return judged;
+        }
+        CauseFinder finder = new CauseFinder(baseline, judged.cost(), tests);
+        List<GrowthCause> causes = finder.causes(tests.stream()
+                .filter(JudgedTest::comparesOwnCost)
+                .map(OwnGrowth::of)
+                .filter(OwnGrowth::dependsOnCodeAlone)
+                .toList());
+        return judged.explained(tests.stream().map(finder::waived).toList(), causes);
+    }
+
+    /** Starts with the strongest evidence. Each step only looks at the growth that is still unexplained. */
+    private List<GrowthCause> causes(List<OwnGrowth> tests) {
+        tests.forEach(this::add);
+        blame(affected, new NoiseFilter(unaffected, wholeSuite)::confirms);
+        blameLargeGrowth(tests, 0, test -> reach.of(test.test().cost()).keySet());
+        blameLargeGrowth(tests, 0, reach::declarationsUsedBy);
+        blameLargeGrowth(tests, WITHOUT_LINK, test -> isEdited(test) ? List.of() : reach.indirect());
+        blameLargeGrowth(tests, THROUGH_STATE, test -> isEdited(test) ? List.of() : reach.stateReadBy(test));
+        return List.copyOf(causes.values());
+    }
+
+    private void add(OwnGrowth test) {
+        Map<CodeChange, Counts> changes = reach.of(test.test().cost());
+        changes.forEach((change, cost) -> selfCosts.merge(change, cost, Counts::plus));
+        if (changes.isEmpty()) {
+            waivers.put(
+                    test.method(),
+                    reach.ranUnknownCode(test, baseline.code()) ? Waiver.UNKNOWN_CODE : Waiver.SAME_CODE);
+            unaffected.add(test);
+        } else if (changes.keySet().stream().anyMatch(CodeChange::ofTests)) {
+            waivers.put(test.method(), Waiver.OTHER_TEST);
+        } else {
+            // until a cause is found for it
+            waivers.put(test.method(), Waiver.UNCONFIRMED);
+            changes.keySet()
+                    .forEach(change -> affected.computeIfAbsent(change, key -> new ArrayList<>())
+                            .add(test));
+        }
+    }
+
+    /** Growth far beyond the noise is no coincidence, however many other tests moved a little. */
+    private void blameLargeGrowth(
+            List<OwnGrowth> tests, double least, Function<OwnGrowth, Collection<CodeChange>> leads) {
+        Map<CodeChange, List<OwnGrowth>> byChange = new LinkedHashMap<>();
+        for (OwnGrowth test : tests) {
+            if (waivers.containsKey(test.method())
+                    && noise.isFarExceededBy(test, isEdited(test) ? DESPITE_EDIT : least)) {
+                leads.apply(test).stream()
+                        .filter(change -> !change.ofTests())
+                        .forEach(change -> byChange.computeIfAbsent(change, key -> new ArrayList<>())
+                                .add(test));
+            }
+        }
+        blame(byChange, suspect -> true);
+    }
+
+    private boolean isEdited(OwnGrowth test) {
+        return waivers.get(test.method()) == Waiver.OTHER_TEST;
+    }
+
+    private void blame(Map<CodeChange, List<OwnGrowth>> byChange, Predicate<Suspect> isConfirmed) {
+        List<Suspect> suspects = new ArrayList<>();
+        byChange.forEach((change, its) -> suspects.add(suspect(change, its)));
+        suspects.removeIf(suspect -> unexplained(suspect).isEmpty());
+        Set<CodeChange> confirmed =
+                suspects.stream().filter(isConfirmed).map(Suspect::change).collect(Collectors.toSet());
+        while (suspects.stream().anyMatch(suspect -> confirmed.contains(suspect.change()))) {
+            GrowthCause cause = blameFirst(ranked(suspects, confirmed));
+            causes.merge(cause.change(), cause, CauseFinder::merged);
+            suspects.removeIf(suspect -> unexplained(suspect).isEmpty());
+        }
+    }
+
+    private static GrowthCause merged(GrowthCause one, GrowthCause other) {
+        return new GrowthCause(
+                one.change(),
+                Stream.concat(one.tests().stream(), other.tests().stream())
+                        .sorted(Comparator.comparingDouble(
+                                test -> -OwnGrowth.of(test).largestGrowth()))
+                        .toList(),
+                one.alternatives().stream()
+                        .filter(other.alternatives()::contains)
+                        .toList());
+    }
+
+    private Suspect suspect(CodeChange change, List<OwnGrowth> its) {
+        Counts now = selfCosts.getOrDefault(change, Counts.ZERO);
+        Optional<Counts> growth =
+                change.costBefore().filter(before -> wholeSuite).map(now::minus);
+        return new Suspect(change, its, now.instructions() > 0, growth);
+    }
+
+    private List<Suspect> ranked(List<Suspect> suspects, Set<CodeChange> confirmed) {
+        Map<CodeChange, Double> scores = new HashMap<>();
+        suspects.forEach(suspect -> scores.put(suspect.change(), suspect.score(unexplained(suspect))));
+        return suspects.stream()
+                .sorted(Comparator.comparing((Suspect suspect) -> !confirmed.contains(suspect.change()))
+                        .thenComparing(suspect -> -scores.get(suspect.change()))
+                        .thenComparing(suspect -> suspect.change().kind()))
+                .toList();
+    }
+
+    /** Gives the first suspect all its grown tests that have no cause yet. */
+    private GrowthCause blameFirst(List<Suspect> suspects) {
+        List<OwnGrowth> grown = unexplained(suspects.get(0)).stream()
+                .sorted(Comparator.comparingDouble(test -> -test.largestGrowth()))
+                .toList();
+        List<MethodKey> names = names(grown);
+        List<CodeChange> alternatives = suspects.stream()
+                .skip(1)
+                .filter(other -> Set.copyOf(names(other.tests())).containsAll(names))
+                .map(Suspect::change)
+                .toList();
+        names.forEach(waivers::remove);
+        return new GrowthCause(
+                suspects.get(0).change(), grown.stream().map(OwnGrowth::test).toList(), alternatives);
+    }
+
+    private static List<MethodKey> names(List<OwnGrowth> tests) {
+        return tests.stream().map(test -> test.method()).toList();
+    }
+
+    private List<OwnGrowth> unexplained(Suspect suspect) {
+        return suspect.tests().stream()
+                .filter(test ->
+                        waivers.containsKey(test.method()) && !test.grown().isEmpty())
+                .toList();
+    }
+
+    private JudgedTest waived(JudgedTest test) {
+        return Optional.ofNullable(waivers.get(test.cost().method()))
+                .map(waiver -> test.waived(waiver.reason()))
+                .orElse(test);
+    }
+}

@@ -1,0 +1,134 @@
+package dev.postage.report.verdict.cause;
+
+import dev.postage.report.cost.TestCost;
+import dev.postage.report.cost.TestDetails;
+import dev.postage.report.cost.code.CodeChange;
+import dev.postage.report.cost.code.MethodCode;
+import dev.postage.report.cost.code.ProjectCode;
+import dev.postage.report.cost.code.SavedCode;
+import dev.postage.report.runs.Counts;
+import dev.postage.report.runs.MethodKey;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Works out which changes can affect a test: those that it ran, and those that prepare a class that it uses. Constructors,
+ * static initialisers and set-up methods often run before a test begins, and declarations and removed methods never run.
+ */
+final class ChangeReach {
+    private final Map<MethodKey, List<CodeChange>> byMethod = new HashMap<>();
+
+    /** The changes that affect a method without being its own. */
+    private final Map<MethodKey, List<CodeChange>> aroundMethod = new HashMap<>();
+
+    private final Map<MethodKey, MethodCode> methods = new HashMap<>();
+
+    /** The changes outside the test code that can act on a test that never runs them. */
+    private final List<CodeChange> indirect = new ArrayList<>();
+
+    /** The changed methods that ran anywhere, and so may have set the static fields of their class. */
+    private final List<CodeChange> executed = new ArrayList<>();
+
+    /** @param inTests what each method cost in all tests */
+    ChangeReach(List<CodeChange> changes, ProjectCode code, Map<MethodKey, Counts> inTests) {
+        code.methods().forEach(method -> methods.put(method.key(), method));
+        Map<String, List<CodeChange>> byClass = new HashMap<>();
+        for (CodeChange change : changes) {
+            byMethod.computeIfAbsent(change.key(), key -> new ArrayList<>()).add(change);
+            boolean ranOutside = code.executed().getOrDefault(change.key(), 0L)
+                    > inTests.getOrDefault(change.key(), Counts.ZERO).instructions();
+            if (!change.ofTests() && (ranOutside || isDeclarative(change))) {
+                indirect.add(change);
+            }
+            if (ranOutside || inTests.containsKey(change.key())) {
+                executed.add(change);
+            }
+            if (affectsClass(change, ranOutside && !inTests.containsKey(change.key()))) {
+                byClass.computeIfAbsent(change.key().className(), name -> new ArrayList<>())
+                        .add(change);
+            }
+        }
+        code.methods().forEach(method -> addAround(method, byClass));
+    }
+
+    /** Whether it has no code that a test could be seen to run, like an annotation on an interface's method. */
+    private boolean isDeclarative(CodeChange change) {
+        return switch (change.kind()) {
+            case DECLARATION, REMOVED -> true;
+            case CHANGED -> methods.get(change.key()).lines().isEmpty();
+            case ADDED, LIBRARY -> false;
+        };
+    }
+
+    private static boolean affectsClass(CodeChange change, boolean setsUp) {
+        return switch (change.kind()) {
+            case CHANGED -> setsUp || change.key().name().startsWith("<");
+            // adding or deleting one test says nothing about the others
+            case REMOVED -> !change.ofTests();
+            // the coarser digests also change with each new method, which is too weak a lead for all users of a class
+            case DECLARATION -> !change.ofTests() && change.key().name().equals(MethodCode.DECLARATION);
+            case ADDED, LIBRARY -> false;
+        };
+    }
+
+    private void addAround(MethodCode method, Map<String, List<CodeChange>> byClass) {
+        List<CodeChange> around =
+                new ArrayList<>(byClass.getOrDefault(method.key().className(), List.of()));
+        method.staticsRead().forEach(owner -> around.addAll(byClass.getOrDefault(owner, List.of())));
+        if (!around.isEmpty()) {
+            aroundMethod.put(method.key(), around);
+        }
+    }
+
+    /** The changes that can affect a test, each with what it cost there without its callees; zero if it did not run. */
+    Map<CodeChange, Counts> of(TestCost test) {
+        Map<CodeChange, Counts> reached = new LinkedHashMap<>();
+        for (TestDetails.Use use : test.details().orElseThrow().uses()) {
+            byMethod.getOrDefault(use.code(), List.of())
+                    .forEach(change -> reached.merge(change, use.cost(), Counts::plus));
+            aroundMethod
+                    .getOrDefault(use.code(), List.of())
+                    .forEach(change -> reached.putIfAbsent(change, Counts.ZERO));
+        }
+        return reached;
+    }
+
+    /** The changes that can affect any test, through reflection or through state that was set up outside the tests. */
+    List<CodeChange> indirect() {
+        return indirect;
+    }
+
+    /** The changed declarations of the classes that a test ran, or that its methods name. */
+    List<CodeChange> declarationsUsedBy(OwnGrowth test) {
+        Set<String> classes = new HashSet<>();
+        test.code().filter(methods::containsKey).forEach(method -> {
+            classes.add(method.className());
+            classes.addAll(methods.get(method).classesUsed());
+        });
+        return indirect.stream()
+                .filter(change ->
+                        isDeclarative(change) && classes.contains(change.key().className()))
+                .toList();
+    }
+
+    /** The changes through which an earlier test may have left other values in the static fields that this one reads. */
+    List<CodeChange> stateReadBy(OwnGrowth test) {
+        Set<String> owners = new HashSet<>();
+        test.code()
+                .filter(methods::containsKey)
+                .forEach(method -> owners.addAll(methods.get(method).staticsRead()));
+        return executed.stream()
+                .filter(change -> owners.contains(change.key().className()))
+                .toList();
+    }
+
+    /** Whether a test ran a class file or library that cannot be compared, because the baseline lacks it. */
+    boolean ranUnknownCode(OwnGrowth test, SavedCode baseline) {
+        return test.code().anyMatch(method -> methods.containsKey(method) && !baseline.knows(method.className()));
+    }
+}

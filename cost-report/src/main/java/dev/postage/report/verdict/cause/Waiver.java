@@ -1,0 +1,20 @@
+package dev.postage.report.verdict.cause;
+
+/** Why a test's growth does not break its default limits. */
+enum Waiver {
+    SAME_CODE("none of the code that it ran has changed"),
+    UNKNOWN_CODE("it ran code that the baseline does not list, which may or may not be new"),
+    OTHER_TEST("the test itself has changed"),
+    UNCONFIRMED("it ran changed code, but its growth is within the noise of this run");
+
+    private final String reason;
+
+    Waiver(String reason) {
+        this.reason = reason;
+    }
+
+    /** As a clause. */
+    String reason() {
+        return reason;
+    }
+}

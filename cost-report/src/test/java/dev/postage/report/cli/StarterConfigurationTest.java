@@ -1,0 +1,55 @@
+package dev.postage.report.cli;
+
+import static dev.postage.report.sample.Samples.consumer;
+import static dev.postage.report.sample.Samples.cost;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.postage.report.config.Configuration;
+import dev.postage.report.launch.Clock;
+import dev.postage.report.launch.Program;
+import dev.postage.report.launch.ScenarioPlan;
+import dev.postage.report.runs.ThreadFilter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+final class StarterConfigurationTest {
+    private static final String NEW_LINE = "calls(shop.Line#<init>)";
+    private static final String LOOK_UP = "calls(shop.Prices#lookUp)";
+
+    @TempDir
+    private Path folder;
+
+    @Test
+    void listsTheExtraMetricsSoThatTheyAreReadBack() throws Exception {
+        for (List<String> metrics : List.of(List.of(LOOK_UP), List.of(NEW_LINE, LOOK_UP))) {
+            Path file = Files.writeString(folder.resolve("postage.yaml"), text(metrics));
+
+            assertThat(Configuration.read(file).scenarios().get(0).plan().metrics())
+                    .isEqualTo(metrics);
+        }
+        assertThat(text(List.of())).doesNotContain("metrics");
+    }
+
+    @Test
+    void initRefusesAnUnknownMetric() {
+        TestConsole console = new TestConsole(folder, Map.of());
+
+        assertThat(console.execute("init", "--metric", "speed", "--", "-cp", ".", "shop.Main", "{n}"))
+                .isEqualTo(2);
+        assertThat(console.err()).contains("unknown metric 'speed'");
+    }
+
+    private String text(List<String> metrics) throws Exception {
+        Program program = new Program(List.of("-cp", ".", "shop.Main", "{n}"), folder);
+        ScenarioPlan plan = new ScenarioPlan(
+                "shop", program, List.of(), List.of(), List.of(), ThreadFilter.standard(), Clock.WORK, false);
+        return new StarterConfiguration(
+                        plan.withMetrics(metrics), 1000, Optional.empty(), cost("shop", consumer(1, 1, 16)))
+                .text(false);
+    }
+}

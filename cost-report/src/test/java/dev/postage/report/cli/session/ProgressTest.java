@@ -1,0 +1,50 @@
+package dev.postage.report.cli.session;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.ByteArrayOutputStream;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import org.junit.jupiter.api.Test;
+
+class ProgressTest {
+    private final Progress progress = new Progress();
+
+    @Test
+    void namesTheOpenActivitiesAndTheTime() {
+        try (Progress.Activity outer = progress.begin("building main")) {
+            assertThat(lineAfter(10)).isEqualTo("postage: still running after 10 s: building main");
+
+            outer.describe("measuring main");
+            Progress.Activity inner = progress.begin("run 2 of 5");
+            assertThat(lineAfter(90)).isEqualTo("postage: still running after 1 min 30 s: measuring main, run 2 of 5");
+
+            inner.close();
+            assertThat(lineAfter(120)).isEqualTo("postage: still running after 2 min 0 s: measuring main");
+        }
+        assertThat(lineAfter(150)).isEmpty();
+    }
+
+    @Test
+    void isSilentWhileABarIsDrawn() {
+        progress.begin("measuring main");
+        Progress.Activity bar = progress.begin("run 2 of 5", true);
+        assertThat(lineAfter(10)).isEmpty();
+
+        bar.close();
+        assertThat(lineAfter(20)).isNotEmpty();
+    }
+
+    @Test
+    void waitsTenSecondsAtFirstAndLongerAfterAMinute() {
+        assertThat(Progress.interval(Duration.ZERO)).hasSeconds(10);
+        assertThat(Progress.interval(Duration.ofSeconds(60))).hasSeconds(30);
+    }
+
+    private String lineAfter(int seconds) {
+        ByteArrayOutputStream printed = new ByteArrayOutputStream();
+        progress.print(new PrintStream(printed, true, StandardCharsets.UTF_8), Duration.ofSeconds(seconds));
+        return printed.toString(StandardCharsets.UTF_8).strip();
+    }
+}

@@ -1,0 +1,118 @@
+package dev.postage.report.document.flame;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.postage.report.cost.Metric;
+import dev.postage.report.cost.MetricId;
+import dev.postage.report.runs.CallTree;
+import dev.postage.report.runs.CallTreeBuilder;
+import dev.postage.report.runs.Counts;
+import dev.postage.report.runs.MethodKey;
+import java.io.IOException;
+import java.util.List;
+import net.jqwik.api.Arbitraries;
+import net.jqwik.api.Arbitrary;
+import net.jqwik.api.Combinators;
+import net.jqwik.api.ForAll;
+import net.jqwik.api.Property;
+import net.jqwik.api.Provide;
+import org.junit.jupiter.api.Test;
+
+final class CollapsedFlameTest {
+    private record Stack(List<String> methods, long number) {}
+
+    @Test
+    void hasALineForEachPathWhateverItsNames() throws IOException {
+        assertThat(FlameSamples.text(FlameFormat.COLLAPSED, FlameSamples.hostile()))
+                .isEqualTo("""
+                        a.</script><script>alert(1)</script>.<init>() 7
+                        a.</script><script>alert(1)</script>.<init>();a."'&amp_<!--.it's_a__test_with_lines____\ud83d\ude00() -2
+                        thread_<b>_1_2 5
+                        """);
+    }
+
+    @Test
+    void comparisonsHaveTheEarlierNumberFirst() throws IOException {
+        Caption caption = new Caption("any", "instructions", "any", List.of());
+        CallTree after = tree(List.of(new Stack(List.of("a", "b"), 5), new Stack(List.of("a", "new"), 1)));
+        CallTree before = tree(List.of(new Stack(List.of("a", "b"), 4), new Stack(List.of("a", "gone"), 2)));
+
+        assertThat(FlameSamples.text(
+                        FlameFormat.COLLAPSED,
+                        FlameGraph.of(caption, Metric.INSTRUCTIONS, 1, after)
+                                .comparedWith(new Comparison("before", "after", before))))
+                .isEqualTo("""
+                        Type.a();Type.b() 4 5
+                        Type.a();Type.gone() 2 0
+                        Type.a();Type.new() 0 1
+                        """);
+    }
+
+    @Test
+    void anExtraMetricIsDrawnWithoutTheFramesOfTypes() throws IOException {
+        MetricId calls = MetricId.parse("calls(Type#b)").orElseThrow();
+        FlameGraph graph = FlameGraph.of(
+                        new Caption("any", calls.displayName(), "any", List.of()), calls, 1, calling(calls, 3))
+                .comparedWith(new Comparison("before", "after", calling(calls, 1)));
+
+        assertThat(FlameSamples.text(FlameFormat.COLLAPSED, graph)).isEqualTo("Type.a();Type.b() 1 3\n");
+        assertThat(FlameSamples.text(FlameFormat.SPEEDSCOPE, graph)).contains("\"weights\":[3]", "\"weights\":[1]");
+        assertThat(FlameSamples.text(FlameFormat.SVG, graph))
+                .contains("calls(Type#b) of 1 message", "1.0 before, 3.0 after");
+        assertThat(FlameSamples.text(FlameFormat.HTML, graph)).contains("\"self\":[0,3],\"selfBefore\":[0,1]");
+    }
+
+    private static CallTree calling(MetricId calls, long times) {
+        CallTreeBuilder builder = new CallTreeBuilder();
+        int callee =
+                builder.call(builder.call(-1, new MethodKey("Type", "a", "()V")), new MethodKey("Type", "b", "()V"));
+        builder.add(callee, calls.counts(times).plus(new Counts(9, 0, 0)));
+        builder.add(builder.call(callee, new MethodKey("new byte[]", "", "")), new Counts(0, 1, 16));
+        return builder.build();
+    }
+
+    @Property
+    void isReadBackAsTheTreeItWas(@ForAll("stacks") List<Stack> stacks) throws IOException {
+        CallTree tree = tree(stacks);
+        Caption caption = new Caption("any", "instructions", "any", List.of());
+
+        String text = FlameSamples.text(FlameFormat.COLLAPSED, FlameGraph.of(caption, Metric.INSTRUCTIONS, 1, tree));
+
+        List<Stack> read = text.lines().map(CollapsedFlameTest::stack).toList();
+        assertThat(tree(read)).isEqualTo(tree.minus(CallTree.EMPTY));
+        assertThat(read.stream().mapToLong(Stack::number).sum())
+                .isEqualTo(tree.total().instructions());
+    }
+
+    @Provide
+    Arbitrary<List<Stack>> stacks() {
+        Arbitrary<List<String>> methods = Arbitraries.of("a", "b", "ab", "a$b", "<init>")
+                .list()
+                .ofMinSize(1)
+                .ofMaxSize(5);
+        return Combinators.combine(methods, Arbitraries.longs().between(-1000, 1L << 52))
+                .as(Stack::new)
+                .list()
+                .ofMaxSize(20);
+    }
+
+    private static Stack stack(String line) {
+        int space = line.lastIndexOf(' ');
+        List<String> methods = List.of(line.substring(0, space).split(";")).stream()
+                .map(name -> name.substring("Type.".length(), name.length() - "()".length()))
+                .toList();
+        return new Stack(methods, Long.parseLong(line.substring(space + 1)));
+    }
+
+    private static CallTree tree(List<Stack> stacks) {
+        CallTreeBuilder builder = new CallTreeBuilder();
+        for (Stack stack : stacks) {
+            int call = -1;
+            for (String method : stack.methods()) {
+                call = builder.call(call, new MethodKey("Type", method, "()V"));
+            }
+            builder.add(call, new Counts(stack.number(), 0, 0));
+        }
+        return builder.build();
+    }
+}

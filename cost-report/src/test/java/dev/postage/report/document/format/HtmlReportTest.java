@@ -1,0 +1,71 @@
+package dev.postage.report.document.format;
+
+import static dev.postage.report.sample.Samples.consumer;
+import static dev.postage.report.sample.Samples.cost;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.postage.report.document.ReportDocument;
+import dev.postage.report.sample.SampleReports;
+import dev.postage.report.verdict.Failed;
+import dev.postage.report.verdict.Judge;
+import dev.postage.report.verdict.Report;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+final class HtmlReportTest {
+    private static String page(Report report, FlameLink... flames) throws Exception {
+        return HtmlReport.render(ReportDocument.read(ReportDocument.of(report).json()), List.of(flames));
+    }
+
+    @Test
+    void theSameReportGivesTheSamePage() throws Exception {
+        assertThat(page(SampleReports.breaches())).isEqualTo(page(SampleReports.breaches()));
+    }
+
+    @Test
+    void saysFirstWhatBecameOfIt() throws Exception {
+        assertThat(page(SampleReports.breaches()))
+                .contains("<h1>A message costs more than its limit</h1>")
+                .contains("5 scenarios: 1 within limits, 1 improved, 3 over a limit");
+        assertThat(page(SampleReports.loops())).contains("<h1>All limits are met</h1>");
+        assertThat(page(new Report(List.of(), false))).contains("<h1>Nothing was measured</h1>");
+    }
+
+    @Test
+    void saysWhyNumbersAreNotJudged() throws Exception {
+        assertThat(page(SampleReports.doubts()))
+                .contains("the broker at 127.0.0.1:5672 refused the connection")
+                .containsPattern("<td>hash order</td><td><code>.*HashMap\\.<wbr>hash\\(Object\\)")
+                .contains("Baseline main was recorded with Java 17.0.15+6, but this run used Java 25.0.3+9")
+                .contains("save one with --save-baseline");
+        assertThat(page(SampleReports.proofs())).contains("not linear: repeatable, but the cost of later messages");
+    }
+
+    @Test
+    void namesAreNeverMarkup() throws Exception {
+        String name = "<script>alert(1)</script>\"'&{{style}}";
+        Judge judge = new Judge(Optional.empty(), List.of());
+        Report report = new Report(
+                List.of(
+                        judge.judge(cost(name, consumer(1, 1, 16).type(name).fingerprint(name, name)), List.of()),
+                        new Failed(name, name)),
+                false);
+        assertThat(page(report, new FlameLink(name, name, "./a\"b.html")))
+                .doesNotContain("<script")
+                .contains("&lt;script&gt;alert(1)&lt;/script&gt;&quot;&#39;&amp;{{style}}")
+                .contains("href=\"./a&quot;b.html\"");
+    }
+
+    /** Scenarios are told apart by their place: to compare all they hold takes minutes where there are thousands. */
+    @Test
+    void linksEachScenarioToItsOwnDetailsWhateverItHolds() throws Exception {
+        ReportDocument report = ReportDocument.of(SampleReports.loops());
+        ReportDocument.Entry scenario = report.scenarios().get(0);
+        String page = HtmlReport.render(
+                new ReportDocument(1, 0, report.fingerprint(), List.of(scenario, scenario), List.of()), List.of());
+        for (String id : List.of("scenario-1", "scenario-2")) {
+            assertThat(page).containsOnlyOnce("href=\"#" + id + "\"").containsOnlyOnce("<div id=\"" + id + "\">");
+        }
+    }
+}

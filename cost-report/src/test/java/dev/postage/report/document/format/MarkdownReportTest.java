@@ -1,0 +1,73 @@
+package dev.postage.report.document.format;
+
+import static dev.postage.report.sample.Samples.consumer;
+import static dev.postage.report.sample.Samples.cost;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.postage.report.document.ReportDocument;
+import dev.postage.report.sample.Golden;
+import dev.postage.report.sample.SampleReports;
+import dev.postage.report.verdict.Failed;
+import dev.postage.report.verdict.Judge;
+import dev.postage.report.verdict.Report;
+import dev.postage.report.verdict.ScenarioResult;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+final class MarkdownReportTest {
+    @Test
+    void showsAllCostsWithoutABaseline() throws Exception {
+        Golden.matches("markdown-pass.md", MarkdownReport.render(ReportDocument.of(SampleReports.loops())));
+    }
+
+    @Test
+    void showsWhatChangedAndBroke() throws Exception {
+        Golden.matches("markdown-breach.md", MarkdownReport.render(ReportDocument.of(SampleReports.breaches())));
+    }
+
+    @Test
+    void showsWhyNumbersAreNotJudged() throws Exception {
+        Golden.matches("markdown-doubts.md", MarkdownReport.render(ReportDocument.of(SampleReports.doubts())));
+    }
+
+    @Test
+    void showsWhatProofsFound() throws Exception {
+        Golden.matches("markdown-proofs.md", MarkdownReport.render(ReportDocument.of(SampleReports.proofs())));
+    }
+
+    @Test
+    void anEmptyReportIsOneLine() {
+        assertThat(MarkdownReport.render(ReportDocument.of(new Report(List.of(), false))))
+                .startsWith("### \u2705 Postage, 0 scenarios: nothing measured\n");
+    }
+
+    @Test
+    void foldsTheEndOfALongTable() throws Exception {
+        Judge judge = new Judge(Optional.empty(), List.of());
+        List<ScenarioResult> results = new ArrayList<>();
+        for (int i = 1; i <= 32; i++) {
+            results.add(judge.judge(cost("s" + i, consumer(1, 1, 16)), List.of()));
+        }
+        assertThat(MarkdownReport.render(ReportDocument.of(new Report(results, false))))
+                .containsSubsequence(
+                        "| `s30` | 42,346.0", "<details><summary>and 2 more</summary>", "| `s32` | 42,346.0");
+    }
+
+    @Test
+    void neverIsLongerThanGitHubTakesAndSaysWhatIsMissing() throws Exception {
+        Judge judge = new Judge(Optional.empty(), List.of());
+        List<ScenarioResult> results = new ArrayList<>();
+        for (int i = 0; i < 400; i++) {
+            results.add(judge.judge(cost("|".repeat(300) + i, consumer(i, 1, 16)), List.of()));
+            results.add(new Failed("failed-" + i, "<".repeat(2_000)));
+        }
+        String text = MarkdownReport.render(ReportDocument.of(new Report(results, false)));
+        assertThat(text.getBytes(StandardCharsets.UTF_8)).hasSizeLessThanOrEqualTo(MarkdownReport.MOST_BYTES);
+        assertThat(text)
+                .startsWith("### \u274c Postage, 800 scenarios: 400 within limits, 400 failed\n")
+                .containsPattern("Omitted to fit GitHub's size limit: .*Failed");
+    }
+}

@@ -1,0 +1,71 @@
+package dev.postage.report.document.format;
+
+import static dev.postage.report.sample.SampleLines.tariff;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.postage.report.cost.LineCosts;
+import dev.postage.report.document.ReportDocument;
+import dev.postage.report.sample.SampleLines;
+import dev.postage.report.verdict.Judged;
+import dev.postage.report.verdict.Report;
+import java.util.List;
+import org.commonmark.parser.Parser;
+import org.commonmark.renderer.html.HtmlRenderer;
+import org.junit.jupiter.api.Test;
+
+/** Every format names the lines behind a broken limit first, or says why it can't. */
+final class SourceLinesTest {
+    private static final String LIMIT = "objects<=+0%";
+    private static final String POSITION = "Tariff.fee(Tariff.java:42)";
+    private static final String GROWTH = " calls String.matches: +15 objects, +2,400 instructions";
+
+    private final SampleLines regex = tariff().line(42, "java.lang.String#matches", 2_400, 15);
+
+    @Test
+    void theLineThatGrewComesFirst() throws Exception {
+        ReportDocument report = report(regex.after(tariff().cost(), LIMIT));
+
+        assertThat(TestOutput.render(report)).startsWith(POSITION + GROWTH + "\n");
+        assertThat(TerminalReport.render(report, false)).containsSubsequence(POSITION + GROWTH, "Broken limits");
+        assertThat(MarkdownReport.render(report)).containsSubsequence("`" + POSITION + "`" + GROWTH, "Broken limits");
+    }
+
+    @Test
+    void withoutLinesInTheBaselineTheLimitComesFirst() throws Exception {
+        ReportDocument report = report(regex.after(tariff().cost().withLines(LineCosts.NONE), LIMIT));
+
+        assertThat(TestOutput.render(report))
+                .startsWith("119.0 objects per message exceeds the limit of")
+                .containsSubsequence(
+                        "Your most expensive lines:",
+                        POSITION + " calls String.matches: 15 objects, 2,400 instructions",
+                        "The baseline has no source lines");
+    }
+
+    @Test
+    void saysWhyNoLineIsNamed() throws Exception {
+        Judged elsewhere = tariff().elsewhere(10, 5).after(tariff().cost(), LIMIT);
+        Judged failed = elsewhere.withLines(LineCosts.failed("the port is in use"));
+        Judged noLineNumbers = new SampleLines().elsewhere(10, 5).alone("objects<=1");
+
+        assertThat(TestOutput.render(report(elsewhere))).contains("Most of the growth cannot be attributed to a line");
+        assertThat(TestOutput.render(report(failed))).contains("source lines failed: the port is in use");
+        assertThat(TestOutput.render(report(noLineNumbers))).contains("compiled without line numbers");
+    }
+
+    @Test
+    void namesStayText() throws Exception {
+        SampleLines hostile = tariff().line(42, "a.B#<b>*x*</b> `y` [z](w)\u001b", 10, 15);
+        ReportDocument report = report(hostile.after(tariff().cost(), LIMIT));
+        String comment =
+                HtmlRenderer.builder().build().render(Parser.builder().build().parse(MarkdownReport.render(report)));
+
+        assertThat(List.of(comment, HtmlReport.render(report, List.of())))
+                .allSatisfy(html -> assertThat(html).contains("&lt;b&gt;*x*&lt;/b&gt; `y` [z](w)"));
+        assertThat(TestOutput.render(report)).doesNotContain("\u001b");
+    }
+
+    private static ReportDocument report(Judged judged) {
+        return ReportDocument.of(new Report(List.of(judged), false));
+    }
+}

@@ -1,0 +1,153 @@
+package dev.postage.report.measure.runner;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.postage.report.launch.AgentOptions;
+import dev.postage.report.launch.ChildJvm;
+import dev.postage.report.launch.Clock;
+import dev.postage.report.launch.HugePages;
+import dev.postage.report.launch.JavaHome;
+import dev.postage.report.launch.Mode;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import java.util.zip.CRC32;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class ClassCacheTest {
+    @TempDir
+    private Path folder;
+
+    private Path agent;
+    private Path woven;
+    private Path target;
+    private ClassCache cache;
+
+    @BeforeEach
+    void prepare() throws IOException {
+        agent = Files.writeString(folder.resolve("agent.jar"), "agent 1");
+        woven = Files.write(folder.resolve("woven"), whole("classes"));
+        target = folder.resolve("target");
+        cache = new ClassCache(Optional.of(folder.resolve("a").resolve("cache")));
+    }
+
+    @Test
+    void hasNothingAtFirst() {
+        assertThat(cache.copy(ClassCache.Key.ofJdk(jvm(), Clock.REAL), target)).isFalse();
+        assertThat(target).doesNotExist();
+    }
+
+    @Test
+    void givesBackWhatWasKept() throws IOException {
+        cache.store(ClassCache.Key.ofJdk(jvm(), Clock.REAL), woven);
+        assertThat(cache.copy(ClassCache.Key.ofJdk(jvm(), Clock.REAL), target)).isTrue();
+        assertThat(target).hasBinaryContent(whole("classes"));
+        assertThat(kept()).isEqualTo(1);
+    }
+
+    private static byte[] whole(String text) {
+        byte[] content = text.getBytes(StandardCharsets.US_ASCII);
+        CRC32 checksum = new CRC32();
+        checksum.update(content);
+        return ByteBuffer.allocate(content.length + Integer.BYTES)
+                .put(content)
+                .putInt((int) checksum.getValue())
+                .array();
+    }
+
+    @Test
+    void replacesWhatIsDamaged() throws IOException {
+        cache.store(ClassCache.Key.ofJdk(jvm(), Clock.REAL), woven);
+        Path kept = folder.resolve("a/cache").toFile().listFiles()[0].toPath();
+        for (byte[] damaged : new byte[][] {"klasses".getBytes(StandardCharsets.US_ASCII), {}, {1}}) {
+            Files.write(kept, damaged);
+            assertThat(cache.copy(ClassCache.Key.ofJdk(jvm(), Clock.REAL), target))
+                    .isFalse();
+            cache.store(ClassCache.Key.ofJdk(jvm(), Clock.REAL), woven);
+            assertThat(cache.copy(ClassCache.Key.ofJdk(jvm(), Clock.REAL), target))
+                    .isTrue();
+        }
+    }
+
+    @Test
+    void hasNothingForAnotherAgent() throws IOException {
+        cache.store(ClassCache.Key.ofJdk(jvm(), Clock.REAL), woven);
+        Files.writeString(agent, "agent 2");
+        assertThat(cache.copy(ClassCache.Key.ofJdk(jvm(), Clock.REAL), target)).isFalse();
+    }
+
+    @Test
+    void recognisesAJdkByItsContentAndNotByItsFolderOrDate() throws IOException {
+        Path home = folder.resolve("jdk");
+        Path modules = Files.createDirectories(home.resolve("lib")).resolve("modules");
+        Files.writeString(modules, "modules");
+        Files.writeString(home.resolve("release"), "JAVA_VERSION=\"17\"");
+        ChildJvm jvm = jvm(home);
+        cache.store(ClassCache.Key.ofJdk(jvm, Clock.REAL), woven);
+        assertThat(cache.copy(ClassCache.Key.ofJdk(jvm, Clock.REAL), target)).isTrue();
+        Files.setLastModifiedTime(modules, FileTime.fromMillis(1_000));
+        Path moved = Files.move(home, folder.resolve("moved"));
+        assertThat(cache.copy(ClassCache.Key.ofJdk(jvm(moved), Clock.REAL), target))
+                .isTrue();
+
+        Files.writeString(moved.resolve("lib/modules"), "modulez");
+        assertThat(cache.copy(ClassCache.Key.ofJdk(jvm(moved), Clock.REAL), target))
+                .isFalse();
+    }
+
+    @Test
+    void keepsTheLatestTwelve() throws IOException {
+        for (int i = 0; i < 15; i++) {
+            Files.writeString(agent, "agent " + i);
+            cache.store(ClassCache.Key.ofJdk(jvm(), Clock.REAL), woven);
+        }
+        assertThat(kept()).isEqualTo(12);
+        assertThat(cache.copy(ClassCache.Key.ofJdk(jvm(), Clock.REAL), target)).isTrue();
+    }
+
+    @Test
+    void doesWithoutAFolderItCannotWrite() throws IOException {
+        ClassCache nowhere = new ClassCache(Optional.of(agent.resolve("cache")));
+        nowhere.store(ClassCache.Key.ofJdk(jvm(), Clock.REAL), woven);
+        assertThat(nowhere.copy(ClassCache.Key.ofJdk(jvm(), Clock.REAL), target))
+                .isFalse();
+    }
+
+    @Test
+    void isWhereTheEnvironmentSays() {
+        assertThat(ClassCache.of(Map.of("POSTAGE_CACHE", "/c", "HOME", "/h")).folder())
+                .contains(Path.of("/c"));
+        assertThat(ClassCache.of(Map.of("POSTAGE_CACHE", "off", "HOME", "/h")).folder())
+                .isEmpty();
+        assertThat(ClassCache.of(Map.of("XDG_CACHE_HOME", "/x", "HOME", "/h")).folder())
+                .contains(Path.of("/x/postage"));
+        assertThat(ClassCache.of(Map.of("XDG_CACHE_HOME", "x", "HOME", "/h")).folder())
+                .contains(Path.of("/h/.cache/postage"));
+        assertThat(ClassCache.of(Map.of("LOCALAPPDATA", "/l", "HOME", "/h")).folder())
+                .contains(Path.of("/l/postage"));
+        assertThat(ClassCache.of(Map.of("HOME", "/h")).folder()).contains(Path.of("/h/.cache/postage"));
+        assertThat(ClassCache.of(Map.of()).folder()).isEmpty();
+    }
+
+    private long kept() throws IOException {
+        try (Stream<Path> files = Files.list(cache.folder().orElseThrow())) {
+            return files.count();
+        }
+    }
+
+    private ChildJvm jvm() {
+        return jvm(Path.of(System.getProperty("java.home")));
+    }
+
+    private ChildJvm jvm(Path home) {
+        return new ChildJvm(new JavaHome(home, 17), Mode.FAST, new AgentOptions(agent), new HugePages(false), Map.of());
+    }
+}

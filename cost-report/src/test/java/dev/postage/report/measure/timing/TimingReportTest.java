@@ -1,0 +1,90 @@
+package dev.postage.report.measure.timing;
+
+import static dev.postage.report.sample.SampleTimings.againstBaseline;
+import static dev.postage.report.sample.SampleTimings.range;
+import static dev.postage.report.sample.SampleTimings.upgrade;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.postage.report.document.ReportDocument;
+import dev.postage.report.document.Timing;
+import dev.postage.report.document.format.HtmlReport;
+import dev.postage.report.document.format.MarkdownReport;
+import dev.postage.report.document.format.TerminalReport;
+import dev.postage.report.document.text.RangeFormatter;
+import dev.postage.report.sample.SampleTimings;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+final class TimingReportTest {
+
+    @Test
+    void saysThatTheJitRemovesATypeThatTheSamplesLack() throws Exception {
+        ReportDocument report = againstBaseline(0);
+        assertThat(text(report))
+                .contains("The JIT removes the objects that broke the limit: a message allocates nothing.")
+                .contains("not only the --inside methods", "(exit code 3)")
+                .doesNotContain("elapsed time");
+        assertThat(text(againstBaseline(7_000, 0)))
+                .contains("fewer bytes than were counted: 7,000 (6,998 to 7,002) instead of 7,384.")
+                .contains("in 0 of 10,000 allocation samples", "So the JIT removes the objects that broke the limit.");
+    }
+
+    @Test
+    void fewerBytesAloneDoNotShowWhichObjectsAreRemoved() throws Exception {
+        assertThat(text(againstBaseline(7_000)))
+                .contains("The baseline was not timed")
+                .doesNotContain("The JIT removes", "So the JIT");
+        assertThat(text(againstBaseline(7_384, 10_000)))
+                .contains("The program still allocates")
+                .doesNotContain("JIT removes");
+    }
+
+    @Test
+    void claimsNothingIfTheBytesAreAsCounted() throws Exception {
+        assertThat(text(againstBaseline(7_384))).doesNotContain("fewer bytes", "JIT removes");
+    }
+
+    @Test
+    void anUpgradeIsJudgedByTheWholeIntervalOfTheRealChange() throws Exception {
+        assertThat(text(upgrade(range(0, 1))))
+                .containsPattern("processor time, measured +1,230 ns \\(1,190 to 1,280\\) .* 1.03 \\(0.98 to 1.08\\)")
+                .contains("elapsed time, measured")
+                .contains("disappears: 32 more bytes were counted, and the real change is 0 (-1 to 1).");
+        assertThat(text(upgrade(range(8, 1)))).contains("most of the growth that broke the limit disappears");
+        assertThat(text(upgrade(range(32, 1)))).contains("The growth remains with the JIT");
+        assertThat(text(upgrade(range(0, 40)))).doesNotContain("disappears", "remains");
+    }
+
+    @Test
+    void aWiderIntervalGetsFewerDigits() {
+        assertThat(RangeFormatter.time(range(12.3456, 0.25))).isEqualTo("12.3 ns (12.1 to 12.6)");
+        assertThat(RangeFormatter.time(range(1_234.5, 456))).isEqualTo("1,200 ns (800 to 1,700)");
+        assertThat(RangeFormatter.time(range(10_123_456, 10))).isEqualTo("10,100,000 ns");
+        assertThat(RangeFormatter.bytes(range(608.01, 0.02))).isEqualTo("608");
+    }
+
+    @Test
+    void everyFormatOfASavedReportEqualsTheDirectOne() throws Exception {
+        for (ReportDocument report : SampleTimings.all()) {
+            ReportDocument saved = ReportDocument.read(report.json());
+            assertThat(text(saved)).isEqualTo(text(report)).contains("Second opinion");
+            assertThat(MarkdownReport.render(saved))
+                    .isEqualTo(MarkdownReport.render(report))
+                    .contains("Second opinion");
+            assertThat(HtmlReport.render(saved, List.of()))
+                    .isEqualTo(HtmlReport.render(report, List.of()))
+                    .contains("Second opinion");
+        }
+    }
+
+    @Test
+    void mergingKeepsEachTimingWithItsScenario() throws Exception {
+        ReportDocument merged = ReportDocument.merged(Map.of("a", againstBaseline(0), "b", againstBaseline(7_000)));
+        assertThat(merged.timings()).extracting(Timing::scenario).containsExactlyInAnyOrder("raw (a)", "raw (b)");
+    }
+
+    private static String text(ReportDocument report) {
+        return TerminalReport.render(report, false);
+    }
+}

@@ -1,2 +1,0 @@
-/** Recordings, read whole and damaged. */
-package dev.postage.report.profile;

@@ -1,2 +1,0 @@
-/** A program that uses a library, and what Maven says of releases. */
-package dev.postage.report.releases;
