@@ -1,10 +1,10 @@
 package dev.postage.report.cli;
 
 import dev.postage.report.cli.session.Console;
+import dev.postage.report.cli.session.DocumentWriter;
 import dev.postage.report.cli.session.Session;
 import dev.postage.report.cli.session.UsageException;
 import dev.postage.report.document.ReportDocument;
-import dev.postage.report.document.format.TerminalReport;
 import dev.postage.report.files.OutputFile;
 import dev.postage.report.launch.LaunchException;
 import dev.postage.report.launch.ScenarioPlan;
@@ -52,10 +52,7 @@ public final class ConfigurationStarter {
         long begin = System.nanoTime();
         Report report = session.report(session.engine(), Request.unjudged(session.timed(plan), series));
         Duration each = Duration.ofNanos((System.nanoTime() - begin) / 4);
-        console.summary()
-                .printAllButLastLine(
-                        console.out(),
-                        TerminalReport.render(ReportDocument.of(report), console.coloured(console.out())));
+        new DocumentWriter(console, false).print(ReportDocument.of(report), false);
         if (!(report.results().get(0) instanceof Judged judged) || !(judged.verdict() instanceof Verdict.Pass)) {
             console.err()
                     .println("postage: " + FILE

@@ -1,16 +1,11 @@
 package dev.postage.report.cli;
 
-import dev.postage.report.cli.session.Annotations;
 import dev.postage.report.cli.session.Console;
 import dev.postage.report.cli.session.DocumentWriter;
+import dev.postage.report.cli.session.DocumentWriter.Format;
 import dev.postage.report.document.DocumentException;
 import dev.postage.report.document.ReportDocument;
 import dev.postage.report.document.ReportFiles;
-import dev.postage.report.document.format.BenchmarkJson;
-import dev.postage.report.document.format.CodeQualityJson;
-import dev.postage.report.document.format.CostChart;
-import dev.postage.report.document.format.HtmlReport;
-import dev.postage.report.document.format.JUnitXml;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -93,21 +88,22 @@ final class MergeCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws DocumentException, IOException {
-        console.requireWritable(List.of(page, json, markdown, junitXml, codeQuality, benchmarkJson, chart));
+        DocumentWriter writer = verbose.writer(console)
+                .to(Format.PAGE, page)
+                .to(Format.JSON, json)
+                .to(Format.MARKDOWN, markdown)
+                .to(Format.CHART, chart)
+                .to(Format.JUNIT_XML, junitXml)
+                .to(Format.CODE_QUALITY, codeQuality)
+                .to(Format.BENCHMARK_JSON, benchmarkJson);
+        writer.requireWritable();
         Map<String, ReportDocument> reports = new ReportFiles(console.directory()).readLabelled(files);
         ReportDocument report = ReportDocument.merged(reports);
-        DocumentWriter writer =
-                new DocumentWriter(console, Optional.empty(), markdown.map(Path::toString), verbose.isSet());
+
         if (!quiet) {
             writer.print(report, false);
         }
-        console.write(page, () -> HtmlReport.render(report, List.of()));
-        console.write(json, report::json);
-        writer.writeFiles(report);
-        console.write(chart, () -> CostChart.svg("What one message costs, in instructions", reports));
-        console.write(junitXml, () -> JUnitXml.render(report));
-        console.write(codeQuality, () -> CodeQualityJson.render(report, new Annotations(console).sources()));
-        console.write(benchmarkJson, () -> BenchmarkJson.render(report));
+        writer.writeFiles(report, reports);
         return report.exitCode();
     }
 }

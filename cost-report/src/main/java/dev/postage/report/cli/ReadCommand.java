@@ -2,6 +2,7 @@ package dev.postage.report.cli;
 
 import dev.postage.report.cli.session.Console;
 import dev.postage.report.cli.session.DocumentWriter;
+import dev.postage.report.cli.session.DocumentWriter.Format;
 import dev.postage.report.cli.session.Progress;
 import dev.postage.report.cli.session.Requests;
 import dev.postage.report.cli.session.SuiteFlame;
@@ -19,6 +20,7 @@ import dev.postage.report.verdict.JudgedSuite;
 import dev.postage.report.verdict.LimitException;
 import dev.postage.report.verdict.ScopedLimit;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -97,14 +99,14 @@ final class ReadCommand implements Callable<Integer> {
             names = "--json",
             paramLabel = "FILE|-",
             description = "Write the result as JSON; '-' writes it to standard output and the table to standard error.")
-    private Optional<String> json = Optional.empty();
+    private Optional<Path> json = Optional.empty();
 
     @Option(
             names = "--markdown",
             paramLabel = "FILE",
             description = "Write the result as Markdown for a pull request. On GitHub Actions, it is added to the job"
                     + " summary even without this option.")
-    private Optional<String> markdown = Optional.empty();
+    private Optional<Path> markdown = Optional.empty();
 
     @Option(
             names = "--flame",
@@ -149,7 +151,7 @@ final class ReadCommand implements Callable<Integer> {
         Optional<SuiteFlame> graph = flame.isPresent()
                 ? Optional.of(new SuiteFlame(console.directory().resolve(flame.get()), metric))
                 : Optional.empty();
-        DocumentWriter writer = new DocumentWriter(console, json, markdown, verbose.isSet());
+        DocumentWriter writer = verbose.writer(console).to(Format.JSON, json).to(Format.MARKDOWN, markdown);
         writer.requireWritable();
         SuiteGate gate = new SuiteGate(
                 console.directory(),

@@ -2,7 +2,7 @@ package dev.postage.report.cli;
 
 import dev.postage.report.baseline.BaselineFile;
 import dev.postage.report.baseline.Baselines;
-import dev.postage.report.cli.session.DocumentWriter;
+import dev.postage.report.cli.session.DocumentWriter.Format;
 import dev.postage.report.cli.session.Gate;
 import dev.postage.report.cli.session.ReportWriter;
 import dev.postage.report.cli.session.Requests;
@@ -12,6 +12,7 @@ import dev.postage.report.cost.MetricId;
 import dev.postage.report.measure.LineRun;
 import dev.postage.report.verdict.ScopedLimit;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -72,14 +73,14 @@ final class ReportOptions {
             names = "--json",
             paramLabel = "FILE|-",
             description = "Write the result as JSON; '-' writes it to standard output and the table to standard error.")
-    private Optional<String> json = Optional.empty();
+    private Optional<Path> json = Optional.empty();
 
     @Option(
             names = "--markdown",
             paramLabel = "FILE",
             description = "Write the result as Markdown for a pull request. On GitHub Actions, it is added to the job"
                     + " summary even without this option.")
-    private Optional<String> markdown = Optional.empty();
+    private Optional<Path> markdown = Optional.empty();
 
     @Mixin
     private VerboseOption verbose = new VerboseOption();
@@ -131,7 +132,7 @@ final class ReportOptions {
                 : Optional.of(baselines.read(Requests.baselineName(baseline.get())));
         Optional<String> saved = renewedBaseline.or(() -> savedBaseline).map(Requests::baselineName);
         ReportWriter writer = new ReportWriter(
-                new DocumentWriter(session.console(), json, markdown, verbose.isSet()),
+                verbose.writer(session.console()).to(Format.JSON, json).to(Format.MARKDOWN, markdown),
                 baselines,
                 saved,
                 renewedBaseline.isPresent());

@@ -1,13 +1,14 @@
 package dev.postage.report.cli;
 
 import dev.postage.report.cli.session.Console;
+import dev.postage.report.cli.session.DocumentWriter;
+import dev.postage.report.cli.session.DocumentWriter.Format;
 import dev.postage.report.cli.session.FlameOutput;
 import dev.postage.report.cli.session.Invocation;
 import dev.postage.report.cli.session.Requests;
 import dev.postage.report.cli.session.UsageException;
 import dev.postage.report.cli.upgrade.RangeSearch;
 import dev.postage.report.cli.upgrade.UpgradeRun;
-import dev.postage.report.cli.upgrade.UpgradeWriter;
 import dev.postage.report.config.ConfigurationException;
 import dev.postage.report.cost.MetricId;
 import dev.postage.report.launch.Cleanup;
@@ -148,7 +149,12 @@ final class UpgradeCommand extends LaunchingCommand {
     @Override
     public Integer call()
             throws ConfigurationException, LimitException, LaunchException, IOException, InterruptedException {
-        console.requireWritable(List.of(json, markdown, page, chart));
+        DocumentWriter writer = verbose.writer(console)
+                .to(Format.JSON, json)
+                .to(Format.MARKDOWN, markdown)
+                .to(Format.PAGE, page)
+                .to(Format.CHART, chart);
+        writer.requireWritable();
         requireFitting();
         List<String> all = spec.root().commandLine().getParseResult().expandedArgs();
         Secrets secrets = Secrets.inCommandLine(all, console.directory());
@@ -156,12 +162,8 @@ final class UpgradeCommand extends LaunchingCommand {
                 console.environment(),
                 Main.class,
                 all.stream().map(secrets::hideIn).toList());
-        UpgradeRun run = new UpgradeRun(
-                jvmOptions.session(console, cleanup),
-                new UpgradeWriter(console, json, markdown, page, chart, verbose.isSet()),
-                program.at(),
-                timed.isSet(),
-                typed);
+        UpgradeRun run =
+                new UpgradeRun(jvmOptions.session(console, cleanup), writer, program.at(), timed.isSet(), typed);
         if (base.isPresent()) {
             return compareWithCommit(run, base.get());
         }

@@ -1,5 +1,7 @@
 package dev.postage.report.cli;
 
+import dev.postage.report.cli.session.Console;
+import dev.postage.report.cli.session.DocumentWriter;
 import picocli.CommandLine.Option;
 
 /** The option of every command that prints a report. */
@@ -10,7 +12,7 @@ final class VerboseOption {
                     + " native method.")
     private boolean verbose;
 
-    boolean isSet() {
-        return verbose;
+    DocumentWriter writer(Console console) {
+        return new DocumentWriter(console, verbose);
     }
 }

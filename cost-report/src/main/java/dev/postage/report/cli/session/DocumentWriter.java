@@ -1,24 +1,60 @@
 package dev.postage.report.cli.session;
 
 import dev.postage.report.document.ReportDocument;
+import dev.postage.report.document.format.BenchmarkJson;
+import dev.postage.report.document.format.CodeQualityJson;
+import dev.postage.report.document.format.CostChart;
+import dev.postage.report.document.format.HtmlReport;
+import dev.postage.report.document.format.JUnitXml;
 import dev.postage.report.document.format.MarkdownReport;
 import dev.postage.report.document.format.TerminalReport;
 import dev.postage.report.document.section.Verbosity;
 import dev.postage.report.files.OutputFile;
 import java.io.IOException;
 import java.io.PrintStream;
+import java.nio.file.Path;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
- * Writes a document to the terminal, to the job summary of a build server, and to the files that the user asked for.
- *
- * @param console whose working directory the files are relative to
- * @param json the file for JSON, or {@code -} for standard output
- * @param markdown the file for markdown
- * @param verbose whether the terminal also gets the self-checks that hold, and every item of each metric
+ * Writes the result of any command to the terminal, to the job summary of a build server, and to the files that the user asked
+ * for. Not thread-safe.
  */
-public record DocumentWriter(Console console, Optional<String> json, Optional<String> markdown, boolean verbose) {
+public final class DocumentWriter {
+    private static final Path STANDARD_OUTPUT = Path.of("-");
+
+    private final Console console;
+    private final boolean verbose;
+    private final Map<Format, Path> files = new EnumMap<>(Format.class);
+
+    /** The kinds of files, in the order in which they are written. */
+    public enum Format {
+        JSON,
+        MARKDOWN,
+        PAGE,
+        CHART,
+        JUNIT_XML,
+        CODE_QUALITY,
+        BENCHMARK_JSON
+    }
+
+    /** @param verbose whether the terminal also gets the details */
+    public DocumentWriter(Console console, boolean verbose) {
+        this.console = console;
+        this.verbose = verbose;
+    }
+
+    /** Adds a file, relative to the working directory, if the user named one. JSON may also go to {@code -}, standard output. */
+    public DocumentWriter to(Format format, Optional<Path> file) {
+        file.ifPresent(path -> files.put(format, path));
+        return this;
+    }
+
+    Console console() {
+        return console;
+    }
 
     /**
      * Fails early, before any work is done.
@@ -26,16 +62,16 @@ public record DocumentWriter(Console console, Optional<String> json, Optional<St
      * @throws IOException if one of the files could not be written
      */
     public void requireWritable() throws IOException {
-        for (Optional<String> file : List.of(json.filter(name -> !isJsonOnStandardOutput()), markdown)) {
-            if (file.isPresent()) {
-                OutputFile.require(console.directory().resolve(file.get()));
+        for (Format format : files.keySet()) {
+            if (!isOnStandardOutput(format)) {
+                OutputFile.require(console.directory().resolve(files.get(format)));
             }
         }
     }
 
     /** The stream for people: standard error if the JSON takes standard output. */
     public PrintStream terminal() {
-        return isJsonOnStandardOutput() ? console.err() : console.out();
+        return isOnStandardOutput(Format.JSON) ? console.err() : console.out();
     }
 
     /**
@@ -44,6 +80,7 @@ public record DocumentWriter(Console console, Optional<String> json, Optional<St
      * @param allTests whether to list every test of a suite, and not only the most expensive ones
      */
     public void print(ReportDocument document, boolean allTests) {
+        console.progress().endAll();
         String text = TerminalReport.render(document, console.coloured(terminal()), new Verbosity(verbose, allTests));
         Annotations annotations = new Annotations(console);
         console.summary().printAllButLastLine(terminal(), annotations.plain(text));
@@ -52,27 +89,64 @@ public record DocumentWriter(Console console, Optional<String> json, Optional<St
     }
 
     /**
-     * Writes the job summary, the JSON and the markdown.
+     * Prints and writes the costs of a library's releases, which are the scenarios of the document.
+     *
+     * @throws IOException if a file cannot be written; its old content is then unchanged
+     */
+    public void writeHistory(String library, ReportDocument releases) throws IOException {
+        console.progress().endAll();
+        terminal().print(TerminalReport.history(library, releases, console.coloured(terminal())));
+        terminal().flush();
+        writeFiles(releases, Map.of(library, releases), MarkdownReport.history(library, releases));
+    }
+
+    /**
+     * Writes the job summary and the files.
      *
      * @throws IOException if a file cannot be written; its old content is then unchanged
      */
     public void writeFiles(ReportDocument document) throws IOException {
-        JobSummary summary = new JobSummary(console);
+        writeFiles(document, Map.of());
+    }
+
+    /**
+     * The same for a merged document, whose parts are the rows of the chart.
+     *
+     * @throws IOException if a file cannot be written; its old content is then unchanged
+     */
+    public void writeFiles(ReportDocument document, Map<String, ReportDocument> parts) throws IOException {
         // rendering takes seconds for a suite of thousands of tests
-        String comment = summary.exists() || markdown.isPresent() ? MarkdownReport.render(document) : "";
-        summary.add(comment);
-        if (isJsonOnStandardOutput()) {
-            console.out().print(document.json());
-            console.out().flush();
-        } else if (json.isPresent()) {
-            OutputFile.write(console.directory().resolve(json.get()), document.json());
-        }
-        if (markdown.isPresent()) {
-            OutputFile.write(console.directory().resolve(markdown.get()), comment);
+        boolean needsMarkdown = new JobSummary(console).exists() || files.containsKey(Format.MARKDOWN);
+        writeFiles(document, parts, needsMarkdown ? MarkdownReport.render(document) : "");
+    }
+
+    private void writeFiles(ReportDocument document, Map<String, ReportDocument> parts, String markdown)
+            throws IOException {
+        new JobSummary(console).add(markdown);
+        for (Format format : files.keySet()) {
+            String text = switch (format) {
+                case JSON -> document.json();
+                case MARKDOWN -> markdown;
+                case PAGE -> HtmlReport.render(document, List.of());
+                case CHART -> CostChart.svg("What one message costs, in instructions", parts);
+                case JUNIT_XML -> JUnitXml.render(document);
+                case CODE_QUALITY -> CodeQualityJson.render(document, new Annotations(console).sources());
+                case BENCHMARK_JSON -> BenchmarkJson.render(document);
+            };
+            write(format, text);
         }
     }
 
-    private boolean isJsonOnStandardOutput() {
-        return json.filter(ReportWriter.STANDARD_OUTPUT::equals).isPresent();
+    private void write(Format format, String text) throws IOException {
+        if (isOnStandardOutput(format)) {
+            console.out().print(text);
+            console.out().flush();
+        } else {
+            OutputFile.write(console.directory().resolve(files.get(format)), text);
+        }
+    }
+
+    private boolean isOnStandardOutput(Format format) {
+        return format == Format.JSON && STANDARD_OUTPUT.equals(files.get(format));
     }
 }

@@ -23,7 +23,6 @@ import java.util.Optional;
  * @param renews whether that baseline must exist, and its changes are shown
  */
 public record ReportWriter(DocumentWriter writer, Baselines baselines, Optional<String> baseline, boolean renews) {
-    public static final String STANDARD_OUTPUT = "-";
 
     /**
      * Fails early, before anything is measured.

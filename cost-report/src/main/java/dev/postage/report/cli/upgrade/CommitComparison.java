@@ -59,7 +59,7 @@ public final class CommitComparison {
      * @throws ConfigurationException if a {@code postage.yaml} is invalid
      * @throws LimitException if a limit is malformed, or cannot apply to the ordinary tests
      */
-    public ReportDocument since(String base, ScenarioMeter meter, List<String> limits, String setupHelp)
+    public ReportDocument since(String base, UpgradeMeter meter, List<String> limits, String setupHelp)
             throws LaunchException, ConfigurationException, LimitException, InterruptedException {
         String before = repository.commit(base);
         String now = repository.snapshot();

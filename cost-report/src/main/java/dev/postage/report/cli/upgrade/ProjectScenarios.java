@@ -35,7 +35,7 @@ final class ProjectScenarios {
             "The commits were timed one after the other, so a change in the machine's load would skew the time ratios.";
 
     private final String before;
-    private final ScenarioMeter meter;
+    private final UpgradeMeter meter;
     private final List<ScopedLimit> limits;
     private final Map<String, BaselineFile> baselines = new LinkedHashMap<>();
     private final Map<String, Map<String, TimedProgram>> timedBefore = new LinkedHashMap<>();
@@ -45,7 +45,7 @@ final class ProjectScenarios {
      * @param before the name of the earlier commit
      * @param limits in addition to those of the scenarios
      */
-    ProjectScenarios(String before, ScenarioMeter meter, List<ScopedLimit> limits) {
+    ProjectScenarios(String before, UpgradeMeter meter, List<ScopedLimit> limits) {
         this.before = before;
         this.meter = meter;
         this.limits = limits;

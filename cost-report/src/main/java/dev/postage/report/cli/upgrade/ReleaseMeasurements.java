@@ -31,7 +31,7 @@ import java.util.Optional;
 public final class ReleaseMeasurements {
     private final ClientProgram program;
     private final Repositories repositories;
-    private final ProgramMeter meter;
+    private final UpgradeMeter meter;
     private final Path folder;
     private final Cleanup cleanup;
     private final Map<String, List<Jar>> resolved = new HashMap<>();
@@ -39,7 +39,7 @@ public final class ReleaseMeasurements {
 
     /** @param folder for the compiled classes */
     public ReleaseMeasurements(
-            ClientProgram program, Repositories repositories, ProgramMeter meter, Path folder, Cleanup cleanup) {
+            ClientProgram program, Repositories repositories, UpgradeMeter meter, Path folder, Cleanup cleanup) {
         this.program = program;
         this.repositories = repositories;
         this.meter = meter;

@@ -38,10 +38,15 @@ import java.util.Optional;
  * @param series the runs of a program from the command line
  * @param timed whether the scenarios of a project are also timed
  */
-record UpgradeMeter(Session session, RunSeries series, boolean timed) implements ProgramMeter, ScenarioMeter {
+record UpgradeMeter(Session session, RunSeries series, boolean timed) {
 
-    @Override
-    public ScenarioResult measure(ScenarioPlan plan, PrintStream printed) throws LaunchException, InterruptedException {
+    /**
+     * Measures without checking any limit.
+     *
+     * @param printed gets what the program prints
+     * @throws LaunchException when nothing can be measured; a program that fails is a result
+     */
+    ScenarioResult measure(ScenarioPlan plan, PrintStream printed) throws LaunchException, InterruptedException {
         try (Engine engine = session.engine(printed)) {
             return session.report(engine, Request.unjudged(plan, series))
                     .results()
@@ -49,9 +54,13 @@ record UpgradeMeter(Session session, RunSeries series, boolean timed) implements
         }
     }
 
-    @Override
-    public LineCosts lines(ScenarioPlan plan, Cost cost, List<String> classes)
-            throws LaunchException, InterruptedException {
+    /**
+     * Charges a cost to source lines.
+     *
+     * @param classes the packages and classes whose lines are charged
+     * @throws LaunchException if the JVM cannot be measured; a program that fails is a result
+     */
+    LineCosts lines(ScenarioPlan plan, Cost cost, List<String> classes) throws LaunchException, InterruptedException {
         try (Engine engine = session.engine();
                 ConsoleProgress progress = session.progress()) {
             progress.begins(plan.hasDeliveryPoint() ? 1 : 2);
@@ -59,8 +68,12 @@ record UpgradeMeter(Session session, RunSeries series, boolean timed) implements
         }
     }
 
-    @Override
-    public Report measure(Configuration configuration, List<ConfiguredScenario> scenarios)
+    /**
+     * Measures without checking any limit.
+     *
+     * @throws LaunchException when nothing can be measured; a program that fails is a result
+     */
+    Report measure(Configuration configuration, List<ConfiguredScenario> scenarios)
             throws LaunchException, InterruptedException {
         ScenarioSelection selection = new ScenarioSelection(configuration, scenarios);
         RunSeries configured = new RunSeries(Requests.deliveries(configuration.messages()), false, 1)
@@ -73,8 +86,13 @@ record UpgradeMeter(Session session, RunSeries series, boolean timed) implements
         }
     }
 
-    @Override
-    public Map<String, TimedProgram> time(Configuration configuration, List<ConfiguredScenario> scenarios)
+    /**
+     * Times scenarios uncounted, if the user asked for that.
+     *
+     * @return by name; empty if the user did not ask
+     * @throws LaunchException if the JVM cannot be used; a program that fails is a result
+     */
+    Map<String, TimedProgram> time(Configuration configuration, List<ConfiguredScenario> scenarios)
             throws LaunchException, InterruptedException {
         Map<String, TimedProgram> programs = new HashMap<>();
         if (!timed || scenarios.isEmpty()) {
@@ -100,8 +118,8 @@ record UpgradeMeter(Session session, RunSeries series, boolean timed) implements
         return new PlannedScenario(configured.scenario(), session.timed(plan), List.of());
     }
 
-    @Override
-    public List<String> obstacles(Judged result) {
+    /** Explains why the numbers of a result must not be compared, and which options help. */
+    List<String> obstacles(Judged result) {
         return result.verdict() instanceof Verdict.NotComparable verdict
                 ? verdict.obstacles().stream()
                         .flatMap(obstacle -> IncomparabilityFormatter.lines(obstacle, "").stream())
@@ -109,8 +127,8 @@ record UpgradeMeter(Session session, RunSeries series, boolean timed) implements
                 : List.of();
     }
 
-    @Override
-    public Path javaHome() {
+    /** The JDK that runs the program. */
+    Path javaHome() {
         return Session.java(session.settings().java(), session.console()).home();
     }
 }

@@ -3,6 +3,7 @@ package dev.postage.report.cli.upgrade;
 import dev.postage.report.baseline.RecordedTree;
 import dev.postage.report.cli.releases.WorkingCopy;
 import dev.postage.report.cli.session.ConsoleProgress;
+import dev.postage.report.cli.session.DocumentWriter;
 import dev.postage.report.cli.session.FlameOutput;
 import dev.postage.report.cli.session.Invocation;
 import dev.postage.report.cli.session.Progress;
@@ -21,6 +22,7 @@ import dev.postage.report.measure.RunSeries;
 import dev.postage.report.measure.TreeShape;
 import dev.postage.report.measure.timing.SecondOpinion;
 import dev.postage.report.measure.timing.Subject;
+import dev.postage.report.verdict.ExitCode;
 import dev.postage.report.verdict.LimitException;
 import dev.postage.report.verdict.ScopedLimit;
 import java.io.IOException;
@@ -36,7 +38,7 @@ import java.util.stream.Stream;
  * @param timed whether both sides of a comparison are also timed, uncounted
  * @param typed the user's command, from which follow-up commands are derived
  */
-public record UpgradeRun(Session session, UpgradeWriter writer, List<Long> at, boolean timed, Invocation typed) {
+public record UpgradeRun(Session session, DocumentWriter writer, List<Long> at, boolean timed, Invocation typed) {
     /** How many minor releases a history shows by default. */
     private static final int MINORS = 10;
 
@@ -85,9 +87,12 @@ public record UpgradeRun(Session session, UpgradeWriter writer, List<Long> at, b
                     drawn.filter(metric -> !metric.type().isRetained()).orElse(Metric.INSTRUCTIONS),
                     flame.get());
         }
-        return writer.writeComparison(
-                comparison.document().withTimings(timed ? List.of(timing(releases, comparison)) : List.of()),
-                flame.isEmpty() ? Optional.of(withFlame(command)) : Optional.empty());
+        int exitCode =
+                write(comparison.document().withTimings(timed ? List.of(timing(releases, comparison)) : List.of()));
+        if (flame.isEmpty() && exitCode == ExitCode.LIMIT_BREACHED.code()) {
+            writer.terminal().println("\nDraw a flame graph of the change with: " + withFlame(command));
+        }
+        return exitCode;
     }
 
     private Timing timing(ReleaseMeasurements releases, ReleaseComparison comparison)
@@ -118,7 +123,8 @@ public record UpgradeRun(Session session, UpgradeWriter writer, List<Long> at, b
         ReleaseMeasurements releases =
                 library.releases(named, counting, quickestSeries(plan).measuring(metrics), session);
         ReportDocument document = ReleaseHistory.of(releases, named.isEmpty() ? releases.minors(MINORS) : named);
-        return writer.writeHistory(library.name().replaceFirst("[^:]*:", ""), document);
+        writer.writeHistory(library.name().replaceFirst("[^:]*:", ""), document);
+        return document.exitCode();
     }
 
     /**
@@ -146,7 +152,13 @@ public record UpgradeRun(Session session, UpgradeWriter writer, List<Long> at, b
                         new UpgradeMeter(session, new RunSeries(at, false, 1), timed),
                         limits,
                         typed.running("init", "--help").toString());
-        return writer.writeComparison(document, Optional.empty());
+        return write(document);
+    }
+
+    private int write(ReportDocument comparison) throws IOException {
+        writer.print(comparison, false);
+        writer.writeFiles(comparison);
+        return comparison.exitCode();
     }
 
     private static List<MetricId> limited(List<ScopedLimit> limits) {
