@@ -1,10 +1,6 @@
 package dev.postage.report.document;
 
-import com.fasterxml.jackson.annotation.JsonInclude;
-import com.fasterxml.jackson.annotation.JsonInclude.Include;
 import com.fasterxml.jackson.annotation.JsonProperty;
-import com.fasterxml.jackson.annotation.JsonSetter;
-import com.fasterxml.jackson.annotation.Nulls;
 import dev.postage.report.cost.Amount;
 import dev.postage.report.cost.Figures;
 import dev.postage.report.cost.Metric;
@@ -28,9 +24,7 @@ public record Amounts(
         Amount instructions,
         Amount blocks,
         Amount bytes,
-
-        @JsonProperty("metrics") @JsonInclude(Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
-        SortedMap<String, Amount> extra) {
+        @JsonProperty("metrics") @OmittedIfEmpty SortedMap<String, Amount> extra) {
     /** @throws IllegalArgumentException if a label does not name a metric */
     public Amounts {
         extra = Collections.unmodifiableSortedMap(new TreeMap<>(extra));

@@ -1,11 +1,7 @@
 package dev.postage.report.document;
 
-import com.fasterxml.jackson.annotation.JsonInclude;
-import com.fasterxml.jackson.annotation.JsonInclude.Include;
 import com.fasterxml.jackson.annotation.JsonProperty;
-import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
-import com.fasterxml.jackson.annotation.Nulls;
 import dev.postage.report.cost.Exactness;
 import dev.postage.report.cost.MethodSpread;
 import dev.postage.report.runs.Allocation;
@@ -27,14 +23,12 @@ import java.util.Optional;
  * @param uncountedCalls JDK methods that the counted code calls, but whose bytecode the JVM never runs
  */
 public record Causes(
-        @JsonInclude(Include.NON_ABSENT) Optional<List<MethodSpread>> differingMethods,
-        @JsonInclude(Include.NON_ABSENT) Optional<List<Exactness.Suspect>> suspectMethods,
+        Optional<List<MethodSpread>> differingMethods,
+        Optional<List<Exactness.Suspect>> suspectMethods,
         List<MethodCost> topMethods,
-        @JsonInclude(Include.NON_ABSENT) Optional<List<MethodGrowth>> changedMethods,
+        Optional<List<MethodGrowth>> changedMethods,
         List<TypeCost> types,
-
-        @JsonInclude(Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
-        List<String> uncountedCalls) {
+        @OmittedIfEmpty List<String> uncountedCalls) {
     /** Causes without uncounted calls. */
     public Causes(
             Optional<List<MethodSpread>> differingMethods,
@@ -55,7 +49,7 @@ public record Causes(
     public record MethodCost(
             @JsonUnwrapped @JsonProperty(JsonMixIns.METHOD) MethodKey method,
             @JsonUnwrapped Counts now,
-            @JsonInclude(Include.NON_ABSENT) Optional<Counts> baseline) {}
+            Optional<Counts> baseline) {}
 
     /**
      * An allocated type.
@@ -64,8 +58,5 @@ public record Causes(
      * @param now its allocations
      * @param baseline its allocations in the baseline, if that is known
      */
-    public record TypeCost(
-            String type,
-            @JsonUnwrapped Allocation now,
-            @JsonInclude(Include.NON_ABSENT) Optional<Allocation> baseline) {}
+    public record TypeCost(String type, @JsonUnwrapped Allocation now, Optional<Allocation> baseline) {}
 }

@@ -1,9 +1,7 @@
 package dev.postage.report.document;
 
-import com.fasterxml.jackson.annotation.JsonInclude;
-import com.fasterxml.jackson.annotation.JsonInclude.Include;
-import com.fasterxml.jackson.annotation.JsonSetter;
-import com.fasterxml.jackson.annotation.Nulls;
+import com.fasterxml.jackson.databind.EnumNamingStrategies.KebabCaseStrategy;
+import com.fasterxml.jackson.databind.annotation.EnumNaming;
 import dev.postage.report.cost.Disturbance;
 import dev.postage.report.cost.Expectation;
 import dev.postage.report.cost.Linearity;
@@ -28,10 +26,8 @@ public record Certainty(
         Proof proof,
         Expectation expected,
         List<Repeat> repeats,
-        @JsonInclude(Include.NON_ABSENT) Optional<Range> range,
-
-        @JsonInclude(Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
-        List<Disturbance> disturbed) {
+        Optional<Range> range,
+        @OmittedIfEmpty List<Disturbance> disturbed) {
     public Certainty {
         // earlier releases also wrote true for a single JVM
         exact = exact && proof.jvms() > 1;
@@ -62,16 +58,15 @@ public record Certainty(
      * @param middle how many messages in the middle of each run were compared; empty for other kinds of comparison
      * @param windows the costs of two windows of the run, if the JVMs agree but the windows do not
      */
-    @JsonInclude(Include.NON_EMPTY)
     public record Proof(
             @AtLeast(1) long measurements,
             @AtLeast(0) long jvms,
             OptionalLong deliveries,
             Optional<Sameness> coldStarts,
             OptionalLong run,
-            @JsonSetter(nulls = Nulls.AS_EMPTY) List<Long> controlled,
+            @OmittedIfEmpty List<Long> controlled,
             Optional<Sameness> repeated,
-            @JsonSetter(nulls = Nulls.AS_EMPTY) List<Long> runs,
+            @OmittedIfEmpty List<Long> runs,
             Optional<Linearity> linearity,
             OptionalLong middle,
             Optional<Windows> windows) {
@@ -103,6 +98,7 @@ public record Certainty(
     }
 
     /** The result of a comparison. */
+    @EnumNaming(KebabCaseStrategy.class)
     public enum Sameness {
         /** Everything is the same. */
         IDENTICAL,

@@ -1,7 +1,5 @@
 package dev.postage.report.document;
 
-import com.fasterxml.jackson.annotation.JsonInclude;
-import com.fasterxml.jackson.annotation.JsonInclude.Include;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.postage.report.cost.code.CodeChange;
 import java.util.Optional;
@@ -15,7 +13,6 @@ import java.util.Optional;
  * @param file the name of the source file, without folders; empty without debug information
  * @param line from 1: the changed line that most likely costs more, or else the method's first line
  */
-@JsonInclude(Include.NON_ABSENT)
 public record ChangedCode(
         CodeChange.Kind kind,
         @JsonProperty("class") String className,

@@ -34,7 +34,7 @@ public record Costs(
         Counts cold,
         Map<String, Counts> owners,
         @JsonSetter(nulls = Nulls.AS_EMPTY) Map<String, Counts> coldOwners,
-        @JsonInclude(Include.NON_ABSENT) Optional<HandedOver> handedOver) {
+        Optional<HandedOver> handedOver) {
     public Costs {
         if (runs.size() < 2) {
             throw new IllegalArgumentException("at least two runs are needed, but there are " + runs.size());
@@ -78,6 +78,7 @@ public record Costs(
      * @param madeByVmBytes bytes that the JVM allocated on its own, not for any bytecode instruction; empty if unknown
      * @param threads every thread by name, counted or not
      */
+    @JsonInclude(Include.ALWAYS)
     public record RunTotals(
             long asked,
             OptionalLong seen,
@@ -95,5 +96,6 @@ public record Costs(
      * @param allocatedBytes as in {@link RunTotals}, for this part
      * @param madeByVmBytes as in {@link RunTotals}, for this part
      */
+    @JsonInclude(Include.ALWAYS)
     public record Window(@JsonUnwrapped Counts counts, OptionalLong allocatedBytes, OptionalLong madeByVmBytes) {}
 }

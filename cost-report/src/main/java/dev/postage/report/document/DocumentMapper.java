@@ -1,5 +1,7 @@
 package dev.postage.report.document;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonInclude.Include;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import com.fasterxml.jackson.annotation.Nulls;
@@ -25,7 +27,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/** Writes documents as JSON, and configures Jackson to read strictly: no value is coerced, and only optional ones may be missing. */
+/**
+ * Configures Jackson, and writes documents as JSON. An empty {@code Optional} is left out, or is null in a record with
+ * {@code Include.ALWAYS}. Reading is strict: no value is coerced, and only optional ones may be missing.
+ */
 final class DocumentMapper {
     private static final List<CoercionInputShape> NO_TEXT =
             List.of(CoercionInputShape.Integer, CoercionInputShape.Float, CoercionInputShape.Boolean);
@@ -74,6 +79,7 @@ final class DocumentMapper {
                 .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
                 .disable(JsonNodeFeature.STRIP_TRAILING_BIGDECIMAL_ZEROES)
                 .disable(MapperFeature.ALLOW_COERCION_OF_SCALARS)
+                .defaultPropertyInclusion(JsonInclude.Value.construct(Include.NON_ABSENT, Include.ALWAYS))
                 .defaultSetterInfo(JsonSetter.Value.forValueNulls(Nulls.FAIL, Nulls.FAIL))
                 .withConfigOverride(Optional.class, type -> type.setSetterInfo(optional))
                 .withConfigOverride(OptionalLong.class, type -> type.setSetterInfo(optional));

@@ -1,7 +1,5 @@
 package dev.postage.report.document;
 
-import com.fasterxml.jackson.annotation.JsonInclude;
-import com.fasterxml.jackson.annotation.JsonInclude.Include;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.postage.report.baseline.Baseline;
 import dev.postage.report.baseline.Recorded;
@@ -30,12 +28,9 @@ public record Fresh(
         @JsonProperty("grownMethods") List<MethodGrowth> grown,
         @JsonProperty("changedEnvironment") List<String> otherPlaces,
         @JsonProperty("baselineFileExists") boolean baselineFile,
-
-        @JsonProperty("differingTotals") @JsonInclude(Include.NON_ABSENT)
-        Optional<Range> differing,
-
-        @JsonInclude(Include.NON_ABSENT) Optional<Changes> changes,
-        @JsonInclude(Include.NON_ABSENT) Optional<Boolean> test) {
+        @JsonProperty("differingTotals") Optional<Range> differing,
+        Optional<Changes> changes,
+        Optional<Boolean> test) {
     /** Details that do not say whether the scenario is a test. */
     public Fresh(
             List<MethodGrowth> grown,

@@ -1,7 +1,5 @@
 package dev.postage.report.document;
 
-import com.fasterxml.jackson.annotation.JsonInclude;
-import com.fasterxml.jackson.annotation.JsonInclude.Include;
 import java.util.Optional;
 
 /**
@@ -12,11 +10,7 @@ import java.util.Optional;
  * @param after the new version; empty if the jar was removed
  * @param named whether the user named it; otherwise it is a transitive dependency
  */
-public record JarChange(
-        String artifact,
-        @JsonInclude(Include.NON_ABSENT) Optional<String> before,
-        @JsonInclude(Include.NON_ABSENT) Optional<String> after,
-        boolean named) {
+public record JarChange(String artifact, Optional<String> before, Optional<String> after, boolean named) {
 
     @Override
     public String toString() {

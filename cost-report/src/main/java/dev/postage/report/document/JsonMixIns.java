@@ -5,12 +5,10 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonInclude.Include;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
-import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import com.fasterxml.jackson.annotation.JsonValue;
-import com.fasterxml.jackson.annotation.Nulls;
 import com.fasterxml.jackson.databind.EnumNamingStrategies.KebabCaseStrategy;
 import com.fasterxml.jackson.databind.annotation.EnumNaming;
 import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
@@ -30,9 +28,9 @@ import dev.postage.report.cost.MethodSpread;
 import dev.postage.report.cost.MetricId;
 import dev.postage.report.cost.RunCosts;
 import dev.postage.report.cost.code.CodeChange;
-import dev.postage.report.cost.lines.LineCost;
 import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.Coverage;
+import dev.postage.report.runs.Fingerprint;
 import dev.postage.report.runs.Items;
 import dev.postage.report.runs.MethodKey;
 import dev.postage.report.runs.ThreadTotals;
@@ -54,7 +52,7 @@ import java.util.OptionalLong;
 import java.util.SortedMap;
 
 /**
- * Jackson annotations for records of other packages, which must not depend on Jackson. Each mix-in here has the same
+ * Jackson annotations for records of other packages, which must not depend on Jackson. Each record here has the same
  * components as the record that it annotates.
  */
 final class JsonMixIns {
@@ -67,7 +65,6 @@ final class JsonMixIns {
             Map.entry(Allowance.class, AllowanceShape.class),
             Map.entry(MethodKey.class, MethodShape.class),
             Map.entry(MethodGrowth.class, GrowthShape.class),
-            Map.entry(LineCost.class, LineCostShape.class),
             Map.entry(MethodSpread.class, SpreadShape.class),
             Map.entry(MethodChange.class, ChangeShape.class),
             Map.entry(Exactness.Suspect.class, SuspectShape.class),
@@ -86,42 +83,28 @@ final class JsonMixIns {
             Map.entry(Obstacle.class, ObstacleShape.class),
             Map.entry(Obstacle.OtherFingerprint.class, EntriesShape.class),
             Map.entry(Obstacle.LowerCoverage.class, LowerShape.class),
-            Map.entry(Obstacle.UnmeasuredMetric.class, UnmeasuredShape.class),
+            Map.entry(Fingerprint.Difference.class, DifferenceShape.class),
             Map.entry(Measure.class, Labelled.class),
             Map.entry(Movement.class, MovementShape.class),
             Map.entry(RunCosts.class, RunsShape.class),
             Map.entry(MetricId.class, Labelled.class),
             Map.entry(Unit.class, Labelled.class),
-            Map.entry(Cause.class, Labelled.class));
-
-    private static final List<Class<?>> WORDS = List.of(
-            Loop.class,
-            CodeChange.Kind.class,
-            Expectation.class,
-            LimitCheck.Outcome.class,
-            Obstacle.LowerCoverage.Kind.class,
-            Judgement.Word.class,
-            Certainty.Sameness.class);
+            Map.entry(Cause.class, Labelled.class),
+            Map.entry(Loop.class, KebabCase.class),
+            Map.entry(CodeChange.Kind.class, KebabCase.class),
+            Map.entry(Expectation.class, KebabCase.class),
+            Map.entry(LimitCheck.Outcome.class, KebabCase.class),
+            Map.entry(Obstacle.LowerCoverage.Kind.class, KebabCase.class));
 
     private JsonMixIns() {}
 
     static void addTo(SimpleModule module) {
         SHAPES.forEach(module::setMixInAnnotation);
-        WORDS.forEach(words -> module.setMixInAnnotation(words, Words.class));
     }
 
-    private record LineCostShape(
-            String className,
-            String method,
-            String file,
-            int line,
-            String description,
-            Counts counts,
-            @JsonInclude(Include.NON_ABSENT) Optional<LineCost> mostlyAt) {}
-
-    /** {@code NOT_EXACT} is {@code not-exact}. */
+    /** Writes the constant {@code TWO_WORDS} as {@code two-words}. */
     @EnumNaming(KebabCaseStrategy.class)
-    private interface Words {}
+    private interface KebabCase {}
 
     private interface Labelled {
         @JsonValue
@@ -135,10 +118,7 @@ final class JsonMixIns {
             long blocks,
             long bytes,
 
-            @JsonProperty("metrics")
-            @JsonInclude(Include.NON_EMPTY)
-            @JsonSetter(nulls = Nulls.AS_EMPTY)
-            @JsonSerialize(converter = WithoutItems.class)
+            @JsonProperty("metrics") @OmittedIfEmpty @JsonSerialize(converter = WithoutItems.class)
             SortedMap<String, Long> extra) {}
 
     /** A scenario lists its items once, and not again in each run and thread. */
@@ -167,9 +147,7 @@ final class JsonMixIns {
             @JsonUnwrapped @JsonProperty(METHOD) MethodKey method,
             Counts before,
             Counts now,
-
-            @JsonProperty("renamedFrom") @JsonInclude(Include.NON_ABSENT)
-            Optional<MethodKey> earlier) {}
+            @JsonProperty("renamedFrom") Optional<MethodKey> earlier) {}
 
     @JsonPropertyOrder({METHOD, "cause"})
     private record SpreadShape(
@@ -182,14 +160,9 @@ final class JsonMixIns {
     private record SuspectShape(
             @JsonUnwrapped @JsonProperty(METHOD) MethodKey method,
             Cause cause,
+            @JsonProperty("calledIn") Optional<String> caller) {}
 
-            @JsonProperty("calledIn") @JsonInclude(Include.NON_ABSENT)
-            Optional<String> caller) {}
-
-    private record DisturbanceShape(
-            @AtLeast(1) long deliveries,
-            Counts more,
-            @JsonInclude(Include.NON_ABSENT) Optional<MethodSpread> method) {}
+    private record DisturbanceShape(@AtLeast(1) long deliveries, Counts more, Optional<MethodSpread> method) {}
 
     @JsonPropertyOrder("linear")
     private record LinearityShape(
@@ -204,6 +177,7 @@ final class JsonMixIns {
         }
     }
 
+    @JsonInclude(Include.ALWAYS)
     private record ThreadShape(@JsonUnwrapped Counts counts, OptionalLong vmBytes, boolean included) {}
 
     private record CoverageShape(
@@ -230,13 +204,10 @@ final class JsonMixIns {
     private record CheckShape(
             @JsonUnwrapped Limit limit,
             Amount actual,
-
-            @JsonProperty("baseline") @JsonInclude(Include.NON_ABSENT)
-            Optional<Amount> before,
-
-            @JsonInclude(Include.NON_ABSENT) Optional<Allowance> allowed,
+            @JsonProperty("baseline") Optional<Amount> before,
+            Optional<Allowance> allowed,
             LimitCheck.Outcome outcome,
-            @JsonInclude(Include.NON_ABSENT) Optional<String> waiver) {}
+            Optional<String> waiver) {}
 
     private record ReplacedShape(@JsonProperty("limit") Limit replaced, Limit by, boolean loosened) {}
 
@@ -272,8 +243,6 @@ final class JsonMixIns {
 
     private record LowerShape(@JsonProperty("of") Obstacle.LowerCoverage.Kind kind, long before, long now) {}
 
-    private record UnmeasuredShape(
-            String metric,
-            boolean inBaseline,
-            @JsonInclude(Include.NON_ABSENT) Optional<String> reason) {}
+    @JsonInclude(Include.ALWAYS)
+    private interface DifferenceShape {}
 }

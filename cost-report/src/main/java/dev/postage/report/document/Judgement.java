@@ -4,6 +4,8 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonInclude.Include;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
+import com.fasterxml.jackson.databind.EnumNamingStrategies.KebabCaseStrategy;
+import com.fasterxml.jackson.databind.annotation.EnumNaming;
 import dev.postage.report.runs.Counts;
 import dev.postage.report.verdict.ExitCode;
 import dev.postage.report.verdict.LimitCheck;
@@ -29,19 +31,13 @@ import java.util.Optional;
  */
 public record Judgement(
         Word verdict,
-        @JsonInclude(Include.NON_ABSENT) Optional<Earlier> baseline,
+        Optional<Earlier> baseline,
         List<LimitCheck> limits,
         List<ReplacedLimit> replacedLimits,
-        @JsonInclude(Include.NON_ABSENT) Optional<List<MethodGrowth>> grownMethods,
-
-        @JsonInclude(Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
-        List<TypeGrowth> grownTypes,
-
-        @JsonInclude(Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
-        List<Verdict.Obstacle> obstacles,
-
-        @JsonInclude(Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
-        List<MethodGrowth> grownOwnMethods) {
+        Optional<List<MethodGrowth>> grownMethods,
+        @OmittedIfEmpty List<TypeGrowth> grownTypes,
+        @OmittedIfEmpty List<Verdict.Obstacle> obstacles,
+        @OmittedIfEmpty List<MethodGrowth> grownOwnMethods) {
 
     /** A judgement that does not tell the program's own methods from others. */
     public Judgement(
@@ -56,6 +52,7 @@ public record Judgement(
     }
 
     /** The verdicts, from best to worst. */
+    @EnumNaming(KebabCaseStrategy.class)
     public enum Word {
         /** All limits are met. */
         PASS,
@@ -92,9 +89,9 @@ public record Judgement(
      */
     public record Earlier(
             String name,
-            @JsonInclude(Include.NON_ABSENT) Optional<Amounts> steady,
-            @JsonInclude(Include.NON_ABSENT) Optional<Counts> cold,
-            @JsonInclude(Include.NON_ABSENT) Optional<OtherBuild> otherBuild,
+            Optional<Amounts> steady,
+            Optional<Counts> cold,
+            Optional<OtherBuild> otherBuild,
 
             @JsonInclude(Include.NON_DEFAULT) @JsonSetter(nulls = Nulls.AS_EMPTY)
             boolean dateCorrected) {

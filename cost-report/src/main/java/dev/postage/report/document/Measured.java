@@ -1,7 +1,5 @@
 package dev.postage.report.document;
 
-import com.fasterxml.jackson.annotation.JsonInclude;
-import com.fasterxml.jackson.annotation.JsonInclude.Include;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.postage.report.cost.Loop;
@@ -35,20 +33,17 @@ import java.util.stream.Stream;
  */
 public record Measured(
         String name,
-        @JsonInclude(Include.NON_ABSENT) Optional<Loop> loop,
-        @JsonInclude(Include.NON_ABSENT) Optional<String> group,
+        Optional<Loop> loop,
+        Optional<String> group,
         @JsonUnwrapped Costs costs,
         @JsonUnwrapped Certainty certainty,
         @JsonUnwrapped Judgement judgement,
         @JsonUnwrapped Causes causes,
         Coverage coverage,
         Map<String, String> fingerprint,
-
-        @JsonProperty("details") @JsonInclude(Include.NON_ABSENT)
-        Optional<Fresh> fresh,
-
+        @JsonProperty("details") Optional<Fresh> fresh,
         @JsonUnwrapped MetricDetails metricDetails,
-        @JsonInclude(Include.NON_ABSENT) Optional<SourceLines> sourceLines)
+        Optional<SourceLines> sourceLines)
         implements ReportDocument.Entry {
     private static final int MOST_GROWN = 5;
 

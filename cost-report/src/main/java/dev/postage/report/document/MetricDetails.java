@@ -1,10 +1,6 @@
 package dev.postage.report.document;
 
-import com.fasterxml.jackson.annotation.JsonInclude;
-import com.fasterxml.jackson.annotation.JsonInclude.Include;
 import com.fasterxml.jackson.annotation.JsonProperty;
-import com.fasterxml.jackson.annotation.JsonSetter;
-import com.fasterxml.jackson.annotation.Nulls;
 import dev.postage.report.cost.Figures;
 import dev.postage.report.cost.MetricId;
 import dev.postage.report.verdict.ItemGrowth;
@@ -27,25 +23,13 @@ import java.util.Optional;
  * @param time what the estimate of time consists of; empty if there is none
  */
 public record MetricDetails(
-        @JsonInclude(Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
-        List<ItemCost> items,
-
-        @JsonProperty("uncountedMetrics") @JsonInclude(Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
-        Map<String, String> uncounted,
-
-        @JsonInclude(Include.NON_ABSENT) Optional<Movement> movement,
-
-        @JsonInclude(Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
-        List<ItemGrowth> grownItems,
-
-        @JsonInclude(Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
-        List<ItemGrowth> changedItems,
-
-        @JsonInclude(Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
-        List<MetricId> skippedDefaults,
-
-        @JsonProperty("estimatedTime") @JsonInclude(Include.NON_ABSENT)
-        Optional<TimeDetails> time) {
+        @OmittedIfEmpty List<ItemCost> items,
+        @JsonProperty("uncountedMetrics") @OmittedIfEmpty Map<String, String> uncounted,
+        Optional<Movement> movement,
+        @OmittedIfEmpty List<ItemGrowth> grownItems,
+        @OmittedIfEmpty List<ItemGrowth> changedItems,
+        @OmittedIfEmpty List<MetricId> skippedDefaults,
+        @JsonProperty("estimatedTime") Optional<TimeDetails> time) {
 
     static final MetricDetails NONE =
             new MetricDetails(List.of(), Map.of(), Optional.empty(), List.of(), List.of(), List.of(), Optional.empty());

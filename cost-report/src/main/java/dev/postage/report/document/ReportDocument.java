@@ -1,14 +1,10 @@
 package dev.postage.report.document;
 
-import com.fasterxml.jackson.annotation.JsonInclude;
-import com.fasterxml.jackson.annotation.JsonInclude.Include;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
-import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
-import com.fasterxml.jackson.annotation.Nulls;
 import dev.postage.report.files.SecretMask;
 import dev.postage.report.runs.Redaction;
 import dev.postage.report.verdict.ExitCode;
@@ -37,13 +33,9 @@ public record ReportDocument(
         Map<String, String> fingerprint,
         List<Entry> scenarios,
         List<Surplus> surcharges,
-        @JsonInclude(Include.NON_ABSENT) Optional<Upgrade> upgrade,
-
-        @JsonProperty("testSuites") @JsonInclude(Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
-        List<TestSuite> suites,
-
-        @JsonInclude(Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
-        List<Timing> timings) {
+        Optional<Upgrade> upgrade,
+        @JsonProperty("testSuites") @OmittedIfEmpty List<TestSuite> suites,
+        @OmittedIfEmpty List<Timing> timings) {
     /** The usual schema version. A document gets a later one only if a reader of this one would misread it. */
     public static final int SCHEMA = 1;
 

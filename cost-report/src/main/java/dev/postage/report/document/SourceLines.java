@@ -1,7 +1,5 @@
 package dev.postage.report.document;
 
-import com.fasterxml.jackson.annotation.JsonInclude;
-import com.fasterxml.jackson.annotation.JsonInclude.Include;
 import dev.postage.report.cost.Cost;
 import dev.postage.report.cost.LineCosts;
 import dev.postage.report.cost.Metric;
@@ -28,7 +26,7 @@ public record SourceLines(
         List<LineCost> costliest,
         Map<String, Counts> ownersByCaller,
         boolean oldBaseline,
-        @JsonInclude(Include.NON_ABSENT) Optional<String> problem) {
+        Optional<String> problem) {
     private static final int MOST_BY_INSTRUCTIONS = 10;
     private static final int MOST_BY_OTHER_METRIC = 3;
 

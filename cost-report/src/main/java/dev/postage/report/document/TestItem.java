@@ -27,7 +27,7 @@ public record TestItem(
         MetricId metric,
         String item,
         Amount mean,
-        @JsonInclude(Include.NON_ABSENT) Optional<Amount> baseline,
+        Optional<Amount> baseline,
 
         @JsonInclude(Include.NON_DEFAULT) @JsonSetter(nulls = Nulls.AS_EMPTY)
         boolean likelyNPlusOne) {

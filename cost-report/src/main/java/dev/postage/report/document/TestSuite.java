@@ -1,11 +1,7 @@
 package dev.postage.report.document;
 
-import com.fasterxml.jackson.annotation.JsonInclude;
-import com.fasterxml.jackson.annotation.JsonInclude.Include;
 import com.fasterxml.jackson.annotation.JsonProperty;
-import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
-import com.fasterxml.jackson.annotation.Nulls;
 import dev.postage.report.cost.Amount;
 import dev.postage.report.cost.Measure;
 import dev.postage.report.cost.MetricId;
@@ -43,35 +39,22 @@ import java.util.Optional;
  * @param leftOut tests whose counts cannot be trusted, and which are not among {@code tests}
  */
 public record TestSuite(
-        @JsonInclude(Include.NON_ABSENT) Optional<String> label,
+        Optional<String> label,
         @AtLeast(0) int exitCode,
         Unit unit,
         @AtLeast(1) int jvms,
         Map<String, String> conditions,
-
-        @JsonProperty("metrics") @JsonInclude(Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
-        List<MetricId> extraMetrics,
-
+        @JsonProperty("metrics") @OmittedIfEmpty List<MetricId> extraMetrics,
         @JsonProperty(TESTS) List<Test> tests,
         List<Check> limits,
-        @JsonInclude(Include.NON_ABSENT) Optional<Comparison> baseline,
+        Optional<Comparison> baseline,
         List<Coverage.Uncounted> failedClasses,
         List<String> unfinishedFiles,
-
-        @JsonInclude(Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
-        Map<String, String> metricProblems,
-
-        @JsonInclude(Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
-        Map<String, String> uncountedMetrics,
-
-        @JsonInclude(Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
-        List<MetricId> unmeasuredLimits,
-
-        @JsonInclude(Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
-        List<Cause> causes,
-
-        @JsonInclude(Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
-        List<LeftOut> leftOut) {
+        @OmittedIfEmpty Map<String, String> metricProblems,
+        @OmittedIfEmpty Map<String, String> uncountedMetrics,
+        @OmittedIfEmpty List<MetricId> unmeasuredLimits,
+        @OmittedIfEmpty List<Cause> causes,
+        @OmittedIfEmpty List<LeftOut> leftOut) {
 
     /** The JSON property that lists the tests. Only a suite has it. */
     static final String TESTS = "points";
@@ -96,18 +79,13 @@ public record TestSuite(
             @JsonUnwrapped @JsonProperty(JsonMixIns.METHOD) MethodKey method,
             @AtLeast(0) long endedByException,
             RunCosts first,
-            @JsonInclude(Include.NON_ABSENT) Optional<RunCosts> later,
-            @JsonInclude(Include.NON_ABSENT) Optional<Recorded> baseline,
-
-            @JsonInclude(Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
-            List<TestItem> firstItems,
-
-            @JsonInclude(Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
-            List<TestItem> laterItems,
-
-            @JsonInclude(Include.NON_ABSENT) Optional<Recorded> oneTime,
-            @JsonInclude(Include.NON_ABSENT) Optional<Recorded> baselineOneTime,
-            @JsonInclude(Include.NON_ABSENT) Optional<Boolean> expectsException) {}
+            Optional<RunCosts> later,
+            Optional<Recorded> baseline,
+            @OmittedIfEmpty List<TestItem> firstItems,
+            @OmittedIfEmpty List<TestItem> laterItems,
+            Optional<Recorded> oneTime,
+            Optional<Recorded> baselineOneTime,
+            Optional<Boolean> expectsException) {}
 
     /**
      * A change in the code, with the tests whose growth it best explains.
@@ -133,7 +111,6 @@ public record TestSuite(
      * @param first of the first runs
      * @param later of the later runs
      */
-    @JsonInclude(Include.NON_ABSENT)
     public record Recorded(Optional<Amounts> first, Optional<Amounts> later) {}
 
     /**
@@ -150,7 +127,6 @@ public record TestSuite(
      * @param limit the limit and where it was set; JSON of earlier releases does not have it
      * @param waiver why a default limit holds although the value is above it, as a clause
      */
-    @JsonInclude(Include.NON_ABSENT)
     public record Check(
             String name,
             String descriptor,
@@ -172,9 +148,7 @@ public record TestSuite(
     public record Comparison(
             String name,
             Map<String, Condition> obstacles,
-
-            @JsonInclude(Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
-            List<MetricId> missingMetrics) {}
+            @OmittedIfEmpty List<MetricId> missingMetrics) {}
 
     /**
      * The two values of a condition. A value that was not recorded is the empty string.

@@ -1,9 +1,5 @@
 package dev.postage.report.document;
 
-import com.fasterxml.jackson.annotation.JsonInclude;
-import com.fasterxml.jackson.annotation.JsonInclude.Include;
-import com.fasterxml.jackson.annotation.JsonSetter;
-import com.fasterxml.jackson.annotation.Nulls;
 import dev.postage.report.baseline.Recorded;
 import dev.postage.report.cost.Amount;
 import dev.postage.report.cost.Figures;
@@ -27,11 +23,7 @@ import java.util.stream.Stream;
  * @param work each kind of work that a message does, or did in a comparable baseline; the costliest first
  * @param unpricedCalls the calls of native methods whose own work is missing from the estimate, by method
  */
-public record TimeDetails(
-        List<Part> work,
-
-        @JsonInclude(Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
-        Map<String, Amount> unpricedCalls) {
+public record TimeDetails(List<Part> work, @OmittedIfEmpty Map<String, Amount> unpricedCalls) {
     private static final MathContext PRICE_DIGITS = new MathContext(6);
 
     /**
@@ -42,11 +34,7 @@ public record TimeDetails(
      * @param baseline the quantity in a comparable baseline that has an estimate
      * @param priceNs what one unit takes
      */
-    public record Part(
-            String kind,
-            Amount quantity,
-            @JsonInclude(Include.NON_ABSENT) Optional<Amount> baseline,
-            BigDecimal priceNs) {}
+    public record Part(String kind, Amount quantity, Optional<Amount> baseline, BigDecimal priceNs) {}
 
     /** Empty if the cost has no estimate. */
     static Optional<TimeDetails> of(Judged judged) {

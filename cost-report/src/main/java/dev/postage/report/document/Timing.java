@@ -1,7 +1,5 @@
 package dev.postage.report.document;
 
-import com.fasterxml.jackson.annotation.JsonInclude;
-import com.fasterxml.jackson.annotation.JsonInclude.Include;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Optional;
@@ -20,8 +18,8 @@ import java.util.stream.Stream;
 public record Timing(
         String scenario,
         boolean inside,
-        @JsonInclude(Include.NON_ABSENT) Optional<Side> now,
-        @JsonInclude(Include.NON_ABSENT) Optional<Comparison> comparison,
+        Optional<Side> now,
+        Optional<Comparison> comparison,
         List<SampledType> types,
         List<String> notes) {
 
@@ -71,9 +69,9 @@ public record Timing(
      */
     public record Comparison(
             Side before,
-            @JsonInclude(Include.NON_ABSENT) Optional<Range> processorRatio,
-            @JsonInclude(Include.NON_ABSENT) Optional<Range> elapsedRatio,
-            @JsonInclude(Include.NON_ABSENT) Optional<Range> bytesRatio,
+            Optional<Range> processorRatio,
+            Optional<Range> elapsedRatio,
+            Optional<Range> bytesRatio,
             Range moreBytes) {}
 
     /**
