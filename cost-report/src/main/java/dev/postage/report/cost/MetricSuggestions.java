@@ -1,9 +1,9 @@
 package dev.postage.report.cost;
 
+import dev.postage.report.files.EditDistance;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Tells a user who mistyped a metric what to write instead, without listing every metric. */
@@ -55,20 +55,6 @@ final class MetricSuggestions {
     }
 
     private static int distance(String text, MetricType type) {
-        return Math.min(distance(text, type.key()), distance(text, type.syntax()));
-    }
-
-    /** The Levenshtein distance. */
-    private static int distance(String one, String other) {
-        int[] row = IntStream.rangeClosed(0, other.length()).toArray();
-        for (int i = 0; i < one.length(); i++) {
-            int diagonal = row[0]++;
-            for (int j = 0; j < other.length(); j++) {
-                int replacing = diagonal + (one.charAt(i) == other.charAt(j) ? 0 : 1);
-                diagonal = row[j + 1];
-                row[j + 1] = Math.min(replacing, Math.min(row[j], row[j + 1]) + 1);
-            }
-        }
-        return row[other.length()];
+        return Math.min(EditDistance.between(text, type.key()), EditDistance.between(text, type.syntax()));
     }
 }

@@ -1,2 +1,5 @@
-/** Reads and writes the files that users name, and creates private and locked folders. */
+/**
+ * Reads and writes the files that users name, and creates private and locked folders. It also has the text helpers that several
+ * layers need.
+ */
 package dev.postage.report.files;

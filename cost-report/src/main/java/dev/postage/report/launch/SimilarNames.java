@@ -1,11 +1,11 @@
 package dev.postage.report.launch;
 
+import dev.postage.report.files.EditDistance;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 
 /** Finds the class or method names that a misspelt one may stand for. */
 final class SimilarNames {
@@ -19,12 +19,13 @@ final class SimilarNames {
         int allowed = Math.min(MAX_DISTANCE, (last.length() - 1) / 2);
         TreeMap<Integer, List<String>> byDistance = names.stream()
                 .distinct()
-                .collect(Collectors.groupingBy(name -> distance(last, last(name)), TreeMap::new, Collectors.toList()));
+                .collect(Collectors.groupingBy(
+                        name -> EditDistance.between(last, last(name)), TreeMap::new, Collectors.toList()));
         if (byDistance.isEmpty() || byDistance.firstKey() > allowed) {
             return List.of();
         }
         return byDistance.firstEntry().getValue().stream()
-                .sorted(Comparator.comparingInt((String name) -> distance(typed, name))
+                .sorted(Comparator.comparingInt((String name) -> EditDistance.between(typed, name))
                         .thenComparing(Comparator.naturalOrder()))
                 .toList();
     }
@@ -32,19 +33,5 @@ final class SimilarNames {
     private static String last(String name) {
         return name.substring(Math.max(name.lastIndexOf('.'), name.lastIndexOf('$')) + 1)
                 .toLowerCase(Locale.ROOT);
-    }
-
-    /** Levenshtein's distance. */
-    private static int distance(String one, String other) {
-        int[] row = IntStream.rangeClosed(0, other.length()).toArray();
-        for (int i = 0; i < one.length(); i++) {
-            int diagonal = row[0]++;
-            for (int j = 0; j < other.length(); j++) {
-                int replaced = diagonal + (one.charAt(i) == other.charAt(j) ? 0 : 1);
-                diagonal = row[j + 1];
-                row[j + 1] = Math.min(replaced, Math.min(row[j], row[j + 1]) + 1);
-            }
-        }
-        return row[other.length()];
     }
 }
