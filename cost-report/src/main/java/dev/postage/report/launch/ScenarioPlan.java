@@ -165,7 +165,6 @@ public record ScenarioPlan(
     public String ownPackages(OwnPackages finder) {
         return finder.of(
                 program.classPath(),
-                program.directory(),
                 isTest() ? Optional.of(name) : Optional.empty(),
                 Stream.concat(deliveryPoints.stream(), inside.stream()).toList());
     }

@@ -18,12 +18,11 @@ public final class OwnPackages {
     /**
      * The prefixes that {@code OwnCode} reads, sorted and separated by spaces; empty if all own classes are in no package.
      *
-     * @param directory the program's working directory
      * @param test the {@code @MessageCost} test that the program runs, as {@code Class#method}
      * @param methods the scenario's delivery points and counted methods
      */
-    public synchronized String of(ClassPath classPath, Path directory, Optional<String> test, List<String> methods) {
-        Key key = new Key(classPath.locations(), EntryPoints.of(classPath, test, methods), directory);
+    public synchronized String of(ClassPath classPath, Optional<String> test, List<String> methods) {
+        Key key = new Key(classPath.locations(), EntryPoints.of(classPath, test, methods), classPath.directory());
         return known.computeIfAbsent(key, this::find);
     }
 
