@@ -6,7 +6,7 @@ import java.util.Optional;
 import me.tongfei.progressbar.ProgressBar;
 
 /** The progress of throughput runs: a bar on a terminal, and otherwise a line now and then. */
-final class BenchProgress implements ProgressListener, AutoCloseable {
+final class BenchProgress implements AutoCloseable {
     private static final int UNKNOWN = -1;
 
     private final Optional<ProgressBar> bar;
@@ -17,19 +17,17 @@ final class BenchProgress implements ProgressListener, AutoCloseable {
         activity = console.progress().begin("preparing the runs", bar.isPresent());
     }
 
-    @Override
-    public void expects(int runs) {
+    /** Sets the total number of runs, including finished ones. It may be corrected later. */
+    void expectRuns(int runs) {
         bar.ifPresent(drawn -> drawn.maxHint(runs));
     }
 
-    @Override
-    public void begins(String what, long messages) {
+    void beginRun(String what, long messages) {
         activity.describe(what + " with n = " + messages);
         bar.ifPresent(drawn -> drawn.setExtraMessage(" " + what + ", " + messages));
     }
 
-    @Override
-    public void ends() {
+    void endRun() {
         bar.ifPresent(ProgressBar::step);
     }
 

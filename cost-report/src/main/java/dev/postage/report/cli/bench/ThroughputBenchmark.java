@@ -22,7 +22,7 @@ public final class ThroughputBenchmark {
     private final Capabilities capabilities;
     private final BenchSettings settings;
     private final Ledger ledger;
-    private final ProgressListener listener;
+    private final BenchProgress progress;
     private final Set<String> warm = new HashSet<>();
     private int runs;
 
@@ -32,16 +32,12 @@ public final class ThroughputBenchmark {
      * @param ledger takes each result as soon as there is one
      */
     public ThroughputBenchmark(
-            Testbed testbed,
-            Capabilities capabilities,
-            BenchSettings settings,
-            Ledger ledger,
-            ProgressListener listener) {
+            Testbed testbed, Capabilities capabilities, BenchSettings settings, Ledger ledger, BenchProgress progress) {
         this.testbed = testbed;
         this.capabilities = capabilities;
         this.settings = settings;
         this.ledger = ledger;
-        this.listener = listener;
+        this.progress = progress;
     }
 
     /**
@@ -52,7 +48,7 @@ public final class ThroughputBenchmark {
     public void measure(List<Capabilities.Scenario> scenarios) throws LaunchException, InterruptedException {
         long startNs = System.nanoTime();
         int loops = scenarios.stream().mapToInt(each -> each.loops().size()).sum();
-        listener.expects(loops * (2 + settings.rounds().orElse(BenchSettings.FEWEST)));
+        progress.expectRuns(loops * (2 + settings.rounds().orElse(BenchSettings.FEWEST)));
         List<CalibratedScenario> trials = new ArrayList<>();
         for (Capabilities.Scenario scenario : scenarios) {
             ledger.announce(scenario.name(), scenario.queue(), scenario.bodyBytes(), scenario.loops());
@@ -63,7 +59,7 @@ public final class ThroughputBenchmark {
         double left =
                 BenchSettings.TIME.toSeconds() - (System.nanoTime() - startNs) / 1e9 - loops * (DELAY_SECONDS + 1);
         int rounds = settings.rounds(roundSeconds, left);
-        listener.expects(runs + loops * (rounds + 1));
+        progress.expectRuns(runs + loops * (rounds + 1));
         for (int round = 1; round <= rounds; round++) {
             for (CalibratedScenario trial : trials) {
                 round(trial, round);
@@ -121,7 +117,7 @@ public final class ThroughputBenchmark {
             throws LaunchException, InterruptedException {
         begin(what + scenario.name() + " " + loop, messages);
         Testbed.Outcome outcome = testbed.run(plan(scenario, loop, messages, head));
-        listener.ends();
+        progress.endRun();
         return outcome;
     }
 
@@ -132,13 +128,13 @@ public final class ThroughputBenchmark {
             long messages = perSecond * DELAY_SECONDS;
             begin("delays, " + name + " " + loop, messages);
             ledger.add(name, loop, testbed.delay(plan(trial.scenario(), loop, messages, 0), perSecond));
-            listener.ends();
+            progress.endRun();
         }
     }
 
     private void begin(String what, long messages) {
         runs++;
-        listener.begins(what, messages);
+        progress.beginRun(what, messages);
     }
 
     private Testbed.Plan plan(Capabilities.Scenario scenario, String loop, long messages, long head) {

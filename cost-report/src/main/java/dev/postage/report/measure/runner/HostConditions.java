@@ -1,12 +1,15 @@
 package dev.postage.report.measure.runner;
 
+import dev.postage.report.files.Sha256;
 import dev.postage.report.launch.Program;
 import dev.postage.report.launch.classpath.JvmEnvironment;
 import dev.postage.report.runs.Fingerprint;
 import java.io.IOException;
 import java.net.InetAddress;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HexFormat;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -17,6 +20,7 @@ import java.util.TreeMap;
  */
 final class HostConditions {
     private static final Path HOST = Path.of("/proc/sys/kernel/hostname");
+    private static final int DIGEST_BYTES = 6;
 
     private HostConditions() {}
 
@@ -38,8 +42,10 @@ final class HostConditions {
         return entries;
     }
 
+    /** Anyone can check a guess against the digest, so the value must not be a secret. */
     private static void put(Map<String, String> entries, String what, String value) {
-        entries.put(Fingerprint.PLACE + what, ShortDigest.of(value));
+        byte[] digest = Sha256.create().digest(value.getBytes(StandardCharsets.UTF_8));
+        entries.put(Fingerprint.PLACE + what, HexFormat.of().formatHex(digest, 0, DIGEST_BYTES));
     }
 
     private static String host() {

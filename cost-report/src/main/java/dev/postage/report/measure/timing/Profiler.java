@@ -38,6 +38,14 @@ public final class Profiler {
     private final SampledThreads threads;
 
     /**
+     * The part of a run that is not sampled: as many messages as a shorter run handled in total.
+     *
+     * @param messages their number
+     * @param run the allocations of that shorter run
+     */
+    private record WarmUp(long messages, AllocationTimeline run) {}
+
+    /**
      * @param sampler what takes the samples
      * @param begins gets the number of messages whenever a run begins
      */

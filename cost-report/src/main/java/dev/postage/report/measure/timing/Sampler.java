@@ -3,6 +3,8 @@ package dev.postage.report.measure.timing;
 import dev.postage.report.launch.LaunchException;
 import dev.postage.report.launch.PlainRunner;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
 
 /** The profiler that takes the samples. */
 public sealed interface Sampler {
@@ -15,6 +17,22 @@ public sealed interface Sampler {
     record AsyncProfiler(Path library) implements Sampler {
         /** Keeps the command line (bit 0) and the system properties (bit 1) out of the recording. */
         private static final String NO_SECRETS = "jfropts=3";
+
+        private static final String ERROR = "[ERROR] ";
+        private static final String HEADLINE = "Error occurred during initialization";
+
+        /** Starts a JVM with the profiler, and returns the error if that fails. */
+        private Optional<String> startFailure(ProfiledEvent event, PlainRunner runner)
+                throws LaunchException, InterruptedException {
+            Path recording = runner.folder().resolve("attempt.jfr");
+            PlainRunner.Attempt attempt = runner.attempt(List.of(option(event, recording)));
+            // if the profiler rejects the event, the JVM carries on without it
+            Optional<String> error = attempt.lines().stream()
+                    .filter(line -> attempt.started() ? line.startsWith(ERROR) : !line.startsWith(HEADLINE))
+                    .map(line -> line.replace(ERROR, ""))
+                    .findFirst();
+            return attempt.started() ? error : Optional.of(error.orElse("it printed nothing"));
+        }
 
         /** The option that starts it with a JVM; it writes the recording when the JVM ends. */
         String option(ProfiledEvent event, Path recording) {
@@ -31,12 +49,20 @@ public sealed interface Sampler {
     record FlightRecorder(String reason) implements Sampler {}
 
     /**
-     * Async-profiler where it works, which is tried with a JVM that does nothing else, and the Flight Recorder where it does
-     * not.
+     * Chooses async-profiler if a JVM starts with it, and the Flight Recorder otherwise.
      *
      * @throws LaunchException if no JVM can be started
      */
     static Sampler choose(ProfiledEvent event, PlainRunner runner) throws LaunchException, InterruptedException {
-        return new SamplerSelector(AsyncProfilerLibrary.ofThisMachine(), runner).of(event);
+        AsyncProfilerLibrary library = AsyncProfilerLibrary.ofThisMachine();
+        Optional<Path> file = library.unpacked(runner.folder());
+        if (file.isEmpty()) {
+            return new FlightRecorder("because async-profiler has no library for " + library.platform());
+        }
+        AsyncProfiler profiler = new AsyncProfiler(file.get());
+        Optional<String> failure = profiler.startFailure(event, runner);
+        return failure.isEmpty()
+                ? profiler
+                : new FlightRecorder("because async-profiler does not run here (" + failure.get() + ")");
     }
 }

@@ -31,6 +31,15 @@ final class SizeSearch {
     private Optional<String> limit = Optional.empty();
 
     /**
+     * The numbers of messages of the two JVMs whose difference is timed.
+     *
+     * @param warmUp those of the shorter JVM
+     * @param timed how many more the longer JVM handles
+     * @param limit why the runs are shorter than they should be, as a clause
+     */
+    record RunSizes(long warmUp, long timed, Optional<String> limit) {}
+
+    /**
      * @param step a number of messages that the program is known to handle; all runs are multiples of it
      * @param most the largest number of messages for one run
      */

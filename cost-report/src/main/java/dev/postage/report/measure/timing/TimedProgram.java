@@ -2,6 +2,7 @@ package dev.postage.report.measure.timing;
 
 import dev.postage.report.document.Timing;
 import dev.postage.report.launch.LaunchException;
+import dev.postage.report.measure.timing.SizeSearch.RunSizes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
