@@ -43,10 +43,11 @@ public record Configuration(
     /** The maximum number of scenarios that can be measured at once. Each needs a JVM with a 1 GB heap. */
     public static final int MOST_JOBS = 64;
 
-    /** A configuration is written by hand: what is larger is some other file. */
-    private static final int LARGEST = 1 << 20;
+    /** A configuration is written by hand, so a larger file is probably the wrong one. */
+    private static final int MAX_BYTES = 1 << 20;
 
-    private static final List<Path> PLACES = List.of(Path.of("postage.yaml"), Path.of("fixtures", "postage.yaml"));
+    private static final List<Path> DEFAULT_PATHS =
+            List.of(Path.of("postage.yaml"), Path.of("fixtures", "postage.yaml"));
 
     public Configuration {
         brokers = Collections.unmodifiableMap(new LinkedHashMap<>(brokers));
@@ -74,7 +75,7 @@ public record Configuration(
      * @throws ConfigurationException if neither exists
      */
     public static Path find(Path folder) throws ConfigurationException {
-        return PLACES.stream()
+        return DEFAULT_PATHS.stream()
                 .map(folder::resolve)
                 .filter(Files::isRegularFile)
                 .findFirst()
@@ -98,7 +99,7 @@ public record Configuration(
      * @throws ConfigurationException if it cannot be read or is invalid
      */
     public static Configuration read(Path file, Optional<String> classPath) throws ConfigurationException {
-        return read(file, classPath, shown(file));
+        return read(file, classPath, displayName(file));
     }
 
     /**
@@ -112,8 +113,8 @@ public record Configuration(
         return new ConfigurationReader(file, classPath).configuration(YamlReader.read(name, text(file)));
     }
 
-    /** Messages and results show the name as it is typed where the command runs. */
-    private static String shown(Path file) {
+    /** Messages and results show the path relative to the working directory. */
+    private static String displayName(Path file) {
         Path here = Path.of("").toAbsolutePath();
         return file.startsWith(here) ? here.relativize(file).toString() : file.toString();
     }
@@ -121,13 +122,13 @@ public record Configuration(
     private static String text(Path file) throws ConfigurationException {
         try {
             long size = Files.size(file);
-            if (size > LARGEST) {
+            if (size > MAX_BYTES) {
                 throw new ConfigurationException(file + " is too large for a configuration file: it has " + size
-                        + " bytes, and the limit is " + LARGEST);
+                        + " bytes, and the limit is " + MAX_BYTES);
             }
             return StandardCharsets.UTF_8
                     .newDecoder()
-                    .decode(ByteBuffer.wrap(TextFile.octets(file)))
+                    .decode(ByteBuffer.wrap(TextFile.bytes(file)))
                     .toString();
         } catch (java.nio.file.NoSuchFileException e) {
             throw new ConfigurationException(file + " does not exist. Check the path given with --config");

@@ -31,7 +31,7 @@ final class ConfigurationReader {
     private final Path file;
     private final Optional<String> classPath;
 
-    /** @param classPath of programs for which the file names none */
+    /** @param classPath the class path to use if the file sets none */
     ConfigurationReader(Path file, Optional<String> classPath) {
         this.file = file;
         this.classPath = classPath;

@@ -5,7 +5,7 @@ import com.fasterxml.jackson.core.JsonLocation;
 /**
  * A line and column in a configuration file.
  *
- * @param file as it is to be shown
+ * @param file its name in messages
  * @param line from 1
  * @param column from 1
  */

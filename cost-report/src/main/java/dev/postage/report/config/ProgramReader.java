@@ -20,20 +20,20 @@ final class ProgramReader {
 
     private final Path folder;
     private final Optional<YamlNode> classPath;
-    private final Optional<String> given;
+    private final Optional<String> fallbackClassPath;
 
     /**
      * @param folder what file names are relative to
-     * @param classPath of programs that have none of their own
-     * @param given the same from outside of the file, where that says none
+     * @param classPath the file's top-level class path, for programs without their own
+     * @param fallbackClassPath used if the file sets no class path for a program
      */
-    ProgramReader(Path folder, Optional<YamlNode> classPath, Optional<String> given) {
+    ProgramReader(Path folder, Optional<YamlNode> classPath, Optional<String> fallbackClassPath) {
         this.folder = folder;
         this.classPath = classPath;
-        this.given = given;
+        this.fallbackClassPath = fallbackClassPath;
     }
 
-    /** Reads a section that describes nothing but a program, which is spoken with through its standard input. */
+    /** Reads a section that has only the keys of a program. Postage controls such a program through its standard input. */
     Program service(YamlMapping section) throws ConfigurationException {
         section.allow(KEYS);
         return program(section);
@@ -80,8 +80,8 @@ final class ProgramReader {
 
     private String classPath(YamlMapping section) throws ConfigurationException {
         Optional<List<List<String>>> own = section.optional("classPath", this::entries);
-        if (own.isEmpty() && classPath.isEmpty() && given.isPresent()) {
-            return given.get();
+        if (own.isEmpty() && classPath.isEmpty() && fallbackClassPath.isPresent()) {
+            return fallbackClassPath.get();
         }
         if (own.isEmpty() && classPath.isEmpty()) {
             throw new ConfigurationException(
@@ -104,7 +104,7 @@ final class ProgramReader {
                 : List.of(existing(node));
     }
 
-    /** What a JVM makes of a wildcard is in the order of the file system, which differs between machines. */
+    /** Expands a wildcard in sorted order. The JVM would use the file system's order, which differs between machines. */
     private List<String> jars(YamlNode node, String name) throws ConfigurationException {
         TreeSet<String> jars = new TreeSet<>();
         try (DirectoryStream<Path> files = Files.newDirectoryStream(folder.resolve(name), "*.jar")) {

@@ -49,9 +49,9 @@ final class ScenarioReader {
     ConfiguredScenario scenario(YamlMapping section) throws ConfigurationException {
         section.allow(KEYS);
         String name = section.required("name", YamlMapping::text);
-        Expectation expectation = section.optional("expect", node -> ValueParsers.word(node, EXPECTATIONS))
+        Expectation expectation = section.optional("expect", node -> ValueParsers.constant(node, EXPECTATIONS))
                 .orElse(schema.expectation());
-        Optional<Clock> clock = section.optional("clock", node -> ValueParsers.word(node, Clock.values()));
+        Optional<Clock> clock = section.optional("clock", node -> ValueParsers.constant(node, Clock.values()));
         ScenarioPlan plan = new ScenarioPlan(
                 name,
                 programs.program(section),
@@ -60,14 +60,14 @@ final class ScenarioReader {
                 section.values("exclude", YamlMapping::text),
                 threads(section),
                 clock.orElse(schema.clock()),
-                section.optional("follow", ValueParsers::truth).orElse(false));
+                section.optional("follow", ValueParsers::bool).orElse(false));
         List<Limit> limits = section.values("limits", ValueParsers::limit);
         List<MetricId> metrics = section.values("metrics", ValueParsers::metric);
         return new ConfiguredScenario(
                 new Scenario(name, expectation, placement(section)),
                 plan.withMetrics(MetricId.requested(metrics)).withMetrics(Limit.requestedMetrics(limits)),
                 limits,
-                section.optional("default", ValueParsers::truth).orElse(true),
+                section.optional("default", ValueParsers::bool).orElse(true),
                 clock);
     }
 
@@ -81,7 +81,7 @@ final class ScenarioReader {
 
     private static Optional<Scenario.Placement> placement(YamlMapping section) throws ConfigurationException {
         String group = section.optional("group", YamlMapping::text).orElse("");
-        return section.optional("loop", node -> ValueParsers.word(node, Loop.values()))
+        return section.optional("loop", node -> ValueParsers.constant(node, Loop.values()))
                 .map(loop -> new Scenario.Placement(loop, group));
     }
 }

@@ -8,9 +8,9 @@ import java.util.stream.Collectors;
 
 /** The schema versions of {@code postage.yaml}. They have the same keys and differ only in their defaults. */
 enum SchemaVersion {
-    /** Numbers are exact, every thread counts, and time is the machine's. */
+    /** Numbers are exact, every thread counts, and the clock is real. */
     STRICT("1", Expectation.EXACT, Clock.REAL),
-    /** As for {@code postage count}: numbers may vary, those threads count that handle deliveries, and time follows the work. */
+    /** As for {@code postage count}: numbers may vary, only threads that handle deliveries are counted, and time follows the work. */
     OPEN("2", Expectation.OPEN, Clock.WORK);
 
     private final String version;
@@ -35,17 +35,17 @@ enum SchemaVersion {
                                 + " (this file may need a newer release of Postage)"));
     }
 
-    /** What a scenario expects that has no {@code expect}. */
+    /** The default for {@code expect}. */
     Expectation expectation() {
         return expectation;
     }
 
-    /** What the time of a scenario goes by that has no {@code clock}. */
+    /** The default for {@code clock}. */
     Clock clock() {
         return clock;
     }
 
-    /** Whose work counts in a scenario with {@code delivery} that has neither {@code threads} nor {@code inside}. */
+    /** The threads to count in a scenario with {@code delivery} that has neither {@code threads} nor {@code inside}. */
     ThreadFilter delivering() {
         return this == STRICT ? ThreadFilter.standard() : ThreadFilter.delivering();
     }

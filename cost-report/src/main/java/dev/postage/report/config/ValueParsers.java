@@ -33,8 +33,8 @@ final class ValueParsers {
         return Long.parseLong(text);
     }
 
-    /** Reads {@code true} or {@code false}, in each way in which YAML has them. */
-    static boolean truth(YamlNode node) throws ConfigurationException {
+    /** Reads {@code true} or {@code false}, in any of YAML's spellings. */
+    static boolean bool(YamlNode node) throws ConfigurationException {
         return switch (YamlMapping.text(node)) {
             case "true", "True", "TRUE" -> true;
             case "false", "False", "FALSE" -> false;
@@ -42,15 +42,15 @@ final class ValueParsers {
         };
     }
 
-    /** Reads one of an enumeration's words, which are its names in lower case. */
-    static <E extends Enum<E>> E word(YamlNode node, E[] words) throws ConfigurationException {
+    /** Reads the name of an enum constant, in lower case. */
+    static <E extends Enum<E>> E constant(YamlNode node, E[] constants) throws ConfigurationException {
         String text = YamlMapping.text(node);
-        Function<E, String> label = word -> word.name().toLowerCase(Locale.ROOT);
-        return Arrays.stream(words)
-                .filter(word -> label.apply(word).equals(text))
+        Function<E, String> label = constant -> constant.name().toLowerCase(Locale.ROOT);
+        return Arrays.stream(constants)
+                .filter(constant -> label.apply(constant).equals(text))
                 .findFirst()
                 .orElseThrow(() -> YamlMapping.unexpected(
-                        node, "one of " + Arrays.stream(words).map(label).collect(Collectors.joining(", "))));
+                        node, "one of " + Arrays.stream(constants).map(label).collect(Collectors.joining(", "))));
     }
 
     /** Reads the name of a metric, such as {@code calls(com.acme.Prices#lookUp)}. */

@@ -24,18 +24,18 @@ record YamlMapping(Position position, String path, Map<String, Entry> entries) i
     /**
      * One key with its value.
      *
-     * @param key where the key stands
-     * @param value what belongs to it
+     * @param key the position of the key
+     * @param value its value
      */
     record Entry(Position key, YamlNode value) {}
 
-    /** A value of a section, read in some way. */
+    /** Converts a node to a Java value. */
     @FunctionalInterface
-    interface Reading<T> {
+    interface Parser<T> {
         T read(YamlNode node) throws ConfigurationException;
     }
 
-    /** Refuses every key but these. */
+    /** Rejects any other key. */
     void allow(Set<String> valid) throws ConfigurationException {
         for (Map.Entry<String, Entry> entry : entries.entrySet()) {
             if (!valid.contains(entry.getKey())) {
@@ -48,28 +48,28 @@ record YamlMapping(Position position, String path, Map<String, Entry> entries) i
     }
 
     /** The value of a key, if it is there. */
-    <T> Optional<T> optional(String key, Reading<T> reading) throws ConfigurationException {
+    <T> Optional<T> optional(String key, Parser<T> parser) throws ConfigurationException {
         Entry entry = entries.get(key);
-        return entry == null ? Optional.empty() : Optional.of(reading.read(entry.value()));
+        return entry == null ? Optional.empty() : Optional.of(parser.read(entry.value()));
     }
 
     /** The value of a key that must be there. */
-    <T> T required(String key, Reading<T> reading) throws ConfigurationException {
-        return optional(key, reading)
+    <T> T required(String key, Parser<T> parser) throws ConfigurationException {
+        return optional(key, parser)
                 .orElseThrow(() ->
                         new ConfigurationException(position, "the required key '" + key + "' is missing " + place()));
     }
 
     /** The values of a key that holds a list or a single value; empty if the key is missing. */
-    <T> List<T> values(String key, Reading<T> reading) throws ConfigurationException {
-        return optional(key, node -> list(node, reading)).orElse(List.of());
+    <T> List<T> values(String key, Parser<T> parser) throws ConfigurationException {
+        return optional(key, node -> list(node, parser)).orElse(List.of());
     }
 
     /** The values of all keys, in the order of the file. */
-    <T> Map<String, T> all(Reading<T> reading) throws ConfigurationException {
+    <T> Map<String, T> all(Parser<T> parser) throws ConfigurationException {
         Map<String, T> all = new LinkedHashMap<>();
         for (Map.Entry<String, Entry> entry : entries.entrySet()) {
-            all.put(entry.getKey(), reading.read(entry.getValue().value()));
+            all.put(entry.getKey(), parser.read(entry.getValue().value()));
         }
         return all;
     }
@@ -86,7 +86,7 @@ record YamlMapping(Position position, String path, Map<String, Entry> entries) i
         throw unexpected(node, "a section with keys");
     }
 
-    /** Reads a single value that is neither empty nor holds what no file name and no option can hold. */
+    /** Reads a single value that is not empty and has no control characters. */
     static String text(YamlNode node) throws ConfigurationException {
         if (!(node instanceof YamlNode.Text text) || text.text().isEmpty()) {
             throw unexpected(
@@ -102,11 +102,11 @@ record YamlMapping(Position position, String path, Map<String, Entry> entries) i
     }
 
     /** Reads a list, or a single value as a list of one. */
-    static <T> List<T> list(YamlNode node, Reading<T> reading) throws ConfigurationException {
+    static <T> List<T> list(YamlNode node, Parser<T> parser) throws ConfigurationException {
         List<YamlNode> items = node instanceof YamlNode.Items list ? list.items() : List.of(node);
         List<T> read = new ArrayList<>();
         for (YamlNode item : items) {
-            read.add(reading.read(item));
+            read.add(parser.read(item));
         }
         return List.copyOf(read);
     }

@@ -46,7 +46,7 @@ sealed interface YamlNode permits YamlNode.Text, YamlNode.Items, YamlMapping {
         }
     }
 
-    /** How error messages call this kind of part. */
+    /** Describes this node in an error message. */
     default String kind() {
         return this instanceof Text text
                 ? "the value '" + text.shown() + "'"

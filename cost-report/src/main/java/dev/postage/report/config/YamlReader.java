@@ -28,29 +28,30 @@ final class YamlReader {
     }
 
     /**
-     * Reads a text that is one section.
+     * Parses a document whose root is a mapping.
      *
-     * @throws ConfigurationException when it is no YAML, or not one section
+     * @throws ConfigurationException if the text is not valid YAML, or not a single mapping
      */
     static YamlMapping read(String file, String text) throws ConfigurationException {
         try (YAMLParser parser = FACTORY.createParser(text)) {
             return new YamlReader(file, text, parser).document();
         } catch (JsonProcessingException e) {
-            throw copied(file, text).orElseGet(() -> new ConfigurationException(place(file, e), sentence(e)));
+            throw noBreakSpaceError(file, text)
+                    .orElseGet(() -> new ConfigurationException(positionOf(file, e), message(e)));
         } catch (IOException e) {
             throw new ConfigurationException(file + " cannot be read: " + e.getMessage());
         }
     }
 
     /** Text from a web page may contain invisible characters that look like spaces but are not white space in YAML. */
-    private static Optional<ConfigurationException> copied(String file, String text) {
+    private static Optional<ConfigurationException> noBreakSpaceError(String file, String text) {
         int space = text.indexOf('\u00a0');
         if (space < 0) {
             return Optional.empty();
         }
         int line = (int) text.substring(0, space)
                         .chars()
-                        .filter(letter -> letter == '\n')
+                        .filter(character -> character == '\n')
                         .count()
                 + 1;
         int column = space - text.lastIndexOf('\n', space);
@@ -58,19 +59,20 @@ final class YamlReader {
                 new Position(file, line, column), "this is a no-break space. Replace it with an ordinary space"));
     }
 
-    private static Position place(String file, JsonProcessingException e) {
+    private static Position positionOf(String file, JsonProcessingException e) {
         return e.getLocation() == null ? new Position(file, 1, 1) : Position.of(file, e.getLocation());
     }
 
     /** The parser says in two lines what it was doing and what was wrong, and then shows the text. */
-    private static String sentence(JsonProcessingException e) {
-        String said = e.getOriginalMessage().lines().limit(2).map(String::strip).collect(Collectors.joining(" "));
-        return "invalid YAML: " + said;
+    private static String message(JsonProcessingException e) {
+        String problem =
+                e.getOriginalMessage().lines().limit(2).map(String::strip).collect(Collectors.joining(" "));
+        return "invalid YAML: " + problem;
     }
 
     private YamlMapping document() throws IOException, ConfigurationException {
         if (parser.nextToken() != JsonToken.START_OBJECT) {
-            throw copied(file, text)
+            throw noBreakSpaceError(file, text)
                     .orElseGet(() -> new ConfigurationException(
                             new Position(file, 1, 1), "the file has no keys. Start it with 'schema: 2'"));
         }
@@ -98,7 +100,7 @@ final class YamlReader {
     }
 
     private YamlMapping section(String path) throws IOException, ConfigurationException {
-        Position begin = position();
+        Position start = position();
         Map<String, YamlMapping.Entry> entries = new LinkedHashMap<>();
         while (parser.nextToken() != JsonToken.END_OBJECT) {
             Position key = position();
@@ -115,16 +117,16 @@ final class YamlReader {
                                 + earlier.key().line() + ". Remove one of them");
             }
         }
-        return new YamlMapping(begin, path, entries);
+        return new YamlMapping(start, path, entries);
     }
 
     private YamlNode.Items items(String path) throws IOException, ConfigurationException {
-        Position begin = position();
+        Position start = position();
         List<YamlNode> items = new ArrayList<>();
         while (parser.nextToken() != JsonToken.END_ARRAY) {
             items.add(node(path + "[" + items.size() + "]"));
         }
-        return new YamlNode.Items(begin, path, items);
+        return new YamlNode.Items(start, path, items);
     }
 
     private Position position() {

@@ -10,14 +10,14 @@ import java.math.BigDecimal;
 
 /** Reads decimal numbers, and rejects those like {@code 1e999999} that would be huge once written out. */
 final class DecimalDeserializer extends JsonDeserializer<BigDecimal> {
-    private static final int MOST_DIGITS = 40;
+    private static final int MAX_DIGITS = 40;
 
     @Override
     public BigDecimal deserialize(JsonParser parser, DeserializationContext context) throws IOException {
         JsonNode node = context.readTree(parser);
         BigDecimal number = node.isNumber() ? node.decimalValue() : BigDecimal.ZERO;
-        if (!node.isNumber() || number.precision() > MOST_DIGITS || Math.abs((long) number.scale()) > MOST_DIGITS) {
-            throw JsonMappingException.from(parser, "a number of at most " + MOST_DIGITS + " digits");
+        if (!node.isNumber() || number.precision() > MAX_DIGITS || Math.abs((long) number.scale()) > MAX_DIGITS) {
+            throw JsonMappingException.from(parser, "a number of at most " + MAX_DIGITS + " digits");
         }
         return number;
     }

@@ -32,7 +32,7 @@ import java.util.OptionalLong;
  * {@code Include.ALWAYS}. Reading is strict: no value is coerced, and only optional ones may be missing.
  */
 final class DocumentMapper {
-    private static final List<CoercionInputShape> NO_TEXT =
+    private static final List<CoercionInputShape> NON_TEXT_SCALARS =
             List.of(CoercionInputShape.Integer, CoercionInputShape.Float, CoercionInputShape.Boolean);
 
     private static final int MAX_INDENTED_TESTS = 200;
@@ -44,7 +44,7 @@ final class DocumentMapper {
     /** The file of {@code postage read}, which has the properties of its one suite at the top level. */
     private record SuiteFile(int schema, @JsonUnwrapped TestSuite suite) {}
 
-    static String written(ReportDocument document) {
+    static String write(ReportDocument document) {
         boolean oneSuite = document.hasOnlySuites()
                 && document.suites().size() == 1
                 && document.suites().get(0).label().isEmpty();
@@ -83,7 +83,7 @@ final class DocumentMapper {
                 .defaultSetterInfo(JsonSetter.Value.forValueNulls(Nulls.FAIL, Nulls.FAIL))
                 .withConfigOverride(Optional.class, type -> type.setSetterInfo(optional))
                 .withConfigOverride(OptionalLong.class, type -> type.setSetterInfo(optional));
-        for (CoercionInputShape other : NO_TEXT) {
+        for (CoercionInputShape other : NON_TEXT_SCALARS) {
             builder.withCoercionConfig(LogicalType.Textual, text -> text.setCoercion(other, CoercionAction.Fail));
         }
         return builder.build();

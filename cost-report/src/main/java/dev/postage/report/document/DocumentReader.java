@@ -10,8 +10,8 @@ final class DocumentReader {
     private DocumentReader() {}
 
     static ReportDocument read(String text) throws DocumentException {
-        JsonNode root = parsed(text);
-        long schema = bound(root, Head.class).schema();
+        JsonNode root = parse(text);
+        long schema = bind(root, Head.class).schema();
         if (schema != ReportDocument.SCHEMA && schema != ReportDocument.SCHEMA_WITH_SUITES) {
             throw new DocumentException(
                     "/schema",
@@ -23,14 +23,14 @@ final class DocumentReader {
                                     : "write the file again with --json"));
         }
         return root.has(TestSuite.TESTS)
-                ? ReportDocument.of(bound(root, TestSuite.class))
-                : bound(root, ReportDocument.class);
+                ? ReportDocument.of(bind(root, TestSuite.class))
+                : bind(root, ReportDocument.class);
     }
 
     /** The property that every schema version has. */
     private record Head(long schema) {}
 
-    private static JsonNode parsed(String text) throws DocumentException {
+    private static JsonNode parse(String text) throws DocumentException {
         try {
             JsonNode root = DocumentMapper.JSON.readTree(text);
             if (root.isMissingNode() || root.isNull()) {
@@ -45,7 +45,7 @@ final class DocumentReader {
         }
     }
 
-    private static <T> T bound(JsonNode root, Class<T> type) throws DocumentException {
+    private static <T> T bind(JsonNode root, Class<T> type) throws DocumentException {
         try {
             return DocumentMapper.JSON.treeToValue(root, type);
         } catch (JsonMappingException e) {

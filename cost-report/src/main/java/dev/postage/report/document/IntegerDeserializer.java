@@ -17,44 +17,44 @@ import java.util.function.LongFunction;
  */
 final class IntegerDeserializer<T> extends JsonDeserializer<T> implements ContextualDeserializer {
     /** More than any run executes or allocates, yet small enough that sums of a few such numbers fit into 64 bits. */
-    private static final long HIGHEST = 999_999_999_999_999L;
+    private static final long MAXIMUM = 999_999_999_999_999L;
 
-    private final long least;
+    private final long minimum;
     private final LongFunction<T> value;
-    private final T nothing;
+    private final T nullValue;
 
-    /** @param nothing the result for null or a missing property, if those are allowed */
-    IntegerDeserializer(LongFunction<T> value, T nothing) {
-        this(-HIGHEST, value, nothing);
+    /** @param nullValue the result for null or a missing property, if those are allowed */
+    IntegerDeserializer(LongFunction<T> value, T nullValue) {
+        this(-MAXIMUM, value, nullValue);
     }
 
-    private IntegerDeserializer(long least, LongFunction<T> value, T nothing) {
-        this.least = least;
+    private IntegerDeserializer(long minimum, LongFunction<T> value, T nullValue) {
+        this.minimum = minimum;
         this.value = value;
-        this.nothing = nothing;
+        this.nullValue = nullValue;
     }
 
     @Override
     public JsonDeserializer<?> createContextual(DeserializationContext context, BeanProperty property) {
         AtLeast limit = property == null ? null : property.getAnnotation(AtLeast.class);
-        return limit == null ? this : new IntegerDeserializer<>(limit.value(), value, nothing);
+        return limit == null ? this : new IntegerDeserializer<>(limit.value(), value, nullValue);
     }
 
     @Override
     public T deserialize(JsonParser parser, DeserializationContext context) throws IOException {
         JsonNode node = context.readTree(parser);
         long number = node.isIntegralNumber() && node.canConvertToLong() ? node.longValue() : Long.MAX_VALUE;
-        if (number > HIGHEST || number < -HIGHEST) {
+        if (number > MAXIMUM || number < -MAXIMUM) {
             throw JsonMappingException.from(parser, "a whole number of at most 15 digits");
         }
-        if (number < least) {
-            throw JsonMappingException.from(parser, "a whole number of at least " + least);
+        if (number < minimum) {
+            throw JsonMappingException.from(parser, "a whole number of at least " + minimum);
         }
         return value.apply(number);
     }
 
     @Override
     public T getNullValue(DeserializationContext context) {
-        return nothing;
+        return nullValue;
     }
 }

@@ -19,7 +19,7 @@ final class MappingError {
 
     private final JsonMappingException cause;
     private JsonNode found;
-    private String place = "";
+    private String pointer = "";
 
     MappingError(JsonNode root, JsonMappingException cause) {
         this.cause = cause;
@@ -54,7 +54,7 @@ final class MappingError {
 
     private void enter(JsonNode child, String name) {
         found = child;
-        place += "/" + name;
+        pointer += "/" + name;
     }
 
     private DocumentException missing(String name) {
@@ -66,7 +66,7 @@ final class MappingError {
     }
 
     private DocumentException problem(String sentence) {
-        return new DocumentException(place.isEmpty() ? "/" : place, sentence + NEXT_STEP);
+        return new DocumentException(pointer.isEmpty() ? "/" : pointer, sentence + NEXT_STEP);
     }
 
     private String excerpt() {

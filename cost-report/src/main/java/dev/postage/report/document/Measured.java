@@ -45,7 +45,7 @@ public record Measured(
         @JsonUnwrapped MetricDetails metricDetails,
         Optional<SourceLines> sourceLines)
         implements ReportDocument.Entry {
-    private static final int MOST_GROWN = 5;
+    private static final int MAX_GROWN = 5;
 
     public Measured {
         fingerprint = Redaction.entries(fingerprint);
@@ -123,10 +123,10 @@ public record Measured(
 
     /** What a message cost in the baseline, if the two are comparable. */
     public Optional<Amounts> before() {
-        boolean doubtful = judgement.verdict() == Word.NOT_COMPARABLE || judgement.verdict() == Word.NOT_EXACT;
+        boolean incomparable = judgement.verdict() == Word.NOT_COMPARABLE || judgement.verdict() == Word.NOT_EXACT;
         return judgement
                 .baseline()
-                .filter(baseline -> !doubtful)
+                .filter(baseline -> !incomparable)
                 .flatMap(Judgement.Earlier::steady)
                 .filter(before -> Stream.of(Metric.values())
                         .allMatch(metric -> before.of(metric).messages()
@@ -158,7 +158,7 @@ public record Measured(
                 .orElseGet(() -> causes.changedMethods().stream()
                         .flatMap(List::stream)
                         .filter(MethodGrowth::grew)
-                        .limit(MOST_GROWN)
+                        .limit(MAX_GROWN)
                         .toList());
     }
 

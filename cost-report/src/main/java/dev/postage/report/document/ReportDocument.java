@@ -193,7 +193,7 @@ public record ReportDocument(
 
     /** The document as {@code dev/postage/report/postage-report-1.schema.json} describes it; ends with a line feed. */
     public String json() {
-        return DocumentMapper.written(this);
+        return DocumentMapper.write(this);
     }
 
     /** What the exit code stands for. */

@@ -27,8 +27,8 @@ public record SourceLines(
         Map<String, Counts> ownersByCaller,
         boolean oldBaseline,
         Optional<String> problem) {
-    private static final int MOST_BY_INSTRUCTIONS = 10;
-    private static final int MOST_BY_OTHER_METRIC = 3;
+    private static final int MAX_BY_INSTRUCTIONS = 10;
+    private static final int MAX_BY_OTHER_METRIC = 3;
 
     /** A line with no more than one part in this many, such as a closing brace, is not expensive in any program. */
     private static final long NEGLIGIBLE = 1_000;
@@ -58,7 +58,7 @@ public record SourceLines(
                         .filter(line -> metric.of(line.counts())
                                 > Math.max(0, metric.of(cost.figures().steady()) / NEGLIGIBLE))
                         .sorted(Comparator.comparingLong(line -> -metric.of(line.counts())))
-                        .limit(metric == Metric.INSTRUCTIONS ? MOST_BY_INSTRUCTIONS : MOST_BY_OTHER_METRIC))
+                        .limit(metric == Metric.INSTRUCTIONS ? MAX_BY_INSTRUCTIONS : MAX_BY_OTHER_METRIC))
                 .distinct()
                 .sorted(Comparator.comparingLong(line -> -line.counts().instructions()))
                 .toList();

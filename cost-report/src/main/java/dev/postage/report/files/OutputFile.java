@@ -27,7 +27,7 @@ public final class OutputFile {
     }
 
     @FunctionalInterface
-    private interface Octets {
+    private interface Content {
         void write(OutputStream out) throws IOException;
     }
 
@@ -37,8 +37,8 @@ public final class OutputFile {
      * @throws IOException if it cannot be written; a file that was there before is untouched
      */
     public static void write(Path file, Text text) throws IOException {
-        writeOctets(file, octets -> {
-            try (Writer out = new BufferedWriter(new OutputStreamWriter(octets, StandardCharsets.UTF_8))) {
+        writeBytes(file, stream -> {
+            try (Writer out = new BufferedWriter(new OutputStreamWriter(stream, StandardCharsets.UTF_8))) {
                 text.write(out);
             }
         });
@@ -51,13 +51,13 @@ public final class OutputFile {
 
     /** Writes the bytes of another file. */
     public static void copy(Path source, Path file) throws IOException {
-        writeOctets(file, out -> Files.copy(source, out));
+        writeBytes(file, out -> Files.copy(source, out));
     }
 
-    private static void writeOctets(Path file, Octets octets) throws IOException {
+    private static void writeBytes(Path file, Content content) throws IOException {
         require(file);
         try {
-            replaceOrFill(file, octets);
+            replaceOrAppend(file, content);
         } catch (FileSystemException e) {
             throw e;
         } catch (IOException e) {
@@ -66,24 +66,24 @@ public final class OutputFile {
         }
     }
 
-    private static void replaceOrFill(Path file, Octets octets) throws IOException {
+    private static void replaceOrAppend(Path file, Content content) throws IOException {
         if (OutputTarget.of(file) instanceof OutputTarget.File replaced) {
-            replace(replaced.path(), octets);
+            replace(replaced.path(), content);
             return;
         }
         // append to whatever has already been written to the stream
         try (OutputStream out = Files.newOutputStream(file, StandardOpenOption.WRITE, StandardOpenOption.APPEND)) {
-            octets.write(out);
+            content.write(out);
         }
     }
 
-    private static void replace(Path file, Octets octets) throws IOException {
+    private static void replace(Path file, Content content) throws IOException {
         // not Files.createTempFile, whose owner-only permissions the final file would keep
         Path part = file.resolveSibling(
                 file.getFileName() + "." + ProcessHandle.current().pid() + ".part");
         try {
             try (OutputStream out = Files.newOutputStream(part)) {
-                octets.write(out);
+                content.write(out);
             }
             Files.move(part, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
         } finally {

@@ -10,10 +10,10 @@ import java.util.regex.Pattern;
 /** What an output path refers to: a file that can be replaced, or a stream that can only be written to. */
 sealed interface OutputTarget {
     /** As many as Linux follows. */
-    int MOST_LINKS = 40;
+    int MAX_LINKS = 40;
 
     /** Folders that list the open descriptors of a process. Replacing such an entry would reach no reader. */
-    Pattern OPENED = Pattern.compile("/proc/.*/fd|/dev/fd");
+    Pattern DESCRIPTOR_FOLDER = Pattern.compile("/proc/.*/fd|/dev/fd");
 
     /**
      * A regular file, which need not exist yet.
@@ -32,12 +32,12 @@ sealed interface OutputTarget {
      */
     static OutputTarget of(Path name) throws IOException {
         Path path = name.toAbsolutePath();
-        for (int links = 0; !isOpened(path); links++) {
+        for (int links = 0; !isDescriptor(path); links++) {
             if (!Files.isSymbolicLink(path)) {
                 boolean replaceable = Files.isRegularFile(path) || Files.notExists(path, LinkOption.NOFOLLOW_LINKS);
                 return replaceable ? new File(path) : new Stream();
             }
-            if (links == MOST_LINKS) {
+            if (links == MAX_LINKS) {
                 throw new FileSystemLoopException(name.toString());
             }
             path = path.resolveSibling(Files.readSymbolicLink(path));
@@ -45,10 +45,10 @@ sealed interface OutputTarget {
         return new Stream();
     }
 
-    private static boolean isOpened(Path path) throws IOException {
+    private static boolean isDescriptor(Path path) throws IOException {
         Path folder = path.getParent();
         return folder != null
                 && Files.isDirectory(folder)
-                && OPENED.matcher(folder.toRealPath().toString()).matches();
+                && DESCRIPTOR_FOLDER.matcher(folder.toRealPath().toString()).matches();
     }
 }

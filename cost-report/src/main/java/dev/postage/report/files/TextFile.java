@@ -58,7 +58,7 @@ public final class TextFile {
      *
      * @throws IOException if the file cannot be read or is too large
      */
-    public static byte[] octets(Path file) throws IOException {
+    public static byte[] bytes(Path file) throws IOException {
         byte[] saved = readAtMost(file, limitMb(System.getenv()));
         try (TextInput in = TextInput.open(new ByteArrayInputStream(saved))) {
             return in.text().getBytes(StandardCharsets.UTF_8);
@@ -73,13 +73,13 @@ public final class TextFile {
      * @throws IOException if the file cannot be read or decoded, or is too large
      */
     public static String read(Path file) throws IOException {
-        ByteBuffer octets = ByteBuffer.wrap(octets(file));
+        ByteBuffer bytes = ByteBuffer.wrap(bytes(file));
         try {
-            return StandardCharsets.UTF_8.newDecoder().decode(octets).toString();
+            return StandardCharsets.UTF_8.newDecoder().decode(bytes).toString();
         } catch (CharacterCodingException e) {
             int line = 1;
-            for (int i = 0; i < octets.position(); i++) {
-                line += octets.get(i) == '\n' ? 1 : 0;
+            for (int i = 0; i < bytes.position(); i++) {
+                line += bytes.get(i) == '\n' ? 1 : 0;
             }
             throw new IOException(file + ", line " + line + ": invalid UTF-8. Save the file as UTF-8", e);
         }

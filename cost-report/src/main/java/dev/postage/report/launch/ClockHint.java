@@ -15,7 +15,8 @@ public final class ClockHint {
     private ClockHint() {}
 
     /**
-     * Advice for a program that failed after it had read the fixed date; empty if it is no test and its output blames no date.
+     * Advice for a program that failed after it had read the fixed date; empty if it is not a test and its output
+     * reports no rejected date.
      *
      * @param lastLines the end of what it printed
      * @param inTest whether the program is a test with {@code @MessageCost}

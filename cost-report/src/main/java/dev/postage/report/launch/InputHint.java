@@ -15,7 +15,7 @@ public final class InputHint {
                     + "(OutOfMemoryError|StackOverflowError|NoClassDefFoundError|UnsupportedClassVersionError)).*");
 
     /** A program with more variables than this has inherited the whole environment. */
-    private static final int MOST = 20;
+    private static final int MAX_LISTED_VARIABLES = 20;
 
     private InputHint() {}
 
@@ -25,7 +25,7 @@ public final class InputHint {
      * @param lastLines the end of what it printed
      */
     public static String of(Command command, List<String> lastLines) {
-        if (command.environment().size() > MOST) {
+        if (command.environment().size() > MAX_LISTED_VARIABLES) {
             return "";
         }
         if (lastLines.stream().anyMatch(line -> OTHER_REASON.matcher(line).matches())) {

@@ -22,9 +22,9 @@ public record JavaHome(Path home, int feature) {
      *
      * @throws LaunchException if that folder contains no Java 17 or later
      */
-    public static JavaHome choose(Optional<Path> asked, Map<String, String> environment) throws LaunchException {
-        if (asked.isPresent()) {
-            return at(asked.get(), "--java");
+    public static JavaHome choose(Optional<Path> requested, Map<String, String> environment) throws LaunchException {
+        if (requested.isPresent()) {
+            return at(requested.get(), "--java");
         }
         String variable = environment.getOrDefault("JAVA_HOME", "");
         return variable.isBlank()
@@ -59,7 +59,7 @@ public record JavaHome(Path home, int feature) {
         }
     }
 
-    /** Turns {@code 1.8.0_392} into {@code 8}; that form was given up with Java 9. */
+    /** Turns {@code 1.8.0_392} into {@code 8}; that form was dropped in Java 9. */
     private static String legacy(String version) {
         return version.startsWith("1.") ? version.substring(2).replaceAll("[._].*", "") : version;
     }
@@ -85,7 +85,7 @@ public record JavaHome(Path home, int feature) {
 
     private static Path executable(Path home) {
         Path folder = home.resolve("bin");
-        Path ofWindows = folder.resolve("java.exe");
-        return Files.exists(ofWindows) ? ofWindows : folder.resolve("java");
+        Path windowsExecutable = folder.resolve("java.exe");
+        return Files.exists(windowsExecutable) ? windowsExecutable : folder.resolve("java");
     }
 }

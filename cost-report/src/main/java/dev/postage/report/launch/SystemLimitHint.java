@@ -18,13 +18,13 @@ public enum SystemLimitHint {
             "more memory",
             "ulimit -v, or the container's limit; -Xmx sets the program's heap size");
 
-    private final Pattern words;
-    private final String refused;
+    private final Pattern symptoms;
+    private final String resource;
     private final String limit;
 
-    SystemLimitHint(String words, String refused, String limit) {
-        this.words = Pattern.compile(words);
-        this.refused = refused;
+    SystemLimitHint(String symptoms, String resource, String limit) {
+        this.symptoms = Pattern.compile(symptoms);
+        this.resource = resource;
         this.limit = limit;
     }
 
@@ -38,9 +38,9 @@ public enum SystemLimitHint {
         // the first refusal is the cause, and may lead to others
         Optional<SystemLimitHint> found = Stream.concat(Stream.of(sentence), lines.stream())
                 .flatMap(line -> Stream.of(values())
-                        .filter(limit -> limit.words.matcher(line).find()))
+                        .filter(limit -> limit.symptoms.matcher(line).find()))
                 .findFirst();
-        return found.map(limit -> sentence + ". The system does not allow " + limit.refused + ": raise the limit ("
+        return found.map(limit -> sentence + ". The system does not allow " + limit.resource + ": raise the limit ("
                         + limit.limit + ")")
                 .orElse(sentence);
     }

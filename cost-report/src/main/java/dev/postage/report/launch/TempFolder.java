@@ -26,7 +26,7 @@ public final class TempFolder {
 
     private TempFolder() {}
 
-    private record Made(Path folder, FolderLock lock) {}
+    private record LockedFolder(Path folder, FolderLock lock) {}
 
     /**
      * Creates a folder that only its owner can read. Its name always has the same length, so that a program which
@@ -36,18 +36,18 @@ public final class TempFolder {
      */
     public static Path make(Cleanup cleanup) throws LaunchException {
         Path parent = Path.of(System.getProperty("java.io.tmpdir"));
-        return cleanup.hold(() -> made(parent), TempFolder::remove).value().folder();
+        return cleanup.hold(() -> create(parent), TempFolder::remove).value().folder();
     }
 
-    private static Made made(Path parent) throws LaunchException {
+    private static LockedFolder create(Path parent) throws LaunchException {
         byte[] random = new byte[RANDOM_BYTES];
         new SecureRandom().nextBytes(random);
         try {
             Path folder =
                     PrivateFolder.make(parent.resolve(PREFIX + HexFormat.of().formatHex(random)));
-            Made made = new Made(folder, FolderLock.take(folder));
+            LockedFolder locked = new LockedFolder(folder, FolderLock.take(folder));
             removeAbandoned(parent, Files.getOwner(folder));
-            return made;
+            return locked;
         } catch (IOException e) {
             throw new LaunchException("cannot create a folder for the counts files: " + e.getMessage());
         }
@@ -67,9 +67,9 @@ public final class TempFolder {
         }
     }
 
-    private static void remove(Made made) {
-        made.lock().close();
-        removeAll(made.folder());
+    private static void remove(LockedFolder locked) {
+        locked.lock().close();
+        removeAll(locked.folder());
     }
 
     /** Deletes a file, or a folder with its content, as far as possible. Links are not followed. */

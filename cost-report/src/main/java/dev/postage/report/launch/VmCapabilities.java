@@ -18,21 +18,21 @@ import java.util.concurrent.ConcurrentHashMap;
  * @param name the name of the VM if it is not HotSpot, and so cannot be counted at all
  */
 record VmCapabilities(Optional<FastMode> fast, String reason, Optional<String> name) {
-    private static final Map<JavaHome, VmCapabilities> DONE = new ConcurrentHashMap<>();
+    private static final Map<JavaHome, VmCapabilities> CACHE = new ConcurrentHashMap<>();
     private static final Duration LIMIT = Duration.ofSeconds(30);
     private static final List<String> HOTSPOT = List.of("HotSpot", "OpenJDK");
 
     static VmCapabilities of(JavaHome java) {
-        return DONE.computeIfAbsent(java, VmCapabilities::made);
+        return CACHE.computeIfAbsent(java, VmCapabilities::detect);
     }
 
-    private static VmCapabilities made(JavaHome java) {
+    private static VmCapabilities detect(JavaHome java) {
         try {
             FastMode mode = FastMode.of(java.home(), java.feature());
             // the VM is known to start with the listed intrinsics off; any other list has to be tried
             boolean listed = FastMode.knows(java.feature())
                     && FastMode.intrinsics(java.feature()).equals(mode.intrinsics());
-            return listed ? exact(mode) : tried(java, mode);
+            return listed ? exact(mode) : verify(java, mode);
         } catch (InterpreterOnlyException e) {
             return new VmCapabilities(Optional.empty(), e.getMessage(), otherName(version(java, List.of())));
         }
@@ -52,7 +52,7 @@ record VmCapabilities(Optional<FastMode> fast, String reason, Optional<String> n
         return new VmCapabilities(Optional.of(mode), "", Optional.empty());
     }
 
-    private static VmCapabilities tried(JavaHome java, FastMode mode) {
+    private static VmCapabilities verify(JavaHome java, FastMode mode) {
         PlainRunner.Attempt attempt =
                 version(java, mode.flags().stream().map(Flag::word).toList());
         return attempt.started()

@@ -208,7 +208,8 @@ public final class Engine implements AutoCloseable {
         try (Cleanup.Held<Cleanup> call = cleanup.hold(Cleanup::new, Cleanup::close)) {
             NotifyingRunner one = new NotifyingRunner(runners.byPath(plan, shape, call.value()), plan, listener);
             NotifyingRunner other = new NotifyingRunner(runners.byPath(plan, shape, call.value()), plan, listener);
-            return one.runner().withOneDate(plan, () -> new TreeMeasurement(one, shape).beside(other, messages));
+            return one.runner()
+                    .withOneDate(plan, () -> new TreeMeasurement(one, shape).inParallelWith(other, messages));
         }
     }
 

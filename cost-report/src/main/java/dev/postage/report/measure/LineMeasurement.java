@@ -17,7 +17,7 @@ import java.util.stream.Stream;
  * Without one it takes the difference of two.
  *
  * @param runs counts by call path
- * @param owners who pays for which class
+ * @param owners the rules that attribute classes to owners
  */
 record LineMeasurement(NotifyingRunner runs, Owners owners) {
     private static final String UNNAMED_PACKAGE = "-";

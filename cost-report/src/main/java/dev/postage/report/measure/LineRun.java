@@ -3,7 +3,7 @@ package dev.postage.report.measure;
 import dev.postage.report.verdict.Culprits;
 import dev.postage.report.verdict.Judged;
 
-/** When a scenario gets the further run that charges its cost to source lines. */
+/** When a scenario gets the additional run that charges its cost to source lines. */
 public enum LineRun {
     /** Never. */
     NEVER,

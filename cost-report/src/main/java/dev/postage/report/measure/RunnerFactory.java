@@ -29,7 +29,7 @@ final class RunnerFactory {
     private Optional<Messaging> messaging = Optional.empty();
     private Optional<SharedJvms> sharedJvms = Optional.empty();
 
-    /** @param cleanup ends all that is started here */
+    /** @param cleanup ends the processes that this factory starts */
     RunnerFactory(Setting setting, Cleanup cleanup) {
         this.setting = setting;
         this.cleanup = cleanup;

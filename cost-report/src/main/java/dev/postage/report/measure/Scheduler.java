@@ -51,7 +51,7 @@ final class Scheduler {
         if (!tentative) {
             return each(request.independent() ? runners : runners.subList(0, 1), this::once);
         }
-        List<Optional<ScenarioResult>> tried = each(runners, this::besideOthers);
+        List<Optional<ScenarioResult>> tried = each(runners, this::inParallel);
         return each(
                 runners.subList(0, 1),
                 (runner, index) ->
@@ -64,7 +64,7 @@ final class Scheduler {
         return planned.scenario().expectation() != Expectation.VARIES && (plan.needsQueue() || !plan.needsBroker());
     }
 
-    /** What is done for the scenario at an index. */
+    /** Processes the scenario at an index. */
     @FunctionalInterface
     private interface Step<R> {
         R take(ScenarioRunner runner, int index) throws InterruptedException;
@@ -79,7 +79,7 @@ final class Scheduler {
         return new WorkerPool<>(runners).all(jobs);
     }
 
-    private Optional<ScenarioResult> besideOthers(ScenarioRunner runner, int index) throws InterruptedException {
+    private Optional<ScenarioResult> inParallel(ScenarioRunner runner, int index) throws InterruptedException {
         PlannedScenario planned = request.scenarios().get(index);
         if (!mayShare(planned)) {
             return Optional.empty();

@@ -41,7 +41,7 @@ record TreeMeasurement(NotifyingRunner runs, TreeShape shape) {
      * @param others a second runner of the same scenario
      * @throws LaunchException if a run fails, once the other has ended
      */
-    RecordedTree beside(NotifyingRunner others, long messages) throws LaunchException, InterruptedException {
+    RecordedTree inParallelWith(NotifyingRunner others, long messages) throws LaunchException, InterruptedException {
         List<Outcome> both = new WorkerPool<>(List.of(runs, others))
                 .all(List.of(worker -> outcome(worker, messages), worker -> outcome(worker, 2 * messages)));
         return difference(

@@ -6,8 +6,8 @@ import java.util.Optional;
 /**
  * How long and how often throughput is measured.
  *
- * @param rounds how often each loop runs; by default as often as fits into {@link #TIME}, between {@link #FEWEST} and
- *     {@link #MOST}
+ * @param rounds how often each loop runs; by default as often as fits into {@link #TIME}, between {@link #MIN_ROUNDS} and
+ *     {@link #MAX_ROUNDS}
  * @param runSeconds the minimum duration of a run, at least 1
  * @param prefetch how many unacknowledged messages the consumer may have, 1 to 65,535
  */
@@ -16,22 +16,23 @@ public record BenchSettings(Optional<Integer> rounds, int runSeconds, int prefet
     static final Duration TIME = Duration.ofSeconds(320);
 
     /** Fewer rounds give no useful confidence interval. */
-    static final int FEWEST = 3;
+    static final int MIN_ROUNDS = 3;
 
     /** More rounds hardly narrow the interval. */
-    static final int MOST = 10;
+    static final int MAX_ROUNDS = 10;
 
-    private static final int USUAL_SECONDS = 5;
-    private static final long FEWEST_MESSAGES = 50_000;
+    private static final int DEFAULT_SECONDS = 5;
+    private static final long MIN_MESSAGES = 50_000;
     private static final long MAX_MESSAGES = 5_000_000;
-    private static final long FEWEST_IN_SHORT_RUNS = 1_000;
+    private static final long MIN_MESSAGES_IN_SHORT_RUNS = 1_000;
 
-    /** A loop may be that much faster than in its probe. */
+    /** A loop may be this much faster than in its trial run. */
     private static final double MARGIN = 1.15;
 
-    /** Messages of a probe: 50,000, fewer when runs are shorter than usual. */
+    /** The number of messages in a trial run: 50,000, or fewer if runs are shorter than usual. */
     long probe() {
-        return Math.max(FEWEST_IN_SHORT_RUNS, Math.min(FEWEST_MESSAGES, FEWEST_MESSAGES * runSeconds / USUAL_SECONDS));
+        return Math.max(
+                MIN_MESSAGES_IN_SHORT_RUNS, Math.min(MIN_MESSAGES, MIN_MESSAGES * runSeconds / DEFAULT_SECONDS));
     }
 
     /**
@@ -41,7 +42,7 @@ public record BenchSettings(Optional<Integer> rounds, int runSeconds, int prefet
      * @param perSecond of the fastest loop
      */
     long messages(double perSecond) {
-        long fewest = runSeconds < USUAL_SECONDS ? FEWEST_IN_SHORT_RUNS : FEWEST_MESSAGES;
+        long fewest = runSeconds < DEFAULT_SECONDS ? MIN_MESSAGES_IN_SHORT_RUNS : MIN_MESSAGES;
         return Math.max(fewest, Math.min(MAX_MESSAGES, Math.round(perSecond * runSeconds * MARGIN)));
     }
 
@@ -52,6 +53,7 @@ public record BenchSettings(Optional<Integer> rounds, int runSeconds, int prefet
      * @param leftSeconds what is left of the time for all of them
      */
     int rounds(double roundSeconds, double leftSeconds) {
-        return rounds.orElseGet(() -> (int) Math.max(FEWEST, Math.min(MOST, Math.floor(leftSeconds / roundSeconds))));
+        return rounds.orElseGet(() ->
+                (int) Math.max(MIN_ROUNDS, Math.min(MAX_ROUNDS, Math.floor(leftSeconds / roundSeconds))));
     }
 }

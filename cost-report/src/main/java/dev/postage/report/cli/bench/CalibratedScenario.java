@@ -26,10 +26,10 @@ record CalibratedScenario(Capabilities.Scenario scenario, long messages, long he
      * Fixes the run length. If broker and feeder allow it, all messages are queued before the consumer starts, because
      * on a small machine a busy feeder disturbs a run more than anything else.
      *
-     * @param settings says how long a run is to be
+     * @param settings gives the minimum duration of a run
      * @param consumedPerSecond by the fastest loop
      * @param fedPerSecond by the feeder alone
-     * @param mostBacklog messages the broker can keep
+     * @param mostBacklog how many messages the broker can hold
      */
     static CalibratedScenario of(
             Capabilities.Scenario scenario,
@@ -38,8 +38,8 @@ record CalibratedScenario(Capabilities.Scenario scenario, long messages, long he
             double fedPerSecond,
             long mostBacklog) {
         long messages = settings.messages(consumedPerSecond);
-        long quickly = Math.round(fedPerSecond * settings.runSeconds() * MAX_HEAD);
-        long head = Math.min(Math.min(messages, quickly), mostBacklog);
+        long prefillable = Math.round(fedPerSecond * settings.runSeconds() * MAX_HEAD);
+        long head = Math.min(Math.min(messages, prefillable), mostBacklog);
         double seconds = messages / Math.min(consumedPerSecond, fedPerSecond) + messages / consumedPerSecond;
         return new CalibratedScenario(scenario, messages, head, seconds + OVERHEAD_SECONDS);
     }

@@ -8,9 +8,9 @@ import java.util.List;
  * @param product the broker's name for itself
  * @param version of the broker
  * @param client name and version of the client library
- * @param jdk the consumer runs on
- * @param roundTripNs from a request for a prefetch count to its answer
- * @param mostBacklog messages the broker can keep without trouble
+ * @param jdk the consumer's JDK
+ * @param roundTripNs how long the broker takes to confirm a prefetch count
+ * @param mostBacklog how many messages the broker can safely hold
  * @param scenarios in the order they are measured in
  */
 public record Capabilities(
@@ -32,8 +32,8 @@ public record Capabilities(
      * @param name of the comparison
      * @param queue kind of its queues
      * @param bodyBytes size of each message's body
-     * @param usual whether it is measured when none is named
-     * @param loops the one with nothing above the client first
+     * @param usual whether it is measured by default
+     * @param loops starting with the loop that uses the bare client library
      */
     public record Scenario(String name, String queue, int bodyBytes, boolean usual, List<String> loops) {
 

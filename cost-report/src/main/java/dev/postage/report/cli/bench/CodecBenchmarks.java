@@ -44,7 +44,7 @@ public final class CodecBenchmarks {
         return ExitCode.FAILED.code();
     }
 
-    /** Beside the jar in the release archive; two folders further up where the repository has built it. */
+    /** The benchmarks are next to the jar in the release archive, and two folders further up in a source checkout. */
     private static Path folder(Path jar) throws LaunchException {
         return Stream.of("fixtures", "../../fixtures")
                 .map(place -> jar.resolveSibling(place).resolve("target").normalize())

@@ -5,17 +5,17 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * One loop against another, in pairs of runs of the same round.
+ * Compares two loops by pairing their runs in each round.
  *
- * @param loop the one in question
- * @param over the one it is held against
- * @param rounds in which both ran
- * @param time how much more time a message takes, as a part of the other's: 0.05 is 5 % more
- * @param verdict what that means
+ * @param loop the loop that is judged
+ * @param over the loop that it is compared with
+ * @param rounds the number of rounds in which both ran
+ * @param time how much more time a message takes, as a fraction: 0.05 is 5 % more
+ * @param verdict whether the difference is significant
  */
 public record Comparison(String loop, String over, int rounds, Interval time, Finding verdict) {
 
-    /** Every later loop against the one before it, and the last against the first; none without two rounds. */
+    /** Compares each loop with the previous one, and the last with the first. Each comparison needs two rounds. */
     static List<Comparison> of(List<LoopResult> loops) {
         List<Comparison> comparisons = new ArrayList<>();
         for (int i = 1; i < loops.size(); i++) {

@@ -1,7 +1,7 @@
 package dev.postage.report.cli.bench;
 
 /**
- * What results depend on beside the loops.
+ * The environment and settings that throughput was measured with.
  *
  * @param date when measuring began, ISO 8601 in UTC
  * @param machine processors, memory and system
@@ -9,10 +9,10 @@ package dev.postage.report.cli.bench;
  * @param broker name and version
  * @param client name and version
  * @param classPathDigest of all the consumer's classes, SHA-256
- * @param commit of the repository, with {@code +} behind it when files were changed; empty outside of one
- * @param roundTripNs from a request for a prefetch count to its answer
- * @param prefetch messages that may be on their way to the consumer
- * @param runSeconds how long each run was to last at least
+ * @param commit of the repository, followed by {@code +} if it has uncommitted changes; empty outside a repository
+ * @param roundTripNs how long the broker takes to confirm a prefetch count
+ * @param prefetch how many unacknowledged messages the consumer may have
+ * @param runSeconds the minimum duration of a run
  */
 public record Conditions(
         String date,
@@ -27,10 +27,10 @@ public record Conditions(
         int runSeconds) {
 
     /**
-     * Where it all ran: broker, feeder and consumer together.
+     * The machine that ran the broker, the feeder and the consumer.
      *
-     * @param processors the JVM may use
-     * @param processor its model, empty where the system does not tell
+     * @param processors how many the JVM may use
+     * @param processor the processor model; empty if it is unknown
      * @param memoryBytes of the machine
      * @param system name, version and architecture
      */

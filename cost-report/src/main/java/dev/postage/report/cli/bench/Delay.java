@@ -1,13 +1,13 @@
 package dev.postage.report.cli.bench;
 
 /**
- * How long after the moment it was to be sent a message's work was done, in nanoseconds.
+ * The latency from a message's scheduled send time until it has been handled, in nanoseconds.
  *
- * @param messagesPerSecond that were sent
- * @param messages in all
- * @param p50Ns half of them took no longer
- * @param p99Ns 99 % took no longer
- * @param p999Ns 99.9 % took no longer
- * @param maxNs the longest
+ * @param messagesPerSecond the rate at which messages were sent
+ * @param messages how many were sent
+ * @param p50Ns the median
+ * @param p99Ns the 99th percentile
+ * @param p999Ns the 99.9th percentile
+ * @param maxNs the maximum
  */
 public record Delay(long messagesPerSecond, long messages, long p50Ns, long p99Ns, long p999Ns, long maxNs) {}

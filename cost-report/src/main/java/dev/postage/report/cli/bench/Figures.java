@@ -4,13 +4,13 @@ import java.util.Collection;
 import java.util.List;
 import java.util.function.ToDoubleFunction;
 
-/** Figures of several samples. */
+/** Summarises samples. */
 final class Figures {
     private static final double PLACES = 10_000;
 
     private Figures() {}
 
-    /** The median; that of an even number lies between the two in the middle. There must be one sample at least. */
+    /** The median of one or more samples. For an even number, it is the mean of the middle two. */
     static double median(Collection<Sample> samples, ToDoubleFunction<Sample> figure) {
         List<Double> sorted =
                 samples.stream().map(figure::applyAsDouble).sorted().toList();
@@ -18,7 +18,7 @@ final class Figures {
         return sorted.size() % 2 == 1 ? sorted.get(middle) : (sorted.get(middle - 1) + sorted.get(middle)) / 2;
     }
 
-    /** To four places, which is what shares and ratios are kept with. */
+    /** Rounds to the four decimal places with which shares and ratios are stored. */
     static double rounded(double value) {
         return Math.round(value * PLACES) / PLACES;
     }

@@ -3,15 +3,15 @@ package dev.postage.report.cli.bench;
 import com.fasterxml.jackson.annotation.JsonValue;
 import java.util.Locale;
 
-/** What a comparison of two loops says. */
+/** The outcome of comparing two loops. */
 public enum Finding {
-    /** The interval lies above no difference. */
+    /** The confidence interval is entirely above zero. */
     SLOWER,
-    /** The interval lies below no difference. */
+    /** The confidence interval is entirely below zero. */
     FASTER,
-    /** The interval holds no difference, and one of more than {@link #BOUND} would have shown. */
+    /** The interval includes zero, and a difference of more than {@link #BOUND} would have been detected. */
     INDISTINGUISHABLE,
-    /** The interval holds no difference, and even one of more than {@link #BOUND} could have gone unseen. */
+    /** The interval includes zero, but even a difference of more than {@link #BOUND} could have been missed. */
     UNDECIDED;
 
     /** Two loops that are called indistinguishable differ by no more than this. */
@@ -24,7 +24,7 @@ public enum Finding {
         return time.detectable() <= BOUND ? INDISTINGUISHABLE : UNDECIDED;
     }
 
-    /** The word in documents and tables. */
+    /** Its name in JSON and tables. */
     @JsonValue
     public String word() {
         return name().toLowerCase(Locale.ROOT);

@@ -4,13 +4,12 @@ import dev.postage.report.measure.timing.Mean;
 import java.util.List;
 
 /**
- * Where a ratio lies, from logarithms of it that were measured independently of each other: Student's t with 95 %
- * confidence.
+ * The 95 % confidence interval of a ratio, computed with Student's t from the logarithms of independent samples.
  *
- * @param middle the geometric mean, less 1
- * @param low the lower end, less 1
- * @param high the upper end, less 1
- * @param detectable the smallest difference from 1 that a measurement with this scatter shows four times in five
+ * @param middle the geometric mean, minus 1
+ * @param low the lower end, minus 1
+ * @param high the upper end, minus 1
+ * @param detectable the smallest difference from 1 that samples with this variance detect with 80 % power
  */
 public record Interval(double middle, double low, double high, double detectable) {
     private static final double POWER = 0.8;
@@ -18,9 +17,10 @@ public record Interval(double middle, double low, double high, double detectable
     /** @param logarithms two or more */
     static Interval of(List<Double> logarithms) {
         Mean mean = Mean.of(logarithms);
-        double reach = mean.margin();
-        double seen = reach + mean.errorAt(POWER);
-        return new Interval(ratio(mean.value()), ratio(mean.value() - reach), ratio(mean.value() + reach), ratio(seen));
+        double margin = mean.margin();
+        double detectable = margin + mean.errorAt(POWER);
+        return new Interval(
+                ratio(mean.value()), ratio(mean.value() - margin), ratio(mean.value() + margin), ratio(detectable));
     }
 
     private static double ratio(double logarithm) {

@@ -6,13 +6,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Takes what is measured as it comes, and knows the results so far. Threads: any. */
+/** Collects measurements as they arrive, so that partial results can be reported. Thread-safe. */
 public final class Ledger {
     private final Conditions conditions;
     private final Map<String, Entry> scenarios = new LinkedHashMap<>();
     private boolean complete;
 
-    /** What is known of one scenario. */
+    /** The measurements of one scenario. */
     private record Entry(String queue, int bodyBytes, Map<String, List<Sample>> samples, Map<String, Delay> delays) {}
 
     public Ledger(Conditions conditions) {
@@ -31,7 +31,7 @@ public final class Ledger {
         scenarios.get(scenario).samples().get(loop).add(sample);
     }
 
-    /** Adds how long messages took. */
+    /** Adds a loop's latencies. */
     public synchronized void add(String scenario, String loop, Delay delay) {
         scenarios.get(scenario).delays().put(loop, delay);
     }
@@ -44,12 +44,12 @@ public final class Ledger {
                 .orElseThrow();
     }
 
-    /** All that was to be measured is. */
+    /** Records that all planned runs have finished. */
     public synchronized void complete() {
         complete = true;
     }
 
-    /** The results so far; nothing before the first run has ended. */
+    /** The results so far; empty until the first run has ended. */
     public synchronized Optional<Results> results() {
         List<ScenarioResult> measured = new ArrayList<>();
         scenarios.forEach((name, entry) -> {

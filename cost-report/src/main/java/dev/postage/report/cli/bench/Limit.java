@@ -3,12 +3,12 @@ package dev.postage.report.cli.bench;
 import java.util.List;
 
 /**
- * What held back the first loop of a scenario, the one with nothing above the client. Where it was not the consumer, the
- * loops' rates say little about the loops.
+ * The bottleneck of a scenario's first loop, which uses the bare client library. Unless the bottleneck is the consumer, the
+ * measured rates say little about the loops.
  *
- * @param idleShare part of the time in which it waited for messages
- * @param emptyShare part of the time in which the queue was empty because the feeder was behind
- * @param roundTripNsPerMessage the round trip of a request, spread over the messages that may be on their way at once
+ * @param idleShare the fraction of the time in which it waited for messages
+ * @param emptyShare the fraction of the time in which the queue was empty because the feeder was behind
+ * @param roundTripNsPerMessage the round trip of a request, divided by the prefetch count
  * @param roundTripBound whether that is half of a message's time or more
  * @param brokerBound whether it waited for half of the time or more, and not for the feeder
  * @param feederBound whether the queue was empty for a tenth of the time or more
@@ -26,9 +26,9 @@ public record Limit(
     /**
      * Judges the first loop.
      *
-     * @param samples of it, one or more
+     * @param samples its runs, one or more
      * @param roundTripNs of one request
-     * @param prefetch messages that may be on their way
+     * @param prefetch how many unacknowledged messages the consumer may have
      */
     static Limit of(List<Sample> samples, long roundTripNs, int prefetch) {
         double idle = Figures.median(samples, Sample::idleShare);

@@ -4,17 +4,17 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What was measured of one loop; figures of more than one run are medians.
+ * The results of one loop. Values that summarise several runs are medians.
  *
  * @param name of the loop
- * @param bestPerSecond messages of the fastest run
- * @param medianPerSecond messages of the run in the middle
- * @param worstPerSecond messages of the slowest run
+ * @param bestPerSecond the rate of the fastest run
+ * @param medianPerSecond the median rate
+ * @param worstPerSecond the rate of the slowest run
  * @param cpuNsPerMessage processor time of the consumer
- * @param allocatedBytesPerMessage what the JIT leaves of the objects a message asks for
- * @param collectionShare part of the time in which the garbage collector worked
- * @param idleShare part of the time in which the loop waited for messages
- * @param delay measured by itself, below the highest rate; nothing when the command was ended before
+ * @param allocatedBytesPerMessage what is still allocated after the JIT's optimisations
+ * @param collectionShare the fraction of the time in which the garbage collector worked
+ * @param idleShare the fraction of the time in which the loop waited for messages
+ * @param delay the latency in a separate run at a low rate; empty if the command was stopped first
  * @param samples every run, in order
  */
 public record LoopResult(

@@ -43,7 +43,7 @@ final class MachineInfo {
         }
     }
 
-    /** The commit a folder is at, with {@code +} when files were changed; empty where there is no repository or no git. */
+    /** The checked-out commit, followed by {@code +} if there are uncommitted changes; empty without a repository or Git. */
     static String commit(Path folder) throws InterruptedException {
         String commit = git(folder, "rev-parse", "--short=12", "HEAD");
         return commit.isEmpty()

@@ -15,12 +15,12 @@ import java.util.Optional;
  * Everything one command has measured, as the document {@code postage-throughput-1.schema.json} describes.
  *
  * @param schema version of the document
- * @param complete whether all that was asked for is in it
+ * @param complete whether all planned runs finished
  * @param conditions what the results depend on
- * @param scenarios in the order they were measured in, one at least
+ * @param scenarios in the order they were measured in, at least one
  */
 public record Results(int schema, boolean complete, Conditions conditions, List<ScenarioResult> scenarios) {
-    /** The one version there is. */
+    /** The only schema version so far. */
     public static final int SCHEMA = 1;
 
     private static final ObjectMapper JSON = JsonMapper.builder()
@@ -35,7 +35,7 @@ public record Results(int schema, boolean complete, Conditions conditions, List<
         scenarios = List.copyOf(scenarios);
     }
 
-    /** The document. */
+    /** The results as JSON. */
     public String json() {
         try {
             return JSON.writeValueAsString(this) + "\n";
@@ -47,7 +47,7 @@ public record Results(int schema, boolean complete, Conditions conditions, List<
     /**
      * Reads a document.
      *
-     * @throws JsonProcessingException when it is none of this version; its message tells the place
+     * @throws JsonProcessingException if the text does not follow this schema; the message gives the position
      */
     public static Results read(String json) throws JsonProcessingException {
         return JSON.readValue(json, Results.class);

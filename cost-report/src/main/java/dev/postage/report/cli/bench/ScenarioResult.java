@@ -8,9 +8,9 @@ import java.util.List;
  * @param name of the scenario
  * @param queue its kind of queue
  * @param bodyBytes size of each message's body
- * @param limit what held back the first loop
+ * @param limit the bottleneck of the first loop
  * @param comparisons of the loops
- * @param loops the one with nothing above the client first
+ * @param loops starting with the loop that uses the bare client library
  */
 public record ScenarioResult(
         String name, String queue, int bodyBytes, Limit limit, List<Comparison> comparisons, List<LoopResult> loops) {
@@ -20,8 +20,8 @@ public record ScenarioResult(
         loops = List.copyOf(loops);
     }
 
-    /** The part of the messages that were published while the first loop consumed, 0 to 1; the others waited before it began. */
-    public double publishedBeside() {
+    /** The fraction of the messages that were published while the first loop ran, 0 to 1. The rest were queued beforehand. */
+    public double publishedDuringRun() {
         return Figures.median(
                 loops.get(0).samples(), sample -> (double) sample.fedMessages() / (sample.messages() + 1));
     }

@@ -13,7 +13,7 @@ import java.util.concurrent.TimeUnit;
 
 /** Makes single throughput runs with a running broker, feeder and consumer. Not thread-safe. */
 public final class Testbed {
-    /** The programs give up much earlier when nothing moves. */
+    /** The programs give up much earlier if they make no progress. */
     private static final Duration RUN_LIMIT = Duration.ofMinutes(20);
 
     private static final Duration SHORT_LIMIT = Duration.ofMinutes(2);
@@ -35,7 +35,7 @@ public final class Testbed {
     }
 
     /**
-     * What can be measured.
+     * Asks the consumer which scenarios it can run.
      *
      * @throws LaunchException if the consumer does not reach the broker
      */
@@ -46,7 +46,7 @@ public final class Testbed {
     /**
      * One run.
      *
-     * @param messages in all
+     * @param messages the total number
      * @param head how many wait in the queue before the consumer begins
      * @param most how many may wait there at any time
      */
@@ -55,13 +55,13 @@ public final class Testbed {
     /**
      * How one run went.
      *
-     * @param headNs how long the head start took
-     * @param run what the consumer said
-     * @param feed what the feeder said
+     * @param headNs how long prefilling the queue took
+     * @param run the consumer's reply
+     * @param feed the feeder's reply
      */
     record Outcome(long headNs, Replies.Run run, Replies.Feed feed) {}
 
-    /** Carries messages through a new queue, which is deleted afterwards. */
+    /** Sends messages through a new queue, which is deleted afterwards. */
     Outcome run(Plan plan) throws LaunchException, InterruptedException {
         String queue = newQueue();
         long startNs = System.nanoTime();
@@ -79,7 +79,7 @@ public final class Testbed {
         return new Outcome(headNs, read(run, Replies.Run.class), read(end(queue), Replies.Feed.class));
     }
 
-    /** Carries messages that are sent at a fixed rate. */
+    /** Measures the latency of messages that are sent at a fixed rate. */
     Delay delay(Plan plan, long perSecond) throws LaunchException, InterruptedException {
         String queue = newQueue();
         long intervalNs = TimeUnit.SECONDS.toNanos(1) / perSecond;

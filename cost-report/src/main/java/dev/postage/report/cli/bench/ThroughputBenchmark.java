@@ -13,10 +13,10 @@ import java.util.Set;
 public final class ThroughputBenchmark {
     private static final long DELAY_SECONDS = 3;
 
-    /** Messages a second when delays are measured; less where a loop manages less than five times as many. */
+    /** Messages per second in a latency run, unless that is more than a fifth of the slowest loop's rate. */
     private static final long DELAY_RATE = 2_000;
 
-    private static final int BELOW_HIGHEST = 5;
+    private static final int HEADROOM_FACTOR = 5;
 
     private final Testbed testbed;
     private final Capabilities capabilities;
@@ -27,9 +27,9 @@ public final class ThroughputBenchmark {
     private int runs;
 
     /**
-     * @param testbed where the runs are
-     * @param capabilities what the consumer said of the broker
-     * @param ledger takes each result as soon as there is one
+     * @param testbed makes the runs
+     * @param capabilities what the consumer reported about the broker
+     * @param ledger receives each result immediately
      */
     public ThroughputBenchmark(
             Testbed testbed, Capabilities capabilities, BenchSettings settings, Ledger ledger, BenchProgress progress) {
@@ -48,7 +48,7 @@ public final class ThroughputBenchmark {
     public void measure(List<Capabilities.Scenario> scenarios) throws LaunchException, InterruptedException {
         long startNs = System.nanoTime();
         int loops = scenarios.stream().mapToInt(each -> each.loops().size()).sum();
-        progress.expectRuns(loops * (2 + settings.rounds().orElse(BenchSettings.FEWEST)));
+        progress.expectRuns(loops * (2 + settings.rounds().orElse(BenchSettings.MIN_ROUNDS)));
         List<CalibratedScenario> trials = new ArrayList<>();
         for (Capabilities.Scenario scenario : scenarios) {
             ledger.announce(scenario.name(), scenario.queue(), scenario.bodyBytes(), scenario.loops());
@@ -123,7 +123,7 @@ public final class ThroughputBenchmark {
 
     private void delays(CalibratedScenario trial) throws LaunchException, InterruptedException {
         String name = trial.scenario().name();
-        long perSecond = Math.max(1, Math.min(DELAY_RATE, ledger.slowestPerSecond(name) / BELOW_HIGHEST));
+        long perSecond = Math.max(1, Math.min(DELAY_RATE, ledger.slowestPerSecond(name) / HEADROOM_FACTOR));
         for (String loop : trial.scenario().loops()) {
             long messages = perSecond * DELAY_SECONDS;
             begin("delays, " + name + " " + loop, messages);

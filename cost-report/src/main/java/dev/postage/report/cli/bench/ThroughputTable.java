@@ -24,7 +24,7 @@ public final class ThroughputTable {
         for (ScenarioResult scenario : results.scenarios()) {
             content.gap()
                     .paragraph(scenario.name() + ": messages of " + Numbers.whole(scenario.bodyBytes()) + " bytes, "
-                            + ThroughputNumbers.share(scenario.publishedBeside())
+                            + ThroughputNumbers.share(scenario.publishedDuringRun())
                             + " published during the run")
                     .add(rates(scenario))
                     .gap()

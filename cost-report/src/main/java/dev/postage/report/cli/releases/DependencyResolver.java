@@ -34,7 +34,7 @@ record DependencyResolver(Maven maven, Path folder, Cleanup cleanup) {
             return !succeeded() && Maven.lacksFile(result.text());
         }
 
-        /** Whether it failed for want of the POM of this release. */
+        /** Whether it failed because the POM of this release is missing. */
         boolean lacks(Dependency release) {
             Library library = release.library();
             return lacksFile()

@@ -69,7 +69,7 @@ public final class Repositories {
                 .orElseGet(() -> Dependency.release(library, release));
     }
 
-    /** All releases exist, but a jar is missing. That is in order for those that are packaged as a POM. */
+    /** All releases exist, but a jar is missing. That is expected for releases that are packaged as a POM. */
     private List<Jar> withBoms(Dependency wanted, List<Dependency> versioned, List<Jar> poms, Resolution plain)
             throws LaunchException, InterruptedException {
         List<Dependency> boms = poms.stream()

@@ -50,7 +50,7 @@ public final class CodeSource {
         return container;
     }
 
-    /** What the place of the classes says about them. */
+    /** The kind of location, which helps to decide whose code it contains. */
     public enum Kind {
         /** A class folder, or a part of a fat jar that is marked as the application. */
         APPLICATION,

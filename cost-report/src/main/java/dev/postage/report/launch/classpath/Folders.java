@@ -18,7 +18,7 @@ public final class Folders {
     private static final String CLASS = ".class";
 
     /** A class path entry may be a whole home directory, or have a link to itself. */
-    private static final int MOST_FOLDERS = 10_000;
+    private static final int MAX_FOLDERS = 10_000;
 
     private Folders() {}
 
@@ -42,7 +42,7 @@ public final class Folders {
     static Set<String> classes(Path root) {
         Set<String> classes = new HashSet<>();
         Deque<Path> folders = new ArrayDeque<>(List.of(root));
-        for (int visited = 0; visited < MOST_FOLDERS && !folders.isEmpty(); visited++) {
+        for (int visited = 0; visited < MAX_FOLDERS && !folders.isEmpty(); visited++) {
             List<Path> children = children(folders.remove());
             children.stream()
                     .filter(child -> name(child).chars().allMatch(Character::isJavaIdentifierPart))

@@ -83,7 +83,7 @@ public record JavaArguments(List<String> words) {
         return otherOptions().stream().allMatch(PASSIVE_OPTION.asMatchPredicate());
     }
 
-    /** The main class as it was written; empty for a jar, a module, or where there is none. */
+    /** The main class as it was written; empty for a jar, a module, or if there is none. */
     public Optional<String> mainClass() {
         int index = entryIndex();
         boolean named = index < words.size()

@@ -10,14 +10,14 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Tells own classes from shaded libraries by the content of a jar alone, when the build that made it is not at hand.
+ * Distinguishes the program's classes from shaded libraries by the content of a jar alone, when the build that made it is not at hand.
  *
  * @param starts the main class, or else the classes of the handlers that are in the jar
  * @param artifact the Maven artifact that the jar was built as, if it says so
  */
 record ShadedJar(CodeSource jar, List<String> starts, Optional<Artifact> artifact) {
     /** A jar with more classes than this outside the organisation of its main class is taken to contain libraries. */
-    private static final int MOST_FOREIGN_CLASSES = 100;
+    private static final int MAX_FOREIGN_CLASSES = 100;
 
     static ShadedJar of(CodeSource jar, EntryPoints entryPoints) {
         List<String> starts = entryPoints.startsIn(jar)
@@ -58,7 +58,7 @@ record ShadedJar(CodeSource jar, List<String> starts, Optional<Artifact> artifac
         long foreign = jar.classes().stream()
                 .filter(name -> roots.stream().noneMatch(name::startsWith))
                 .count();
-        return libraries().findAny().isPresent() || (!starts.isEmpty() && foreign > MOST_FOREIGN_CLASSES);
+        return libraries().findAny().isPresent() || (!starts.isEmpty() && foreign > MAX_FOREIGN_CLASSES);
     }
 
     /** The project's group if it contains the class, because that may be narrower than the organisation. */

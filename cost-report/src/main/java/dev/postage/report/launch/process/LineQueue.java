@@ -33,19 +33,19 @@ final class LineQueue extends OutputStream {
     }
 
     @Override
-    public void write(int octet) {
-        if (octet == '\n') {
+    public void write(int value) {
+        if (value == '\n') {
             offer(new Line.Text(current.toString(StandardCharsets.UTF_8).strip()));
             current.reset();
         } else if (current.size() < MAX_LINE_BYTES) {
-            current.write(octet);
+            current.write(value);
         }
     }
 
     @Override
-    public void write(byte[] octets, int offset, int length) {
+    public void write(byte[] bytes, int offset, int length) {
         for (int i = 0; i < length; i++) {
-            write(octets[offset + i]);
+            write(bytes[offset + i]);
         }
     }
 

@@ -23,7 +23,7 @@ final class OrphanKiller implements AutoCloseable {
             + " [ -z \"$pids\" ] || kill -KILL $pids";
 
     private final OutputStream shell;
-    private String told = "";
+    private String lastSent = "";
 
     private OrphanKiller(OutputStream shell) {
         this.shell = shell;
@@ -54,14 +54,14 @@ final class OrphanKiller implements AutoCloseable {
 
     /** Replaces the set of processes to kill. */
     void watch(Collection<ProcessHandle> processes) {
-        tell(processes.stream().map(process -> Long.toString(process.pid())).collect(Collectors.joining(" ")));
+        send(processes.stream().map(process -> Long.toString(process.pid())).collect(Collectors.joining(" ")));
     }
 
-    private void tell(String pids) {
-        if (pids.equals(told)) {
+    private void send(String pids) {
+        if (pids.equals(lastSent)) {
             return;
         }
-        told = pids;
+        lastSent = pids;
         try {
             shell.write((pids + "\n").getBytes(StandardCharsets.US_ASCII));
             shell.flush();
@@ -73,7 +73,7 @@ final class OrphanKiller implements AutoCloseable {
     /** Lets the shell exit without killing anything. */
     @Override
     public void close() {
-        tell("");
+        send("");
         try {
             shell.close();
         } catch (IOException gone) {

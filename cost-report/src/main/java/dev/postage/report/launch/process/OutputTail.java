@@ -23,10 +23,10 @@ final class OutputTail {
         this.mask = mask;
     }
 
-    /** Takes the first {@code length} bytes. */
-    synchronized void add(byte[] octets, int length) {
+    /** Appends the first {@code length} bytes. */
+    synchronized void add(byte[] bytes, int length) {
         for (int i = 0; i < length; i++) {
-            ring[(int) (written++ % CAPACITY)] = octets[i];
+            ring[(int) (written++ % CAPACITY)] = bytes[i];
         }
     }
 
@@ -42,11 +42,11 @@ final class OutputTail {
 
     private String text() {
         int length = (int) Math.min(written, CAPACITY);
-        byte[] octets = new byte[length];
+        byte[] bytes = new byte[length];
         for (int i = 0; i < length; i++) {
-            octets[i] = ring[(int) ((written - length + i) % CAPACITY)];
+            bytes[i] = ring[(int) ((written - length + i) % CAPACITY)];
         }
-        return new String(octets, StandardCharsets.UTF_8);
+        return new String(bytes, StandardCharsets.UTF_8);
     }
 
     private static String cut(String line) {

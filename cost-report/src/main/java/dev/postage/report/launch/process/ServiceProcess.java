@@ -133,18 +133,18 @@ public final class ServiceProcess implements AutoCloseable {
             if (!(line.get() instanceof Line.Text text)) {
                 throw ended(purpose);
             }
-            String said = text.text().startsWith(marker) ? text.text().substring(marker.length()) : "";
-            boolean done = said.equals(wanted) || said.startsWith(wanted + " ");
+            String reply = text.text().startsWith(marker) ? text.text().substring(marker.length()) : "";
+            boolean done = reply.equals(wanted) || reply.startsWith(wanted + " ");
             // skip the late answer to an earlier request that timed out
-            if ((done || said.startsWith("failed")) && --outstanding > 0) {
+            if ((done || reply.startsWith("failed")) && --outstanding > 0) {
                 continue;
             }
             if (done) {
-                return said.substring(wanted.length()).strip();
+                return reply.substring(wanted.length()).strip();
             }
-            if (said.startsWith("failed")) {
+            if (reply.startsWith("failed")) {
                 throw new ProcessException(name + " could not " + purpose + ": "
-                        + mask.apply(said.substring("failed".length()).strip()));
+                        + mask.apply(reply.substring("failed".length()).strip()));
             }
         }
     }

@@ -196,7 +196,7 @@ public record BaselinePolicy(AnnotatedTest test, TestMode mode, TestBaselines ba
                 : test.limits().stream().filter(limit -> !limit.needsBaseline()).toList();
     }
 
-    /** Those that the test needs, or else those of the entry that it is compared with. */
+    /** The JVM options that the test needs, or else the options of the entry that it is compared with. */
     List<String> settings(Optional<TestEntry> entry) {
         return !test.settings().isEmpty() || mode == TestMode.RENEW
                 ? test.settings()

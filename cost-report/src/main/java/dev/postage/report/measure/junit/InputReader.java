@@ -67,7 +67,7 @@ public final class InputReader {
         return contents.get(locations);
     }
 
-    /** Most variables and properties differ in every build, so only those count that the project or the command line names. */
+    /** Most variables and properties differ in every build, so they only count if the project or the command line names them. */
     private String settings(Set<String> names, Program program, List<String> options) throws IOException {
         Properties properties = new Properties();
         try (InputStream in =

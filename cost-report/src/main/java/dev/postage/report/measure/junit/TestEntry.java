@@ -120,7 +120,7 @@ public record TestEntry(String baseline, String name, Recorded recorded) {
                         : metric.of(change));
     }
 
-    /** Whether the agent warned of the same as when this was recorded. In a shared JVM, it also warns of earlier tests. */
+    /** Whether the agent gave the same warnings as when this was recorded. In a shared JVM, it also warns of earlier tests. */
     boolean hasWarningsOf(Fingerprint now) {
         return recorded.fingerprint().differencesTo(now).stream()
                 .map(Fingerprint.Difference::name)

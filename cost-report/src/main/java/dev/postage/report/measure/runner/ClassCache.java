@@ -53,7 +53,7 @@ record ClassCache(Optional<Path> folder) {
     private static final String STARTUP = ".startup";
 
     /** A JDK has one file for counting by method, and one for counting by call path. */
-    private static final int MOST = 12;
+    private static final int MAX_JDK_FILES = 12;
 
     /** What {@code java.base} is patched with. */
     private static final String PATCH = ".patch";
@@ -123,14 +123,14 @@ record ClassCache(Optional<Path> folder) {
             return false;
         }
         try {
-            Path kept = folder.get().resolve(fileName(key));
-            if (!Files.isRegularFile(kept)) {
+            Path cached = folder.get().resolve(fileName(key));
+            if (!Files.isRegularFile(cached)) {
                 return false;
             }
-            if (!CachedFile.copyIfIntact(kept, target)) {
+            if (!CachedFile.copyIfIntact(cached, target)) {
                 return false;
             }
-            touch(kept);
+            touch(cached);
             return true;
         } catch (IOException e) {
             return false;
@@ -138,9 +138,9 @@ record ClassCache(Optional<Path> folder) {
     }
 
     /** Marks the file as recently used. */
-    private static void touch(Path kept) {
+    private static void touch(Path cached) {
         try {
-            Files.setLastModifiedTime(kept, FileTime.fromMillis(System.currentTimeMillis()));
+            Files.setLastModifiedTime(cached, FileTime.fromMillis(System.currentTimeMillis()));
         } catch (IOException e) {
             // it is another user's, or was removed just now
             return;
@@ -167,9 +167,9 @@ record ClassCache(Optional<Path> folder) {
                     Files.deleteIfExists(left);
                 }
             }
-            removeOldest(latest(SUFFIX), MOST, file -> 1);
-            removeOldest(latest(STARTUP), MOST, file -> 1);
-            removeOldest(latest(PATCH), MOST, file -> 1);
+            removeOldest(latest(SUFFIX), MAX_JDK_FILES, file -> 1);
+            removeOldest(latest(STARTUP), MAX_JDK_FILES, file -> 1);
+            removeOldest(latest(PATCH), MAX_JDK_FILES, file -> 1);
             removeOldest(
                     latest(PROGRAM),
                     MAX_BYTES_OF_PROGRAMS,
@@ -194,11 +194,12 @@ record ClassCache(Optional<Path> folder) {
     /** A file and when it was last used. */
     private record Used(Path file, long time) {}
 
-    private static void removeOldest(List<Path> latestFirst, long room, ToLongFunction<Path> size) throws IOException {
+    private static void removeOldest(List<Path> latestFirst, long capacity, ToLongFunction<Path> size)
+            throws IOException {
         long used = 0;
         for (Path file : latestFirst) {
             used += size.applyAsLong(file);
-            if (used > room) {
+            if (used > capacity) {
                 Files.deleteIfExists(file);
             }
         }

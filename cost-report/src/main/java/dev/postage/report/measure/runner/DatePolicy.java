@@ -21,7 +21,7 @@ import java.util.stream.Stream;
  * input or one of its runs shows that it deals with the outside world. Thread-safe.
  */
 public final class DatePolicy {
-    /** Why each scenario that needs the real date does, as a phrase that can follow "it". */
+    /** The scenarios that need the real date, each with the reason as a phrase that can follow "it". */
     private final Map<ScenarioPlan, String> reasons = new ConcurrentHashMap<>();
 
     /** The scenarios with a run that read the fixed date and was kept. */
@@ -49,7 +49,7 @@ public final class DatePolicy {
         return isReal(plan);
     }
 
-    /** Not the variables that a test inherits: a build server's hold dates that a laptop's do not. */
+    /** Ignores the variables that a test inherits, because they contain dates on a build server but not on a laptop. */
     private boolean hasRecentInput(Program program, Map<String, String> environment) throws LaunchException {
         Inputs inputs = program.inputs();
         Map<String, String> values = inputs.environment(environment);

@@ -22,10 +22,10 @@ final class FolderArchive {
         ByteArrayOutputStream content = new ByteArrayOutputStream();
         DataOutputStream out = new DataOutputStream(content);
         for (Path each : files(folder)) {
-            byte[] octets = Files.readAllBytes(each);
+            byte[] bytes = Files.readAllBytes(each);
             out.writeUTF(folder.relativize(each).toString());
-            out.writeInt(octets.length);
-            out.write(octets);
+            out.writeInt(bytes.length);
+            out.write(bytes);
         }
         CRC32 checksum = new CRC32();
         checksum.update(content.toByteArray());

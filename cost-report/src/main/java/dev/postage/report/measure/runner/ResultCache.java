@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  */
 public final class ResultCache {
     private static final String SUFFIX = ".result";
-    private static final int MOST_PER_KEY = 4;
+    private static final int MAX_PER_KEY = 4;
     private static final long MAX_BYTES = 64L << 20;
 
     private final Optional<Path> folder;
@@ -38,7 +38,7 @@ public final class ResultCache {
         return folder.isEmpty() ? "" : LocalSalt.of(environment);
     }
 
-    /** The first result that {@code use} makes of a text with this key, starting with the most recently used. */
+    /** Applies {@code use} to the texts with this key, most recently used first, until it returns a result. */
     public <T> Optional<T> find(String key, Function<String, Optional<T>> use) {
         try {
             for (Path file : latest(digest(key))) {
@@ -60,7 +60,7 @@ public final class ResultCache {
             if (folder.isPresent()) {
                 PrivateFolder.makeAll(folder.get());
                 OutputFile.write(folder.get().resolve(digest(key) + digest(text) + SUFFIX), text);
-                delete(latest(digest(key)).stream().skip(MOST_PER_KEY).toList());
+                delete(latest(digest(key)).stream().skip(MAX_PER_KEY).toList());
                 trimOnce();
             }
         } catch (IOException e) {
@@ -108,7 +108,7 @@ public final class ResultCache {
         }
     }
 
-    /** 32 hexadecimal digits that stand for a text. */
+    /** 32 hexadecimal digits of the text's SHA-256 digest. */
     public static String digest(String text) {
         return HexFormat.of().formatHex(Sha256.create().digest(text.getBytes(StandardCharsets.UTF_8)), 0, 16);
     }

@@ -197,7 +197,7 @@ public final class ScenarioRunner {
         try (WaitingJvms.Jvm jvm = waiting.take(order)) {
             ChildProcess process = jvm.process().value();
             process.release();
-            waiting.prepare(after(order, WaitingJvms.MOST));
+            waiting.prepare(after(order, WaitingJvms.MAX_JVMS));
             return finish(order, jvm.files(), process.await(launcher.limit()));
         }
     }

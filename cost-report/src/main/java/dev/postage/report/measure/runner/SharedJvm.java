@@ -135,7 +135,7 @@ final class SharedJvm implements AutoCloseable {
                 shared.ownPackages(test));
     }
 
-    /** What all its tests so far had to do with the outside world. */
+    /** The contacts with the outside world of all its tests so far. */
     ContactLog contacts() throws LaunchException {
         return ContactLog.read(files.contacts());
     }

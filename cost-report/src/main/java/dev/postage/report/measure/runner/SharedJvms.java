@@ -13,8 +13,8 @@ import java.util.Optional;
 
 /** Runs tests with {@code @MessageCost} in {@linkplain SharedJvm shared JVMs}, which it starts and ends as needed. Not thread-safe. */
 public final class SharedJvms {
-    /** A test with other JVM options or requested metrics needs another JVM, and should not cost the rest theirs. */
-    private static final int MOST = 2;
+    /** A test with other JVM options or requested metrics needs another JVM, and should not evict the one that the other tests use. */
+    private static final int MAX_JVMS = 2;
 
     private final SharedRunState shared;
     private final Cleanup cleanup;
@@ -76,7 +76,7 @@ public final class SharedJvms {
     }
 
     private Cleanup.Held<SharedJvm> start(ScenarioPlan host) throws LaunchException, InterruptedException {
-        if (running.size() == MOST) {
+        if (running.size() == MAX_JVMS) {
             end(running.getLast());
         }
         PatchedJdk jdk = shared.jdk(host.clock());

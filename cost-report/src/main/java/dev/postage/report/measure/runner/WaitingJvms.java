@@ -18,7 +18,7 @@ import java.util.function.LongSupplier;
  */
 final class WaitingJvms {
     /** Starting takes about twice as long as the rest of a short run, so two keep up with the runs. */
-    static final int MOST = 2;
+    static final int MAX_JVMS = 2;
 
     /** An older JVM is not like a new one: the JDK's cleaner thread wakes after a minute, and soft references age. */
     private static final Duration MAX_WAIT = Duration.ofSeconds(30);
@@ -95,7 +95,7 @@ final class WaitingJvms {
     /**
      * Starts the JVMs of the next runs, and ends those that are waiting for other runs.
      *
-     * @param orders at most {@link #MOST}
+     * @param orders at most {@link #MAX_JVMS}
      * @throws LaunchException if one cannot be started
      */
     void prepare(List<RunOrder> orders) throws LaunchException, InterruptedException {
@@ -113,7 +113,7 @@ final class WaitingJvms {
         }
     }
 
-    /** Ends all that are waiting. */
+    /** Ends all waiting JVMs. */
     void end() {
         endFrom(0);
     }

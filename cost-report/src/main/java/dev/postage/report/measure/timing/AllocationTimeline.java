@@ -33,11 +33,11 @@ record AllocationTimeline(List<Reading> readings) {
      * @throws IOException if it cannot be read
      */
     static AllocationTimeline of(Recording recording, SampledThreads threads) throws IOException {
-        List<OfThread> found = new ArrayList<>();
+        List<ThreadReading> found = new ArrayList<>();
         recording.forEach((reader, event) -> {
             if (event instanceof ThreadAllocationEvent) {
                 boolean works = threads.include(reader, event.tid);
-                found.add(new OfThread(reader.eventTimeToNanos(event.time), event.tid, works ? event.value() : 0));
+                found.add(new ThreadReading(reader.eventTimeToNanos(event.time), event.tid, works ? event.value() : 0));
             }
         });
         if (found.isEmpty()) {
@@ -51,18 +51,18 @@ record AllocationTimeline(List<Reading> readings) {
      *
      * @param bytes since it started; 0 for a thread that is not selected
      */
-    record OfThread(long timeNs, int thread, long bytes) {}
+    record ThreadReading(long timeNs, int thread, long bytes) {}
 
     /**
      * Sums the threads at each point in time. The file has the events in the order of its buffers, so they are sorted
      * first.
      */
-    static AllocationTimeline added(List<OfThread> found) {
+    static AllocationTimeline added(List<ThreadReading> found) {
         List<Reading> readings = new ArrayList<>();
         Map<Integer, Long> byThread = new HashMap<>();
         long sum = 0;
-        for (OfThread one : found.stream()
-                .sorted(Comparator.comparingLong(OfThread::timeNs))
+        for (ThreadReading one : found.stream()
+                .sorted(Comparator.comparingLong(ThreadReading::timeNs))
                 .toList()) {
             Long before = byThread.put(one.thread(), one.bytes());
             sum += one.bytes() - (before == null ? 0 : before);
@@ -95,8 +95,8 @@ record AllocationTimeline(List<Reading> readings) {
      * @param more how many more messages this run handled
      */
     long doneNs(AllocationTimeline shorter, long more) {
-        boolean tells = bytes() - shorter.bytes() >= more * SMALLEST_OBJECT;
-        return tells
+        boolean messagesAllocate = bytes() - shorter.bytes() >= more * SMALLEST_OBJECT;
+        return messagesAllocate
                 ? readings.stream()
                         .filter(reading -> reading.bytes() >= shorter.bytes())
                         .findFirst()

@@ -38,7 +38,7 @@ record AsyncProfilerLibrary(String system, String processor) {
     Optional<Path> unpacked(Path folder) throws LaunchException {
         Path file = folder.resolve(FILE);
         try (InputStream library =
-                AsyncProfilerLibrary.class.getClassLoader().getResourceAsStream(place() + "/" + FILE)) {
+                AsyncProfilerLibrary.class.getClassLoader().getResourceAsStream(resourceFolder() + "/" + FILE)) {
             if (library == null) {
                 return Optional.empty();
             }
@@ -49,7 +49,7 @@ record AsyncProfilerLibrary(String system, String processor) {
         }
     }
 
-    private String place() {
+    private String resourceFolder() {
         String name = system.toLowerCase(Locale.ROOT);
         return name.startsWith("mac") ? "macos" : name + "-" + PROCESSORS.getOrDefault(processor, processor);
     }

@@ -9,7 +9,7 @@ import java.util.List;
 
 /** Writes the settings file and the JVM options that start a Flight Recorder recording. */
 final class FlightRecorderSettings {
-    /** Deeper than calls through any framework known. */
+    /** Deeper than the stacks of any known framework. */
     private static final int FRAMES = 1024;
 
     private FlightRecorderSettings() {}
@@ -17,7 +17,7 @@ final class FlightRecorderSettings {
     /**
      * The options for a JVM that records from its start to its end.
      *
-     * @param events what is recorded beside the bytes each thread has allocated
+     * @param events the events to record in addition to the bytes each thread has allocated
      * @throws LaunchException if the settings cannot be written beside the recording
      */
     static List<String> options(Path recording, List<String> events) throws LaunchException {

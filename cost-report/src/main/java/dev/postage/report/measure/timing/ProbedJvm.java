@@ -20,7 +20,7 @@ import java.util.jar.Manifest;
 /** Runs a scenario with {@link UsageProbe} and no other flag of Postage's. Not thread-safe. */
 final class ProbedJvm implements Stopwatch {
     /** Runs are sized to take a few seconds, so a program that takes this much longer cannot handle that many messages. */
-    private static final Duration PATIENCE = Duration.ofSeconds(20);
+    private static final Duration EXTRA_TIME = Duration.ofSeconds(20);
 
     private final ScenarioPlan plan;
     private final Listener listener;
@@ -52,8 +52,8 @@ final class ProbedJvm implements Stopwatch {
         Usage usage = takeTotals(messages);
         if (!hasRun) {
             hasRun = true;
-            runner = runner.within(
-                    PATIENCE.plusSeconds(3 * Duration.ofNanos(usage.elapsedNs()).toSeconds()));
+            runner = runner.within(EXTRA_TIME.plusSeconds(
+                    3 * Duration.ofNanos(usage.elapsedNs()).toSeconds()));
         }
         listener.runEnds(plan.name(), messages);
         return usage;

@@ -18,15 +18,15 @@ import java.util.function.LongConsumer;
  * Samples one scenario. Short runs estimate the time per message and define the warm-up; longer runs are then sampled.
  */
 public final class Profiler {
-    private static final long FIRST = 1_000;
+    private static final long FIRST_RUN_MESSAGES = 1_000;
     private static final long GROWTH = 8;
-    private static final long MOST = 1_000_000_000;
+    private static final long MAX_MESSAGES = 1_000_000_000;
 
     /** How many messages of half a kilobyte safely fit into a broker with a heap of 64 MB. */
     private static final long MAX_IN_QUEUE = 50_000;
 
     /** Startup times vary, so a run must take this much longer than the previous one to show the time per message. */
-    private static final long TELLING_MS = 1_000;
+    private static final long MIN_DIFFERENCE_MS = 1_000;
 
     private static final int MAX_JVMS = 10;
 
@@ -63,10 +63,10 @@ public final class Profiler {
      *
      * @param messages at least 2; up to half of them are its warm-up
      * @throws LaunchException if a run fails
-     * @throws IOException if a recording cannot be read or kept
+     * @throws IOException if a recording cannot be read or saved
      */
     public SampledProfile of(long messages) throws LaunchException, IOException, InterruptedException {
-        long first = Math.min(FIRST * GROWTH, messages / 2);
+        long first = Math.min(FIRST_RUN_MESSAGES * GROWTH, messages / 2);
         return after(first, messages - first);
     }
 
@@ -76,7 +76,7 @@ public final class Profiler {
      * @param warmUp how many messages are not sampled, at least 1
      * @param messages how many follow them, at least 1
      * @throws LaunchException if a run fails
-     * @throws IOException if a recording cannot be read or kept
+     * @throws IOException if a recording cannot be read or saved
      */
     public SampledProfile after(long warmUp, long messages) throws LaunchException, IOException, InterruptedException {
         return sampled(new WarmUp(warmUp, run(warmUp)), messages, messages, Duration.ZERO);
@@ -84,29 +84,29 @@ public final class Profiler {
 
     /** The largest number of messages for one uncounted run of a scenario. */
     public static long mostMessages(ScenarioPlan plan) {
-        return plan.needsQueue() ? MAX_IN_QUEUE : MOST;
+        return plan.needsQueue() ? MAX_IN_QUEUE : MAX_MESSAGES;
     }
 
     /**
-     * Samples for some time: in one JVM, or in several where a queue does not hold enough for one.
+     * Samples for some time: in one JVM, or in several if a queue cannot hold enough messages.
      *
-     * @param time how long after the warm-up, about
+     * @param time roughly how long to sample after the warm-up
      * @throws LaunchException if a run fails
-     * @throws IOException if a recording cannot be read or kept
+     * @throws IOException if a recording cannot be read or saved
      */
     public SampledProfile lasting(Duration time) throws LaunchException, IOException, InterruptedException {
         long most = mostMessages(plan);
-        long messages = FIRST;
+        long messages = FIRST_RUN_MESSAGES;
         AllocationTimeline shorter = run(messages);
         while (true) {
             long more = messages * GROWTH;
             AllocationTimeline longer = run(more);
             long tookMs =
                     Duration.ofNanos(longer.lastedNs() - shorter.lastedNs()).toMillis();
-            if (tookMs >= TELLING_MS || more * GROWTH > most) {
+            if (tookMs >= MIN_DIFFERENCE_MS || more * GROWTH > most) {
                 long wanted = (more - messages) * time.toMillis() / Math.max(1, tookMs);
-                long room = most - more;
-                return sampled(new WarmUp(more, longer), Math.min(room, Math.max(more, wanted)), room, time);
+                long capacity = most - more;
+                return sampled(new WarmUp(more, longer), Math.min(capacity, Math.max(more, wanted)), capacity, time);
             }
             messages = more;
             shorter = longer;
@@ -115,9 +115,9 @@ public final class Profiler {
 
     /**
      * @param wanted how many messages come after the warm-up in the first JVM
-     * @param room how many there can be in one
+     * @param capacity the maximum for one JVM
      */
-    private SampledProfile sampled(WarmUp warmUp, long wanted, long room, Duration time)
+    private SampledProfile sampled(WarmUp warmUp, long wanted, long capacity, Duration time)
             throws LaunchException, IOException, InterruptedException {
         SampleAggregator samples = new SampleAggregator(event, threads);
         Path recording = runner.folder().resolve("all.jfr");
@@ -134,7 +134,7 @@ public final class Profiler {
             windows.add(window);
             leftMs -= window.lastedMs();
             // messages may be faster than the warm-up suggested
-            more = Math.min(room, Math.max(more, more * Math.max(0, leftMs) / Math.max(1, window.lastedMs())));
+            more = Math.min(capacity, Math.max(more, more * Math.max(0, leftMs) / Math.max(1, window.lastedMs())));
         } while (leftMs > time.toMillis() / 4 && windows.size() < MAX_JVMS);
         return new SampledProfile(
                 runner.java().feature(),

@@ -35,10 +35,10 @@ public record SampledProfile(
     /**
      * The part of one JVM that was sampled.
      *
-     * @param warmUp messages it had handled before
-     * @param messages those it handled in it, about; at least 1
+     * @param warmUp how many messages the JVM had already handled
+     * @param messages roughly how many it handled during the window; at least 1
      * @param lastedNs its length in nanoseconds
-     * @param bytes what the threads that do the work allocated in it, as the VM counts them
+     * @param bytes what the working threads allocated during the window, according to the JVM
      */
     public record Window(long warmUp, long messages, long lastedNs, long bytes) {
         long lastedMs() {
@@ -46,7 +46,7 @@ public record SampledProfile(
         }
     }
 
-    /** How many messages were handled while samples were taken, about. */
+    /** Roughly how many messages were handled while samples were taken. */
     public long messages() {
         return windows.stream().mapToLong(Window::messages).sum();
     }

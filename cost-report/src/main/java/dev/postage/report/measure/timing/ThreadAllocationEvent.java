@@ -9,7 +9,7 @@ public final class ThreadAllocationEvent extends Event {
 
     private final long bytes;
 
-    /** Called by the reader, where such an event begins. */
+    /** Called by the reader at the start of such an event. */
     public ThreadAllocationEvent(JfrReader reader) {
         this(reader.getVarlong(), reader.getVarlong(), reader.getVarint());
     }
