@@ -70,7 +70,7 @@ final class ConfigurationTest {
     }
 
     @Test
-    void takesTheClassPathOfABuildWhereItNamesNone() throws Exception {
+    void fallsBackOnTheClassPathOfTheBuild() throws Exception {
         String text = """
                 schema: 2
                 scenarios:
@@ -132,9 +132,9 @@ final class ConfigurationTest {
         assertThat(plain.plan().needsBroker()).isFalse();
     }
 
-    /** What a scenario does not say is all that tells one schema from the other. */
+    /** The two schemas differ only in their defaults. */
     @Test
-    void schemaTwoHasWhatIsNotSaidAsCountHasIt() throws Exception {
+    void schemaTwoHasTheDefaultsOfTheCountCommand() throws Exception {
         String text = """
                 schema: 2
                 scenarios:
@@ -175,7 +175,7 @@ final class ConfigurationTest {
     }
 
     @Test
-    void errorsNamePlaceKeyAndRemedy() throws Exception {
+    void errorsGiveThePositionTheKeyAndAFix() throws Exception {
         StringBuilder report = new StringBuilder();
         for (Mistake mistake : Mistake.ALL) {
             String text = mistake.in(COMPLETE);
@@ -202,7 +202,7 @@ final class ConfigurationTest {
     }
 
     @Test
-    void refusesFilesThatAreNoConfiguration() throws Exception {
+    void rejectsFilesThatAreNotConfigurations() throws Exception {
         Path large = Files.write(folder.resolve("large.yaml"), new byte[(1 << 20) + 1]);
         assertThatThrownBy(() -> Configuration.read(large)).hasMessageContaining("has 1048577 bytes");
         Path binary = Files.write(folder.resolve("binary.yaml"), new byte[] {'a', (byte) 0xff, (byte) 0xfe});
@@ -211,12 +211,12 @@ final class ConfigurationTest {
     }
 
     @Test
-    void deepNestingIsRefusedBeforeTheStackIsUsedUp() throws Exception {
+    void rejectsDeepNestingBeforeTheStackOverflows() throws Exception {
         assertThatThrownBy(() -> read("schema: 1\nowners: " + "[".repeat(100_000)))
                 .isInstanceOf(ConfigurationException.class);
     }
 
-    /** A piece of the complete file and what stands in its place; an empty piece replaces all of it. */
+    /** A piece of the complete file and its replacement; an empty piece replaces all of it. */
     private record Mistake(String piece, String instead) {
         private static final List<Mistake> ALL = List.of(
                 new Mistake("", ""),
@@ -265,14 +265,14 @@ final class ConfigurationTest {
     }
 
     @Test
-    void readsBothTruthsInEachWayOfYaml() throws Exception {
+    void readsEveryYamlSpellingOfABoolean() throws Exception {
         assertThat(read(COMPLETE.replace("default: false", "default: FALSE"))).isEqualTo(read(COMPLETE));
         assertThatThrownBy(() -> read(COMPLETE.replace("default: false", "default: no")))
                 .hasMessageEndingWith("found the value 'no' at scenarios[0].default, but expected true or false");
     }
 
     @Test
-    void namesTheSpaceThatNobodySees() {
+    void pointsOutANoBreakSpace() {
         assertThatThrownBy(() -> read("schema: 1\nmessages:\u00a010\nscenarios: []\n"))
                 .isInstanceOf(ConfigurationException.class)
                 .hasMessageEndingWith("postage.yaml:2:10: this is a no-break space. Replace it with an ordinary space");

@@ -75,7 +75,7 @@ final class ReportDocumentTest {
                 "{\"schema\": 1, \"exitCode\": 0}; /: 'fingerprint' is missing",
                 "{\"schema\": 1, \"exitCode\": 0, \"fingerprint\": {\"a\": 1}}; /fingerprint/a: must be text, but is 1"
             })
-    void whatIsNoReportIsRefusedWithItsPlace(String text, String message) {
+    void rejectsAnInvalidReportAndGivesThePosition(String text, String message) {
         assertThatExceptionOfType(DocumentException.class)
                 .isThrownBy(() -> ReportDocument.read(text))
                 .withMessageStartingWith(message);
@@ -95,7 +95,8 @@ final class ReportDocumentTest {
                 "'percent' : 1,; 'percent' : 'some',; /scenarios/0/limits/0/percent: must be a number of at most 40"
                         + " digits, but is 'some': write the file again with --json"
             })
-    void aWrongValueIsNamedWithItsPlaceAndWhatItMayBe(String right, String wrong, String message) throws Exception {
+    void reportsAWrongValueWithItsPositionAndTheAllowedValues(String right, String wrong, String message)
+            throws Exception {
         String stored = Files.readString(STORED.resolve("stored.json"));
         String text = stored.replaceFirst(right.replace('\'', '"'), wrong.replace('\'', '"'));
         assertThatExceptionOfType(DocumentException.class)
@@ -104,15 +105,15 @@ final class ReportDocumentTest {
     }
 
     @Test
-    void aCauseThatALaterReleaseGuessesIsUnknown() throws Exception {
+    void readsACauseFromALaterReleaseAsUnknown() throws Exception {
         String stored = Files.readString(STORED.resolve("stored.json")).replace("\"clock\"", "\"phase of the moon\"");
         assertThat(ReportDocument.read(stored).json()).isEqualTo(stored.replace("phase of the moon", "unknown"));
     }
 
-    /** Each value of a report is replaced by each of these in turn: the answer is a page or the one exception. */
+    /** Each value of a report is replaced by each of these in turn: the result must be a page or a DocumentException. */
     @Tag("ci")
     @Test
-    void whateverAValueIsReplacedByThereIsAPageOrASentence() throws Exception {
+    void anyCorruptedValueYieldsAPageOrAnErrorMessage() throws Exception {
         List<JsonNode> replacements = List.of(
                 MAPPER.readTree("null"),
                 MAPPER.readTree("-1"),

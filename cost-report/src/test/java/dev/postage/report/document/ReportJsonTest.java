@@ -100,7 +100,7 @@ final class ReportJsonTest {
     }
 
     @Test
-    void schemaRefusesWhatIsNoReport() throws Exception {
+    void theSchemaRejectsInvalidReports() throws Exception {
         JsonNode report =
                 MAPPER.readTree(ReportDocument.of(SampleReports.loops()).json());
         ((ObjectNode) report.at("/scenarios/0/steady/blocks")).put("difference", 153.5);
@@ -119,7 +119,7 @@ final class ReportJsonTest {
     }
 
     @Test
-    void writesDoubtsInFull() throws Exception {
+    void writesInconclusiveVerdictsInFull() throws Exception {
         Golden.matches(
                 "report-doubts.json", ReportDocument.of(SampleReports.doubts()).json());
     }
@@ -131,7 +131,7 @@ final class ReportJsonTest {
     }
 
     @Test
-    void writesWhatVariesInFullAndReadsItBack() throws Exception {
+    void writesVaryingCountsInFullAndReadsThemBack() throws Exception {
         String json = ReportDocument.of(SampleReports.open()).json();
         Golden.matches("report-open.json", json);
         assertThat(ReportDocument.read(json).json()).isEqualTo(json);
@@ -148,7 +148,7 @@ final class ReportJsonTest {
     }
 
     @Test
-    void everyRepeatsSteadyDifferenceIsThere() throws Exception {
+    void includesTheSteadyDifferenceOfEveryRepeat() throws Exception {
         JsonNode scenario = scenario(report(
                 cost(Scenario.of("raw", Expectation.VARIES), consumer(3, 0, 0), consumer(1, 0, 0), consumer(2, 0, 0))));
         assertThat(scenario.at("/repeats").findValues("steady"))
@@ -190,7 +190,7 @@ final class ReportJsonTest {
     }
 
     @Test
-    void fingerprintHasWhatScenariosShareAndEachScenarioTheRest() throws Exception {
+    void listsSharedConditionsOnceAndTheRestPerScenario() throws Exception {
         Report report = new Report(
                 List.of(
                         judged(cost("a", consumer(1, 1, 16).fingerprint("program.classPath", "1"))),

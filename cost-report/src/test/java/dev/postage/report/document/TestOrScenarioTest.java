@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class TestOrScenarioTest {
     @ParameterizedTest
     @ValueSource(strings = {"order", "order #2", "Shop#order"})
-    void aScenarioIsNoTestWhateverItsName(String name) throws Exception {
+    void aScenarioIsNotMistakenForATestByItsName(String name) throws Exception {
         assertThat(comesFromTest(json(Scenario.of(name, Expectation.EXACT)))).isFalse();
     }
 

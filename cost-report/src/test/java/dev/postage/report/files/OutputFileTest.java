@@ -27,9 +27,9 @@ class OutputFileTest {
     @TempDir
     private Path folder;
 
-    /** A report is for others too: a web server, the next step of a build. */
+    /** Other users may need to read a report, such as a web server or the next step of a build. */
     @Test
-    void mayBeReadByWhomeverOtherNewFilesMay() throws IOException {
+    void getsTheDefaultFilePermissions() throws IOException {
         Path file = folder.resolve("report.html");
         OutputFile.write(file, "text");
         Path other = Files.createFile(folder.resolve("other"));
@@ -37,7 +37,7 @@ class OutputFileTest {
     }
 
     @Test
-    void leavesTheOldFileWhereWritingFails() throws IOException {
+    void keepsTheOldFileIfWritingFails() throws IOException {
         Path file = Files.writeString(folder.resolve("report.html"), "old");
         assertThatThrownBy(() -> OutputFile.write(file, out -> {
                     out.write("new");
@@ -49,7 +49,7 @@ class OutputFileTest {
     }
 
     @Test
-    void writesUtf8AndCopiesOctets() throws IOException {
+    void writesUtf8AndCopiesBytes() throws IOException {
         OutputFile.write(folder.resolve("text"), "Größe \ud800");
         assertThat(folder.resolve("text")).hasBinaryContent("Größe ?".getBytes(StandardCharsets.UTF_8));
         Path octets = Files.write(folder.resolve("octets"), new byte[] {0, -1});
@@ -59,7 +59,7 @@ class OutputFileTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void aLinkStaysAndWhatItLeadsToIsReplaced(boolean exists) throws IOException {
+    void replacesTheTargetOfALinkAndKeepsTheLink(boolean exists) throws IOException {
         Path file = Files.createDirectory(folder.resolve("store")).resolve("2.json");
         if (exists) {
             Files.writeString(file, "a longer old text");
@@ -74,7 +74,7 @@ class OutputFileTest {
     }
 
     @Test
-    void linksThatLeadToEachOtherAreRefused() throws IOException {
+    void rejectsALoopOfLinks() throws IOException {
         Path link = Files.createSymbolicLink(folder.resolve("a"), Path.of("b"));
         Files.createSymbolicLink(folder.resolve("b"), Path.of("a"));
         assertThatThrownBy(() -> OutputFile.write(link, "text")).isInstanceOf(FileSystemLoopException.class);
@@ -90,7 +90,7 @@ class OutputFileTest {
 
     @Test
     @EnabledOnOs({OS.LINUX, OS.MAC})
-    void aPipeIsWrittenInto() throws Exception {
+    void writesToAPipe() throws Exception {
         Path pipe = folder.resolve("pipe");
         run("mkfifo", pipe.toString());
         CompletableFuture<String> reader = CompletableFuture.supplyAsync(() -> read(pipe));
@@ -107,10 +107,10 @@ class OutputFileTest {
         }
     }
 
-    /** A copy of the system's, which no mistake here can harm. */
+    /** Uses a copy of the system's device, so that a bug cannot damage the original. */
     @Test
     @EnabledOnOs(OS.LINUX)
-    void aDeviceIsWrittenInto() throws Exception {
+    void writesToADevice() throws Exception {
         Path device = folder.resolve("null");
         Assumptions.assumeTrue(
                 runs("mknod", device.toString(), "c", "1", "3") && Files.isWritable(device), "only root makes devices");
@@ -123,14 +123,14 @@ class OutputFileTest {
     @ParameterizedTest
     @ValueSource(strings = {"/dev/null", "/dev/stdout", "/dev/fd/1", "/proc/self/fd/1"})
     @EnabledOnOs(OS.LINUX)
-    void whatTheSystemHoldsIsNeverReplaced(String name) throws IOException {
+    void neverReplacesDevicesOrDescriptors(String name) throws IOException {
         assertThat(OutputTarget.of(Path.of(name))).isEqualTo(new OutputTarget.Stream());
     }
 
-    /** As behind {@code 3>>log}: what stands there stays. */
+    /** As with {@code 3>>log}, the existing content is kept. */
     @Test
     @EnabledOnOs(OS.LINUX)
-    void anOpenFileIsAddedTo() throws IOException {
+    void appendsToAnOpenDescriptor() throws IOException {
         Path log = folder.resolve("log");
         try (FileOutputStream open = new FileOutputStream(log.toFile())) {
             open.write("first, ".getBytes(StandardCharsets.UTF_8));

@@ -28,7 +28,7 @@ final class PrivateFolderTest {
 
     /** The JDK's file system in a zip file has none, like that of Windows. */
     @Test
-    void isMadeWhereThereAreNoSuchPermissions() throws IOException {
+    void worksWithoutPosixPermissions() throws IOException {
         try (FileSystem zip = FileSystems.newFileSystem(folder.resolve("a.zip"), Map.of("create", "true"))) {
             assertThat(zip.supportedFileAttributeViews()).doesNotContain("posix");
             assertThat(PrivateFolder.make(zip.getPath("one"))).isDirectory();

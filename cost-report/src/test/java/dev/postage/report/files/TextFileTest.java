@@ -25,9 +25,9 @@ final class TextFileTest {
         assertThat(TextFile.read(file)).isEqualTo("Größe\n日本\n");
     }
 
-    /** Another letter in a name is another name. */
+    /** A wrongly guessed character would change a name. */
     @Test
-    void refusesLettersThatItWouldHaveToGuess() throws IOException {
+    void rejectsAnUnknownEncodingInsteadOfGuessing() throws IOException {
         Path file = Files.write(folder.resolve("a.txt"), "one\nGröße\n".getBytes(Charset.forName("windows-1252")));
         assertThatThrownBy(() -> TextFile.read(file))
                 .isInstanceOf(IOException.class)

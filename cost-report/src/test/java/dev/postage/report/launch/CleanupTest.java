@@ -27,7 +27,7 @@ final class CleanupTest {
     }
 
     @Test
-    void leavesAloneWhatWasReleased() throws Exception {
+    void skipsResourcesThatWereAlreadyReleased() throws Exception {
         hold("queue").release();
         cleanup.close();
         assertThat(undone).isEmpty();
@@ -42,7 +42,7 @@ final class CleanupTest {
     }
 
     @Test
-    void holdsNothingThatCouldNotBeMade() {
+    void registersNothingIfAcquiringFails() {
         assertThatThrownBy(() -> cleanup.hold(
                         () -> {
                             throw new LaunchException("no");

@@ -19,7 +19,7 @@ final class ClockHintTest {
                 "KrbException: Clock skew too great (37)",
                 "JWT not yet valid"
             })
-    void namesTheClockWhereADateWasRefused(String line) {
+    void suggestsTheRealClockIfADateWasRejected(String line) {
         List<String> lines = List.of("starting", line);
         assertThat(new RunObservations(Optional.of("fixed"), List.of()).hints(lines, false))
                 .contains("--clock real");
@@ -31,7 +31,7 @@ final class ClockHintTest {
     }
 
     @Test
-    void saysNothingOfOtherFailures() {
+    void givesNoHintForOtherFailures() {
         assertThat(ClockHint.of(List.of("java.net.ConnectException: Connection refused"), false))
                 .isEmpty();
         assertThat(ClockHint.of(List.of("the lease expired in 3 tokens"), false))

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What moves counts from JVM to JVM does so where nothing is fixed, and is fixed in those that Postage starts. */
+/** Each source of nondeterminism changes the counts in an ordinary JVM, and is fixed in the JVMs that Postage starts. */
 final class EntropyIT {
     private static final Path PAGE = Path.of("..", "docs", "design", "evidence.md");
 
@@ -56,14 +56,14 @@ final class EntropyIT {
         assertThat(wrong).isEmpty();
     }
 
-    /** What one kind took in three JVMs, the third one in other surroundings. */
+    /** The counts of one kind in three JVMs, the third of which has a different environment. */
     private record Three(Counts first, Counts second, Counts elsewhere) {
         private static Three of(List<Map<Kind, Counts>> runs, Kind kind) {
             return new Three(
                     runs.get(0).get(kind), runs.get(1).get(kind), runs.get(2).get(kind));
         }
 
-        /** Whether it is what is expected where nothing is fixed. */
+        /** Whether the counts are as expected in ordinary JVMs. */
         private boolean free(Source source) {
             return switch (source) {
                 case CHANCE -> !first.equals(second);
@@ -73,7 +73,7 @@ final class EntropyIT {
             };
         }
 
-        /** Whether it is what is expected where Postage has fixed what it can. */
+        /** Whether the counts are as expected in JVMs that Postage starts. */
         private boolean fixed(Source source) {
             return first.equals(second) && first.equals(elsewhere) == (source != Source.PLACE);
         }

@@ -26,7 +26,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Runs {@link EntropyProgram} in JVMs that Postage starts, and in others, here and in other surroundings. */
+/** Runs {@link EntropyProgram} in JVMs that Postage starts, and in ordinary ones, each in two environments. */
 final class EntropyRuns {
     private static final Duration LIMIT = Duration.ofMinutes(2);
 
@@ -76,7 +76,7 @@ final class EntropyRuns {
                 "C",
                 "SOME_VARIABLE",
                 "that is not there otherwise",
-                // plays another user's settings and another machine
+                // simulates another user's settings and another machine
                 "JAVA_TOOL_OPTIONS",
                 "-ea -Duser.language=tr -Duser.country=TR -XX:MaxRAM=512m -XX:ActiveProcessorCount=" + processors);
     }
@@ -108,7 +108,7 @@ final class EntropyRuns {
         return free(elsewhere, ofAnother(program("a-folder-with-another-name")));
     }
 
-    /** The program as another user starts it: only the JVM can be told so. */
+    /** The program as if another user had started it, which only JVM options can simulate. */
     private static Program ofAnother(Program program) {
         List<String> words =
                 new ArrayList<>(List.of("-Duser.name=somebody-else", "-Duser.home=/home/of-somebody-else"));

@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 
 final class FailureReasonTest {
     @Test
-    void theAgentIsBelievedBeforeAVmThatAborts() {
+    void prefersTheAgentsErrorToTheAbortMessageOfTheVm() {
         assertThat(FailureReason.of(
                         List.of("postage agent: blocked by the security manager", "FATAL ERROR", "C  [libjli.so]")))
                 .isEqualTo("it printed 'postage agent: blocked by the security manager'");

@@ -22,13 +22,13 @@ final class HugePagesTest {
         "always madvise [never], false",
         "'', false"
     })
-    void areAskedForWhereTheSystemGivesThem(String modes, boolean offered) throws IOException {
+    void areRequestedIfTheSystemOffersThem(String modes, boolean offered) throws IOException {
         assertThat(HugePages.at(Files.writeString(folder.resolve("enabled"), modes)))
                 .isEqualTo(new HugePages(offered));
     }
 
     @Test
-    void areNotAskedForWhereTheSystemDoesNotKnowThem() {
+    void areNotRequestedIfTheSystemLacksThem() {
         assertThat(HugePages.at(folder.resolve("absent")).words()).isEmpty();
     }
 

@@ -22,7 +22,7 @@ final class InputHintTest {
     }
 
     @Test
-    void saysWhatTheProgramGotAndHowItGetsMore() {
+    void listsTheProgramsInputsAndHowToPassMore() {
         assertThat(hint(Optional.empty(), "no shop"))
                 .isEqualTo(
                         ". The program was given only the environment variables PATH, TZ and no standard input. If it"
@@ -40,7 +40,7 @@ final class InputHintTest {
                 "Exception in thread \"main\" java.lang.OutOfMemoryError: Java heap space",
                 "postage agent: blocked by the security manager"
             })
-    void isSilentWhereTheReasonIsAnother(String line) {
+    void givesNoHintIfTheFailureHasAnotherCause(String line) {
         assertThat(hint(Optional.empty(), line)).isEmpty();
     }
 }

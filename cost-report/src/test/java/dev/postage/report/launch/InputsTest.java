@@ -23,7 +23,7 @@ final class InputsTest {
     }
 
     @Test
-    void variablesHaveTheirOwnValuesOrThoseSetHere() throws Exception {
+    void variablesWithoutAValueAreInherited() throws Exception {
         Command command = JvmCommands.of(
                 new JavaHome(Path.of("/jdk"), 17),
                 program(Optional.empty(), "SHOP", "MODE=a=b", "EMPTY=", "TZ=CET"),
@@ -36,7 +36,7 @@ final class InputsTest {
     }
 
     @Test
-    void whatIsMissingIsNamed() throws Exception {
+    void reportsMissingInputsByName() throws Exception {
         assertThatThrownBy(() -> program(Optional.empty(), "SHOP").inputs().environment(Map.of()))
                 .hasMessage("the environment variable SHOP is not set. Export it, or write" + " SHOP=VALUE");
         assertThatThrownBy(() -> program(Optional.of("orders")).inputs().file(folder))

@@ -26,7 +26,7 @@ final class JavaHomeTest {
     }
 
     @Test
-    void prefersTheOneAskedForThenTheVariableThenItsOwn() throws Exception {
+    void prefersTheRequestedJdkThenJavaHomeThenTheRunningOne() throws Exception {
         Path home = home("JAVA_VERSION=\"21.0.2\"\n");
         Map<String, String> variable = Map.of("JAVA_HOME", home.toString());
         Path own = Path.of(System.getProperty("java.home"));

@@ -69,7 +69,7 @@ final class MeasuredJvmFlagsTest {
                 "-Xms1500m",
                 "-Xmx3G"
             })
-    void aProgramsOwnFlagIsAcceptedBesideThem(String own) throws Exception {
+    void canBeCombinedWithAProgramsOwnFlag(String own) throws Exception {
         JavaHome java = JavaHome.choose(Optional.of(Path.of(System.getProperty("java.home"))), Map.of());
         List<String> words = new ArrayList<>(List.of(java.executable().toString()));
         MeasuredJvmFlags.of(Mode.FAST.flags(java), List.of(own)).forEach(flag -> words.add(flag.word()));
@@ -82,7 +82,7 @@ final class MeasuredJvmFlagsTest {
     }
 
     @Test
-    void aCacheOfClassesIsAcceptedBesideThem() throws Exception {
+    void canBeCombinedWithAClassArchive() throws Exception {
         JavaHome java = java25();
         List<String> words = new ArrayList<>(List.of(java.executable().toString()));
         String own = "-XX:AOTCache=" + Path.of("no", "such.cache");

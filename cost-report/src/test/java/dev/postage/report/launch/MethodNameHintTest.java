@@ -59,7 +59,7 @@ final class MethodNameHintTest {
     }
 
     @Test
-    void saysWhatWasFoundWhatWasExpectedAndWhatToWrite() {
+    void explainsTheMistakeAndSuggestsACorrection() {
         assertThat(hint("Import#order", "-cp", "missing:classes", "com.acme.Import"))
                 .hasValue("inside 'Import#order' matches nothing: there is no class Import on the class path. Use"
                         + " the fully"
@@ -93,7 +93,7 @@ final class MethodNameHintTest {
                 "java.sql.RowId#getBytes",
                 "org.plugin.Elsewhere#run"
             })
-    void saysNothingOfANameThatMayBeRight(String point) {
+    void givesNoHintForANameThatMayBeRight(String point) {
         assertThat(hint(point, "-cp", "classes", "com.acme.Import")).isEmpty();
     }
 

@@ -31,7 +31,7 @@ final class ProcessesTest {
     }
 
     @Test
-    void takesOrdersUntilItIsStopped() throws Exception {
+    void answersRequestsUntilItIsStopped() throws Exception {
         ServiceProcess service = start(LONG, "ready amqp://127.0.0.1:1/");
         assertThat(service.greeting()).isEqualTo("amqp://127.0.0.1:1/");
         service.request("fill queue 10", "fill a queue", LONG);
@@ -46,7 +46,7 @@ final class ProcessesTest {
 
     /** A broker may have to be downloaded through a proxy. */
     @Test
-    void getsWhatLeadsToTheNetworkAndToCaches() throws Exception {
+    void inheritsProxyAndCacheVariables() throws Exception {
         Map<String, String> environment =
                 Map.of("http_proxy", "http://127.0.0.1:1", "NO_PROXY", "a", "XDG_CACHE_HOME", "/c", "SECRET", "b");
         JavaHome java = JavaHome.choose(Optional.empty(), Map.of());
@@ -79,7 +79,7 @@ final class ProcessesTest {
     }
 
     @Test
-    void givesUpOnOneThatIsNotReadyInTime() {
+    void timesOutIfAServiceIsNotReady() {
         assertThatThrownBy(() -> start(SHORT, "sleep"))
                 .isInstanceOf(LaunchException.class)
                 .hasMessageStartingWith("the broker did not become ready within 0.3 s");
@@ -95,7 +95,7 @@ final class ProcessesTest {
     }
 
     @Test
-    void saysThatAnOrderWasRefused() throws Exception {
+    void reportsARefusedRequest() throws Exception {
         ServiceProcess service = start(LONG, "ready");
         assertThatThrownBy(() -> service.request("refuse", "fill a queue", LONG))
                 .isInstanceOf(ProcessException.class)
@@ -103,7 +103,7 @@ final class ProcessesTest {
     }
 
     @Test
-    void saysThatItDiedWhileItHadAnOrder() throws Exception {
+    void reportsAnExitDuringARequest() throws Exception {
         ServiceProcess service = start(LONG, "ready");
         assertThatThrownBy(() -> service.request("die", "fill a queue", LONG))
                 .isInstanceOf(ProcessException.class)
@@ -111,7 +111,7 @@ final class ProcessesTest {
     }
 
     @Test
-    void givesUpOnAnOrderThatIsNotAnswered() throws Exception {
+    void timesOutIfARequestIsNotAnswered() throws Exception {
         ServiceProcess service = start(LONG, "ready");
         assertThatThrownBy(() -> service.request("ignore", "fill a queue", SHORT))
                 .isInstanceOf(ProcessException.class)
@@ -119,7 +119,7 @@ final class ProcessesTest {
     }
 
     @Test
-    void aLateAnswerIsNotTakenForThatOfALaterOrder() throws Exception {
+    void ignoresALateAnswerToAnEarlierRequest() throws Exception {
         ServiceProcess service = start(LONG, "ready");
         assertThatThrownBy(() -> service.request("late", "fill a queue", SHORT)).isInstanceOf(ProcessException.class);
         assertThatThrownBy(() -> service.request("refuse", "delete a queue", LONG))

@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Assumptions;
 
-/** The JDK that programs are counted on in tests which hang on it. */
+/** The JDK that programs are counted on in tests that depend on the JDK. */
 public final class TestedJava {
     private TestedJava() {}
 
@@ -23,7 +23,7 @@ public final class TestedJava {
         return found.orElseThrow();
     }
 
-    /** Says how to have one. */
+    /** Explains how to install one. */
     static String absent(int feature) {
         return "no JDK " + feature + " found: set JAVA" + feature + "_HOME to test with it";
     }

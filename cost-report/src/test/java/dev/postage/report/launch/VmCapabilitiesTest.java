@@ -12,7 +12,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Installations of which only the program {@code java} is there, and says what a real one says. */
+/** Uses fake installations, whose {@code java} is a script that prints what a real one would. */
 final class VmCapabilitiesTest {
     private static final String NAMES = "_hashCode\0_getClass\0_clone\0\0method entry point (kind = zerolocals)\0";
 
@@ -52,13 +52,13 @@ final class VmCapabilitiesTest {
     }
 
     @Test
-    void whatAVmSaysThatCannotStartIsNotItsName() throws Exception {
+    void doesNotMistakeAStartupErrorForTheNameOfTheVm() throws Exception {
         says("echo 'Could not reserve enough space for object heap'; exit 1");
         assertThatCode(java::requireHotSpot).doesNotThrowAnyException();
     }
 
     @Test
-    void aJvmThatRefusesTheNamesIsInterpreted() throws Exception {
+    void usesTheInterpreterIfTheJvmRejectsTheIntrinsicNames() throws Exception {
         Files.writeString(home.resolve("lib/server/libjvm.so"), NAMES, StandardCharsets.ISO_8859_1);
         says("echo 'Unrecognized intrinsic detected in DisableIntrinsic: _clone'; exit 1");
         java.requireHotSpot();
@@ -70,7 +70,7 @@ final class VmCapabilitiesTest {
     }
 
     @Test
-    void aJvmThatTakesTheNamesIsCompiled() throws Exception {
+    void usesFastModeIfTheJvmAcceptsTheIntrinsicNames() throws Exception {
         Files.writeString(home.resolve("lib/server/libjvm.so"), NAMES, StandardCharsets.ISO_8859_1);
         says("case \"$*\" in *-XX:DisableIntrinsic=_clone,_getClass,_hashCode*) exit 0 ;; *) exit 1 ;; esac");
         assertThat(Mode.quickest(java)).isEqualTo(Mode.FAST);

@@ -50,14 +50,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The engine as a build tool or a test calls it: by its public entry, with real JVMs. */
+/** The engine as a build tool or a test calls it: through its public API, with real JVMs. */
 @Timeout(value = 3, unit = TimeUnit.MINUTES)
 final class EngineIT {
     /** A multiple of four needs no control run. */
     private static final int MESSAGES = 4;
 
     private final ExecutorService threads = Executors.newFixedThreadPool(2);
-    private final Heard heard = new Heard();
+    private final RecordingListener listener = new RecordingListener();
     private Engine engine;
 
     @BeforeEach
@@ -107,14 +107,14 @@ final class EngineIT {
     @Test
     void severalThreadsMeasureWithOneEngine() throws Exception {
         Limit noBlocks = Limit.parse("blocks<=0", new Origin.CommandLine("blocks<=0"));
-        Future<Report> one = threads.submit(() -> engine.report(request(plan(Effort.class, "5", "1")), heard));
-        Future<Report> two =
-                threads.submit(() -> engine.report(request(plan(Effort.class, "5", "2"), noBlocks), new Heard()));
+        Future<Report> one = threads.submit(() -> engine.report(request(plan(Effort.class, "5", "1")), listener));
+        Future<Report> two = threads.submit(() ->
+                engine.report(request(plan(Effort.class, "5", "2"), noBlocks), new RecordingListener()));
         assertThat(blocks(one.get())).isEqualTo(new Amount(MESSAGES, MESSAGES));
         assertThat(one.get().exitCode()).isEqualTo(ExitCode.WITHIN_LIMITS);
         assertThat(blocks(two.get())).isEqualTo(new Amount(2 * MESSAGES, MESSAGES));
         assertThat(two.get().exitCode()).isEqualTo(ExitCode.LIMIT_BREACHED);
-        assertThat(heard.events())
+        assertThat(listener.events())
                 .containsExactly("4 runs", "5 with 1", "5 ended", "5 with 4", "5 ended", "5 with 8", "5 ended");
     }
 
@@ -123,30 +123,30 @@ final class EngineIT {
     }
 
     @Test
-    void aProgramThatFailsIsAResultAndItsLastLinesAreHeard() throws Exception {
-        Report report = engine.report(request(plan(Messages.class, "broken")), heard);
+    void aFailedProgramYieldsAResultAndTheListenerGetsItsLastLines() throws Exception {
+        Report report = engine.report(request(plan(Messages.class, "broken")), listener);
         assertThat(report.exitCode()).isEqualTo(ExitCode.FAILED);
         assertThat(report.results()).singleElement().isInstanceOf(Failed.class);
-        assertThat(heard.events()).hasSize(3).startsWith("4 runs", "broken with 1");
-        assertThat(heard.events().get(2)).startsWith("broken failed").contains("no message number 1");
+        assertThat(listener.events()).hasSize(3).startsWith("4 runs", "broken with 1");
+        assertThat(listener.events().get(2)).startsWith("broken failed").contains("no message number 1");
     }
 
     @Tag("ci")
     @Test
     void callPathsAddUpToTheExactCost() throws Exception {
         ScenarioPlan plan = plan(Effort.class, "5", "1");
-        RecordedTree tree = engine.tree(plan, MESSAGES, new TreeShape(false, false, false), heard);
+        RecordedTree tree = engine.tree(plan, MESSAGES, new TreeShape(false, false, false), listener);
         assertThat(tree.messages()).isEqualTo(MESSAGES);
         assertThat(tree.tree().total().extra(TimeEstimate.LABEL)).isPositive();
         assertThat(TimeEstimate.removedFrom(tree.tree().total()))
-                .isEqualTo(engine.exactCost(plan, MESSAGES, new Heard()).counts());
-        assertThat(heard.events()).containsExactly("2 runs", "5 with 4", "5 ended", "5 with 8", "5 ended");
+                .isEqualTo(engine.exactCost(plan, MESSAGES, new RecordingListener())
+                        .counts());
+        assertThat(listener.events()).containsExactly("2 runs", "5 with 4", "5 ended", "5 with 8", "5 ended");
     }
 
     @Tag("ci")
     @Test
-    void aColdStartCostsTheSameWithClassesOfEarlierCommandsWithoutThemAndWithDamagedOnes(@TempDir Path cache)
-            throws Exception {
+    void aColdStartCostsTheSameWithAFullEmptyOrDamagedClassCache(@TempDir Path cache) throws Exception {
         Counts without = cold(cache);
         Path kept = only(cache);
         FileTime written = Files.getLastModifiedTime(kept);
@@ -176,17 +176,17 @@ final class EngineIT {
         environment.put("POSTAGE_CACHE", cache.toString());
         ChildJvm jvm = Setting.jvm(java(), Mode.quickest(java()), environment);
         try (Engine command = new Engine(new Setting(jvm, Duration.ofMinutes(2), Optional.empty()))) {
-            Report report = command.report(request(plan(Effort.class, "5", "1")), new Heard());
+            Report report = command.report(request(plan(Effort.class, "5", "1")), new RecordingListener());
             return report.judged().get(0).cost().cold();
         }
     }
 
     @Test
-    void closingEndsWhatOtherThreadsMeasure() throws Exception {
-        // of the two modes the one whose command lines are short enough for the system to show their ends
+    void closingEndsMeasurementsOnOtherThreads() throws Exception {
+        // only this mode's command lines are short enough for the system to show them in full
         Engine interpreting = engine(Mode.XINT);
         Future<Report> hanging =
-                threads.submit(() -> interpreting.report(request(plan(Messages.class, "hang")), heard));
+                threads.submit(() -> interpreting.report(request(plan(Messages.class, "hang")), listener));
         Awaitility.await()
                 .atMost(Duration.ofMinutes(1))
                 .until(() -> ProcessHandle.current().children().anyMatch(EngineIT::hangs));
@@ -200,7 +200,7 @@ final class EngineIT {
                 .isInstanceOf(LaunchException.class)
                 .withMessage("the engine was closed before the measurement finished");
         assertThatExceptionOfType(LaunchException.class)
-                .isThrownBy(() -> interpreting.report(request(plan(Messages.class, "plain")), heard));
+                .isThrownBy(() -> interpreting.report(request(plan(Messages.class, "plain")), listener));
     }
 
     private static boolean hangs(ProcessHandle child) {

@@ -35,7 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
 final class LinesIT {
     private static final int MESSAGES = 200;
 
-    /** By the comment that marks a line, what takes its place. */
+    /** The replacement for each line, by the comment that marks it. */
     private static final Map<String, String> EDITS = Map.of(
             "regex", "sum += code.matches(\"[a-z][0-9]\") ? 0 : 1;",
             "lambda", "kept = code + sum % 2 * 0;",
@@ -64,7 +64,7 @@ final class LinesIT {
             source = new String(in.readAllBytes(), StandardCharsets.UTF_8);
         }
         RunSeries series = new RunSeries(List.of((long) MESSAGES, 2L * MESSAGES), false, 1).withLines(LineRun.ALWAYS);
-        cost = engine.report(Request.unjudged(compiled(source), series), new Heard())
+        cost = engine.report(Request.unjudged(compiled(source), series), new RecordingListener())
                 .judged()
                 .get(0)
                 .cost();
@@ -151,7 +151,7 @@ final class LinesIT {
     }
 
     private static LineCosts lines(String text) throws Exception {
-        return engine.lines(compiled(text), cost, List.of("shop"), Owners.standard(), new Heard());
+        return engine.lines(compiled(text), cost, List.of("shop"), Owners.standard(), new RecordingListener());
     }
 
     private static ScenarioPlan compiled(String text) throws Exception {

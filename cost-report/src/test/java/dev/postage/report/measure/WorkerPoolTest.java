@@ -19,46 +19,46 @@ final class WorkerPoolTest {
 
     /** Neither of two jobs ends before both have begun. */
     @Test
-    void asManyJobsRunAtOnceAsThereAreTools() throws InterruptedException {
+    void runsOneJobPerWorkerInParallel() throws InterruptedException {
         CyclicBarrier both = new CyclicBarrier(2);
-        WorkerPool.Job<String, String> job = tools -> {
+        WorkerPool.Job<String, String> job = worker -> {
             try {
                 both.await();
             } catch (java.util.concurrent.BrokenBarrierException e) {
                 throw new IllegalStateException(e);
             }
-            return tools;
+            return worker;
         };
         assertThat(new WorkerPool<>(List.of("left", "right")).all(List.of(job, job)))
                 .containsExactlyInAnyOrder("left", "right");
     }
 
     @Test
-    void noToolsAreUsedByTwoJobsAndResultsComeInTheOrderOfTheJobs() throws InterruptedException {
+    void neverSharesAWorkerAndKeepsResultsInOrder() throws InterruptedException {
         List<WorkerPool.Job<AtomicInteger, Integer>> jobs = new ArrayList<>();
         List<Integer> expected = new ArrayList<>();
         AtomicBoolean shared = new AtomicBoolean();
         for (int i = 0; i < JOBS; i++) {
             int number = i;
             expected.add(number);
-            jobs.add(tools -> {
-                shared.compareAndSet(false, tools.incrementAndGet() != 1);
+            jobs.add(worker -> {
+                shared.compareAndSet(false, worker.incrementAndGet() != 1);
                 TimeUnit.MILLISECONDS.sleep(1);
-                tools.decrementAndGet();
+                worker.decrementAndGet();
                 return number;
             });
         }
-        WorkerPool<AtomicInteger> lanes =
+        WorkerPool<AtomicInteger> pool =
                 new WorkerPool<>(List.of(new AtomicInteger(), new AtomicInteger(), new AtomicInteger()));
-        assertThat(lanes.all(jobs)).isEqualTo(expected);
+        assertThat(pool.all(jobs)).isEqualTo(expected);
         assertThat(shared).isFalse();
     }
 
     @Test
     void aJobThatIsInterruptedInterruptsTheCaller() {
-        WorkerPool<String> lanes = new WorkerPool<>(List.of("only"));
+        WorkerPool<String> pool = new WorkerPool<>(List.of("only"));
         assertThatExceptionOfType(InterruptedException.class)
-                .isThrownBy(() -> lanes.all(List.of(tools -> {
+                .isThrownBy(() -> pool.all(List.of(worker -> {
                     throw new InterruptedException("stopped");
                 })))
                 .withMessage("stopped");
@@ -70,7 +70,7 @@ final class WorkerPoolTest {
         CountDownLatch interrupted = new CountDownLatch(1);
         Thread caller = new Thread(() -> {
             try {
-                new WorkerPool<>(List.of("only")).all(List.of(tools -> {
+                new WorkerPool<>(List.of("only")).all(List.of(worker -> {
                     begun.countDown();
                     try {
                         Thread.sleep(TimeUnit.MINUTES.toMillis(1));
@@ -78,7 +78,7 @@ final class WorkerPoolTest {
                         interrupted.countDown();
                         throw e;
                     }
-                    return tools;
+                    return worker;
                 }));
             } catch (InterruptedException expected) {
                 Thread.currentThread().interrupt();
@@ -92,10 +92,10 @@ final class WorkerPoolTest {
     }
 
     @Test
-    void anErrorInAJobIsTheCallers() {
-        WorkerPool<String> lanes = new WorkerPool<>(List.of("only"));
+    void anErrorInAJobReachesTheCaller() {
+        WorkerPool<String> pool = new WorkerPool<>(List.of("only"));
         assertThatExceptionOfType(StackOverflowError.class)
-                .isThrownBy(() -> lanes.all(List.of(tools -> {
+                .isThrownBy(() -> pool.all(List.of(worker -> {
                     throw new StackOverflowError();
                 })));
     }

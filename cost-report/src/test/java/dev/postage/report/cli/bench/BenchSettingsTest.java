@@ -24,7 +24,7 @@ final class BenchSettingsTest {
     }
 
     @Test
-    void thereAreAsManyRoundsAsFitUnlessSomeoneSays() {
+    void fillsTheTimeBudgetUnlessTheRoundsAreGiven() {
         assertThat(USUAL.rounds(50, 299)).isEqualTo(5);
         assertThat(USUAL.rounds(200, 299)).isEqualTo(3);
         assertThat(USUAL.rounds(1, 299)).isEqualTo(10);
@@ -33,7 +33,7 @@ final class BenchSettingsTest {
     }
 
     @Test
-    void eachLoopIsTheFirstAsOftenAsTheOthers() {
+    void eachLoopRunsFirstEquallyOften() {
         CalibratedScenario trial = CalibratedScenario.of(LOOPS, USUAL, 20_000, 20_000, 1_000_000);
         assertThat(trial.order(1)).containsExactly("raw", "library", "framework");
         assertThat(trial.order(2)).containsExactly("library", "framework", "raw");
@@ -42,7 +42,7 @@ final class BenchSettingsTest {
     }
 
     @Test
-    void allMessagesWaitBeforeTheConsumerBeginsUnlessThatTakesTooLongOrTooMuch() {
+    void prefillsTheQueueAsFarAsTimeAndCapacityAllow() {
         CalibratedScenario usual = CalibratedScenario.of(LOOPS, USUAL, 20_000, 20_000, 1_000_000);
         assertThat(usual.head()).isEqualTo(usual.messages());
         assertThat(CalibratedScenario.of(LOOPS, USUAL, 20_000, 1_000, 1_000_000).head())

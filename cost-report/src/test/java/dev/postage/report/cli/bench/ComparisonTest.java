@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.within;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What pairs of runs say, by times that were chosen. */
+/** Compares loops with made-up run times. */
 final class ComparisonTest {
     private static final LoopResult STEADY = loop("raw", 10_000, 10_100, 9_900, 10_050, 9_950);
 
@@ -23,7 +23,7 @@ final class ComparisonTest {
     }
 
     @Test
-    void whatAllLoopsOfARoundSufferIsNoDifference() {
+    void aSlowdownOfAWholeRoundCancelsOut() {
         Comparison found = only(loop("raw", 10_000, 14_000, 9_000), loop("library", 10_020, 13_990, 9_010));
         assertThat(found.verdict()).isEqualTo(Finding.INDISTINGUISHABLE);
         assertThat(found.time().detectable()).isLessThan(Finding.BOUND);
@@ -38,7 +38,7 @@ final class ComparisonTest {
 
     /** Differences of 1, 2 and 3 %: mean 2, standard error 0.5774, t with two degrees of freedom 4.3027 and 1.0607. */
     @Test
-    void theIntervalIsThatOfStudentsT() {
+    void theIntervalFollowsStudentsT() {
         Interval interval = Interval.of(List.of(0.01, 0.02, 0.03));
         assertThat(interval.middle()).isEqualTo(0.0202);
         assertThat(interval.low()).isCloseTo(Math.expm1(0.02 - 4.3027 * 0.0057735), within(0.0001));
@@ -55,7 +55,7 @@ final class ComparisonTest {
     }
 
     @Test
-    void eachLoopIsHeldAgainstTheOneBelowAndTheLastAgainstTheFirst() {
+    void comparesEachLoopWithThePreviousAndTheLastWithTheFirst() {
         assertThat(Comparison.of(List.of(STEADY, loop("library", 1, 2), loop("framework", 1, 2))))
                 .extracting(each -> each.loop() + " over " + each.over())
                 .containsExactly("library over raw", "framework over library", "framework over raw");

@@ -6,17 +6,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Who is said to have held back the messages. */
+/** Checks which bottleneck is reported. */
 final class LimitTest {
 
     @Test
-    void aBusyLoopIsHeldBackByNobody() {
+    void aBusyLoopHasNoExternalBottleneck() {
         Limit limit = Limit.of(List.of(sample(1, 10_000, 0.9, 0)), 100_000, 512);
         assertThat(limit).isEqualTo(new Limit(0.1, 0, 195, false, false, false));
     }
 
     @Test
-    void aLoopThatWaitsForHalfOfTheTimeIsHeldBackByTheBroker() {
+    void aLoopThatIsIdleHalfTheTimeIsBrokerBound() {
         assertThat(Limit.of(List.of(sample(1, 10_000, 0.5, 0)), 100_000, 512).brokerBound())
                 .isTrue();
         assertThat(Limit.of(List.of(sample(1, 10_000, 0.51, 0)), 100_000, 512).brokerBound())
@@ -24,14 +24,14 @@ final class LimitTest {
     }
 
     @Test
-    void whereTheQueueWasEmptyItIsTheFeeder() {
+    void aLoopWithAnEmptyQueueIsFeederBound() {
         Limit limit = Limit.of(List.of(sample(1, 10_000, 0.2, 0.1)), 100_000, 512);
         assertThat(limit.feederBound()).isTrue();
         assertThat(limit.brokerBound()).isFalse();
     }
 
     @Test
-    void aRoundTripForEachMessageShows() {
+    void detectsOneRoundTripPerMessage() {
         assertThat(Limit.of(List.of(sample(1, 10_000, 0.9, 0)), 5_000, 1).roundTripBound())
                 .isTrue();
         assertThat(Limit.of(List.of(sample(1, 10_000, 0.9, 0)), 4_999, 1).roundTripBound())
@@ -39,7 +39,7 @@ final class LimitTest {
     }
 
     @Test
-    void oneRunOutOfThreeDecidesNothing() {
+    void ignoresOneOutlierAmongThreeRuns() {
         Limit limit = Limit.of(
                 List.of(sample(1, 10_000, 0.9, 0), sample(2, 10_000, 0.1, 0.8), sample(3, 10_000, 0.9, 0)),
                 100_000,

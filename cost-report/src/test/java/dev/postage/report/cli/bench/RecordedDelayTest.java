@@ -9,13 +9,13 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /**
- * Runs that were recorded with a known difference: each delivery took a millisecond of work more, in the framework 5 % more
- * than that.
+ * Runs that were recorded with a known difference: each delivery did an extra millisecond of work, and 5 % more than
+ * that in the framework's loop.
  */
 final class RecordedDelayTest {
 
     @Test
-    void fivePerCentMoreWorkIsFoundAsSuch() throws IOException {
+    void detectsFivePerCentMoreWork() throws IOException {
         List<LoopResult> loops = recorded().scenarios().get(0).loops();
         Comparison raw = comparison(loops, "framework", "raw");
         assertThat(raw.verdict()).isEqualTo(Finding.SLOWER);

@@ -18,7 +18,7 @@ import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** The document, and what is kept of it in the repository. */
+/** Checks the JSON format, and the results that are committed to the repository. */
 final class ResultsTest {
     private static final Path DOCS = Path.of("..", "docs", "results");
     private static final Conditions CONDITIONS = new Conditions(
@@ -52,7 +52,7 @@ final class ResultsTest {
     }
 
     @Test
-    void refusesADocumentWithoutANameSomewhere() throws IOException {
+    void rejectsANullOrMissingName() throws IOException {
         Ledger ledger = new Ledger(CONDITIONS);
         ledger.announce("classic", "classic", 512, List.of("raw"));
         ledger.add("classic", "raw", Samples.sample(1, 10_000, 0.9, 0));
@@ -70,7 +70,7 @@ final class ResultsTest {
     }
 
     @Test
-    void thePageInTheRepositoryIsMadeOfTheResultsBesideIt() throws IOException {
+    void theCommittedPageMatchesTheCommittedResults() throws IOException {
         List<Path> files = new ArrayList<>();
         try (DirectoryStream<Path> kept = Files.newDirectoryStream(DOCS.resolve("throughput"), "*.json")) {
             kept.forEach(files::add);

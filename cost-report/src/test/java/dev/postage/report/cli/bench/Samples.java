@@ -3,13 +3,13 @@ package dev.postage.report.cli.bench;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Samples with chosen times of a message, everything else as in a consumer that is never idle. */
+/** Creates samples with a given time per message, by default for a consumer that is never idle. */
 final class Samples {
     private static final long MESSAGES = 100_000;
 
     private Samples() {}
 
-    /** One a round, each with this many nanoseconds a message. */
+    /** One sample per round, each with the given nanoseconds per message. */
     static List<Sample> of(long... nsPerMessage) {
         List<Sample> samples = new ArrayList<>();
         for (long ns : nsPerMessage) {
@@ -18,8 +18,7 @@ final class Samples {
         return samples;
     }
 
-    /**
-     * One.
+    /** A single sample.
      *
      * @param busyShare part of the window the loop did not wait for messages
      * @param emptyShare part of it in which the queue was empty

@@ -9,7 +9,7 @@ final class MavenTest {
             "[ERROR] Failed to execute goal on project x: Could not resolve dependencies for project x:x:jar:1: ";
 
     @Test
-    void saysInOneSentenceWhatMavenSaysInMany() {
+    void condensesMavenErrorsIntoOneSentence() {
         assertThat(Maven.reason("a:b 9", ERROR + "Could not find artifact a:b:jar:9 in central (https://x.example)\n"))
                 .isEqualTo("cannot find a:b 9 in your Maven repositories. Check the version; if the library has"
                         + " moved, write the release as GROUP:ARTIFACT:VERSION");

@@ -13,7 +13,7 @@ final class ReleaseListTest {
             Set.of("1.9.0", "1.10.0", "1.10.2", "2.0.0-rc1", "2.0.0", "2.1.0-jre", "2.1.0-android", "2.1.0-beta-1"));
 
     @Test
-    void ordersByNumberAndLeavesOutWhatNobodyStaysWith() {
+    void sortsNumericallyAndSkipsPreReleases() {
         assertThat(LIST.between("1.9.0", "2.0.0")).containsExactly("1.9.0", "1.10.0", "1.10.2", "2.0.0");
         assertThat(LIST.between("1.10.2", "2.0.0-rc1")).containsExactly("1.10.2", "2.0.0-rc1");
     }
@@ -51,7 +51,7 @@ final class ReleaseListTest {
     }
 
     @Test
-    void readsWhatMavenHasNoted(@TempDir Path folder) throws Exception {
+    void readsMavenMetadata(@TempDir Path folder) throws Exception {
         Files.writeString(
                 folder.resolve("maven-metadata-central.xml"),
                 "<versions><version>1.0</version><version>1.1</version></versions>");

@@ -3,7 +3,7 @@ package dev.postage.report.cli.releases;
 import java.util.List;
 import org.yaml.snakeyaml.Yaml;
 
-/** Writes as many small lists as it is told, with whatever release of the library is there. */
+/** Writes the given number of small lists, with whichever release of the library is on the class path. */
 public final class YamlProgram {
     private static final Yaml YAML = new Yaml();
 

@@ -72,7 +72,7 @@ final class CollapsedFlameTest {
     }
 
     @Property
-    void isReadBackAsTheTreeItWas(@ForAll("stacks") List<Stack> stacks) throws IOException {
+    void canBeParsedBackIntoTheSameTree(@ForAll("stacks") List<Stack> stacks) throws IOException {
         CallTree tree = tree(stacks);
         Caption caption = new Caption("any", "instructions", "any", List.of());
 

@@ -15,7 +15,7 @@ final class FlameFormatTest {
     private static final Caption CAPTION = new Caption("none", "bytes", "JDK 17", List.of());
 
     @Test
-    void isKnownByTheEndOfTheName() {
+    void isChosenByFileExtension() {
         assertThat(FlameFormat.of("raw.speedscope.json")).contains(FlameFormat.SPEEDSCOPE);
         assertThat(FlameFormat.of("a.svg.html")).contains(FlameFormat.HTML);
         assertThat(FlameFormat.of("raw.json")).isEmpty();
@@ -23,7 +23,7 @@ final class FlameFormatTest {
 
     @ParameterizedTest
     @EnumSource
-    void writesTheSameEachTimeAndSomethingOfNothing(FlameFormat format) throws IOException {
+    void isDeterministicAndHandlesAnEmptyTree(FlameFormat format) throws IOException {
         assertThat(FlameSamples.text(format, FlameSamples.comparison()))
                 .isEqualTo(FlameSamples.text(format, FlameSamples.comparison()));
         FlameGraph empty = FlameGraph.of(CAPTION, Metric.BYTES, 1, CallTree.EMPTY);
@@ -31,7 +31,7 @@ final class FlameFormatTest {
     }
 
     @Test
-    void refusesNumbersOfNoMessages() {
+    void rejectsZeroMessages() {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> FlameGraph.of(CAPTION, Metric.BYTES, 0, CallTree.EMPTY))
                 .withMessage("a flame graph needs at least 1 message, not 0");

@@ -43,8 +43,7 @@ final class FlamePageTest {
 
     @ParameterizedTest
     @CsvSource({"1280, 900, light", "1280, 900, dark", "390, 844, light", "390, 844, dark"})
-    void showsAServiceAndZoomsWhereOneClicks(int width, int height, String scheme)
-            throws IOException, InterruptedException {
+    void showsAServiceAndZoomsOnClick(int width, int height, String scheme) throws IOException, InterruptedException {
         FlameGraph graph = FlameSamples.service();
         try (Tab tab = open(graph, width, height)) {
             tab.prefer(scheme);
@@ -74,7 +73,7 @@ final class FlamePageTest {
 
     @ParameterizedTest
     @CsvSource({"1280, 900", "390, 844"})
-    void showsWhatIsNewAndWhatIsGone(int width, int height) throws IOException, InterruptedException {
+    void showsAddedAndRemovedFrames(int width, int height) throws IOException, InterruptedException {
         FlameGraph graph = FlameSamples.comparison();
         try (Tab tab = open(graph, width, height)) {
             tab.screenshot("flame-comparison-" + width);
@@ -96,7 +95,7 @@ final class FlamePageTest {
     }
 
     @Test
-    void isUsedByKeyboardAlone() throws IOException, InterruptedException {
+    void worksWithTheKeyboardAlone() throws IOException, InterruptedException {
         FlameGraph graph = FlameSamples.service();
         try (Tab tab = open(graph, 1280, 900)) {
             tab.press("/");
@@ -125,7 +124,7 @@ final class FlamePageTest {
     }
 
     @Test
-    void turnsOverAndPrints() throws IOException, InterruptedException {
+    void canBeInvertedAndPrinted() throws IOException, InterruptedException {
         try (Tab tab = open(FlameSamples.service(), 1280, 900)) {
             tab.click("#invert");
             assertThat(tab.evaluate("painter.top(0)").asInt()).isZero();
@@ -136,7 +135,7 @@ final class FlamePageTest {
     }
 
     @Test
-    void showsNamesAsTextWhateverTheyHold() throws IOException, InterruptedException {
+    void showsAnyNameAsPlainText() throws IOException, InterruptedException {
         try (Tab tab = open(FlameSamples.hostile(), 1280, 900)) {
             assertThat(tab.text("#scenario")).isEqualTo("</title><b>\"x\"");
             assertThat(tab.text("#methods")).contains("a; test");
@@ -149,7 +148,7 @@ final class FlamePageTest {
     }
 
     @Test
-    void tellsHowLongALargeGraphTakes() throws IOException, InterruptedException {
+    void opensAndSearchesALargeGraph() throws IOException, InterruptedException {
         try (Tab tab = open(FlameSamples.large(100_000), 1280, 900)) {
             assertThat(tab.evaluate("tree.size").asInt()).isEqualTo(100_001);
             int openMs = tab.evaluate("new Promise(drawn => requestAnimationFrame(() => drawn(drawnAfterMs)))")

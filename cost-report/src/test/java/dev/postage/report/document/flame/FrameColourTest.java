@@ -11,7 +11,7 @@ final class FrameColourTest {
 
     @ParameterizedTest
     @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "INK")
-    void textCanBeReadUponEach(FrameColour shade) {
+    void textIsLegibleOnEveryColour(FrameColour shade) {
         assertThat(contrast(FrameColour.INK.light(), shade.light())).isGreaterThan(LEAST_CONTRAST);
         assertThat(contrast(FrameColour.INK.dark(), shade.dark())).isGreaterThan(LEAST_CONTRAST);
     }

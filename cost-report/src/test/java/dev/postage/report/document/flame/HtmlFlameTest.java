@@ -19,7 +19,7 @@ final class HtmlFlameTest {
     private static final String BEGIN = "<script type=\"application/json\" id=\"data\">";
 
     @Test
-    void holdsTheNumbersOfTheTree() throws IOException {
+    void embedsTheCountsOfTheTree() throws IOException {
         FlameGraph graph = FlameSamples.comparison();
         JsonNode data = data(FlameSamples.text(FlameFormat.HTML, graph));
 
@@ -29,7 +29,7 @@ final class HtmlFlameTest {
     }
 
     @Test
-    void noNameEndsTheDataOrAddsAnElement() throws IOException {
+    void namesCannotEscapeTheDataOrInjectElements() throws IOException {
         String page = FlameSamples.text(FlameFormat.HTML, FlameSamples.hostile());
 
         assertThat(page).containsOnlyOnce("</title>").doesNotContain("<b>", "<i>", "alert(1)</script>");

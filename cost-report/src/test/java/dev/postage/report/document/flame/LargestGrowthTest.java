@@ -14,20 +14,20 @@ final class LargestGrowthTest {
     private final LargestGrowth grown = new LargestGrowth(Metric.INSTRUCTIONS, Owners.standard());
 
     @Test
-    void aCallOfALibraryIsNamedWithAllThatRunsThere() {
+    void attributesGrowthInALibraryToTheCallIntoIt() {
         assertThat(grown.between(tree(50, 0), tree(80, 20), 10))
                 .hasValue(
                         "Grew most, by +4.0 instructions per message: com.acme.Tariff.fee() calls java.lang.String.matches()");
     }
 
     @Test
-    void aMethodThatGrewItselfStandsAlone() {
+    void namesOnlyTheMethodIfItsOwnCostGrew() {
         assertThat(grown.between(tree(50, 0), tree(100, 20), 10))
                 .hasValue("Grew most, by +5.0 instructions per message: com.acme.Tariff.fee()");
     }
 
     @Test
-    void nothingIsSaidOfWhatHasShrunk() {
+    void reportsNothingIfTheCostFell() {
         assertThat(grown.between(tree(80, 20), tree(50, 20), 10)).isEmpty();
     }
 

@@ -36,7 +36,7 @@ final class SpeedscopeFlameTest {
     }
 
     @Test
-    void holdsWhatTheTreeHolds() throws IOException {
+    void containsTheCountsOfTheTree() throws IOException {
         FlameGraph graph = FlameSamples.service();
 
         assertThat(sum(read(graph).at("/profiles/0")))
@@ -44,7 +44,7 @@ final class SpeedscopeFlameTest {
     }
 
     @Test
-    void leavesOutWhatIsLessThanNothing() throws IOException {
+    void omitsNegativeCounts() throws IOException {
         JsonNode file = read(FlameSamples.hostile());
 
         assertThat(file.at("/profiles/0/weights")).map(JsonNode::asInt).containsExactly(7, 5);

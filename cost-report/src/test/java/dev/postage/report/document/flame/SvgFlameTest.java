@@ -19,7 +19,7 @@ final class SvgFlameTest {
     }
 
     @Test
-    void drawsWhatHasVanished() throws IOException {
+    void drawsRemovedFrames() throws IOException {
         String picture = FlameSamples.text(FlameFormat.SVG, FlameSamples.comparison());
 
         Golden.matches("flame/comparison.svg", picture);
@@ -27,7 +27,7 @@ final class SvgFlameTest {
     }
 
     @Test
-    void isXmlWhateverTheNames() throws IOException, ParserConfigurationException, SAXException {
+    void producesValidXmlForAnyName() throws IOException, ParserConfigurationException, SAXException {
         Document document = DocumentBuilderFactory.newInstance()
                 .newDocumentBuilder()
                 .parse(new InputSource(new StringReader(FlameSamples.text(FlameFormat.SVG, FlameSamples.hostile()))));

@@ -33,7 +33,7 @@ final class ClassFilesTest {
     }
 
     @Test
-    void tellsWhatAClassInAFolderOrAJarCalls() throws Exception {
+    void findsTheCallsOfAClassInAFolderOrAJar() throws Exception {
         assertThat(called(TestPrograms.classes().toString()))
                 .contains(
                         CLOCK,
@@ -72,7 +72,7 @@ final class ClassFilesTest {
     }
 
     @Test
-    void aDamagedClassFileIsNoFailure() throws Exception {
+    void toleratesADamagedClassFile() throws Exception {
         byte[] classFile = classFile();
         for (int length = 0; length < classFile.length; length++) {
             assertThat(MethodReferences.in(Arrays.copyOf(classFile, length))).isNotNull();

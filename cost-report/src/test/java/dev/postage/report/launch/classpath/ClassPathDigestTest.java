@@ -25,7 +25,7 @@ final class ClassPathDigestTest {
     }
 
     @Test
-    void aRememberedDigestMovesWithAChangeThatKeepsSizeAndDate() throws Exception {
+    void aCachedDigestDetectsAChangeThatKeepsSizeAndDate() throws Exception {
         ClassPath program = ClassPath.of(List.of("-cp", "one", "app.Main"), folder);
         ClassPathDigest digests = new ClassPathDigest();
         write("one/a", "bc");
@@ -40,7 +40,7 @@ final class ClassPathDigestTest {
     }
 
     @Test
-    void movesWithContentNameAndOrderButNotWithPlace() throws Exception {
+    void dependsOnContentNameAndOrderButNotOnLocation() throws Exception {
         write("one/A.class", "a");
         write("one/lib/b.jar", "b");
         write("two/A.class", "a");

@@ -14,7 +14,7 @@ final class IndirectOptionsTest {
     private Path folder;
 
     @Test
-    void optionsOfAFileStandWhereItsNameStood() throws Exception {
+    void expandsAnArgumentFileInPlace() throws Exception {
         Files.writeString(folder.resolve("options"), """
                 # memory: -Xmx1m
                 -Xms64m "-Xmx128m"  # -Xmx2m
@@ -25,7 +25,7 @@ final class IndirectOptionsTest {
     }
 
     @Test
-    void variablesOfTheJvmHoldOptionsToo() {
+    void readsOptionsFromEnvironmentVariables() {
         assertThat(IndirectOptions.inVariables(Map.of("JAVA_TOOL_OPTIONS", "-Xmx1m  '-Da=b c'", "OTHER", "-Xmx2m")))
                 .containsExactly("-Xmx1m", "-Da=b c");
     }
@@ -40,7 +40,7 @@ final class IndirectOptionsTest {
     }
 
     @Test
-    void whatIsNoFileStaysAsItIs() {
+    void keepsArgumentsThatNameNoFile() {
         assertThat(IndirectOptions.expanded(List.of("@nowhere", "@@options"), folder))
                 .containsExactly("@nowhere", "@@options");
     }

@@ -19,7 +19,7 @@ final class JavaArgumentsTest {
         "--module-path=mods --module=app {n}, app",
         "@flags app.Main {n}, app.Main",
     })
-    void findsWhatNamesTheProgram(String words, String entry) {
+    void findsTheMainClassJarOrModule(String words, String entry) {
         assertThat(new JavaArguments(List.of(words.split(" "))).entry()).contains(entry);
     }
 
@@ -30,7 +30,7 @@ final class JavaArgumentsTest {
         "--module-path mods --module=app/app.Main -cp x, mods",
         "-cp ignored -jar target/app.jar {n}, target/app.jar",
     })
-    void findsWhatHoldsTheClasses(String words, String path) {
+    void findsTheClassPath(String words, String path) {
         assertThat(new JavaArguments(List.of(words.split(" "))).classPath()).containsExactly(path.split(":"));
     }
 
@@ -52,7 +52,7 @@ final class JavaArgumentsTest {
         "-Xint, false",
         "-XX:+UseParallelGC, false"
     })
-    void tellsOptionsThatMayChangeWhatCompilersDo(String option, boolean steers) {
+    void recognisesOptionsThatMayAffectTheCompilers(String option, boolean steers) {
         assertThat(new JavaArguments(List.of(option, "a.Main", "-Xcomp")).mayAffectCompilers())
                 .isEqualTo(steers);
     }

@@ -16,7 +16,7 @@ final class JvmEnvironmentTest {
     }
 
     @Test
-    void passesOnWhatWindowsNeedsInAnyCase() {
+    void passesOnWindowsVariablesIgnoringCase() {
         Map<String, String> environment = Map.of(
                 "SYSTEMROOT",
                 "C:\\Windows",

@@ -2,7 +2,7 @@ package dev.postage.report.launch.entropy;
 
 import java.lang.ref.WeakReference;
 
-/** Allocates until a weak reference is cleared, as often as it is told: some 600 MB each time. */
+/** Allocates until a weak reference is cleared, the given number of times. That takes about 600 MB each time. */
 public final class CollectionProgram {
     private static int sum;
 

@@ -43,7 +43,7 @@ final class Draws {
         return RandomGenerator.getDefault().nextInt();
     }
 
-    /** How high its towers are is drawn; what is compared on the way to a key follows. */
+    /** A skip list's levels are random, and they determine which keys a lookup compares. */
     static int skipList() {
         int[] compared = {0};
         ConcurrentSkipListMap<Integer, Integer> map = new ConcurrentSkipListMap<>((one, other) -> {

@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.concurrent.Callable;
 
 /**
- * Does as much as chance says, for each kind on a thread that has its name: a step for every unit of a number, and a
- * block for every ten thousandth. What a kind loads and links is done on another thread before.
+ * Turns each kind's nondeterministic number into work, on a thread named after the kind: one step per unit, and one object
+ * per ten thousand. Another thread loads and links the kind's classes beforehand.
  */
 public final class EntropyProgram {
     private static final int PRIME = 10_007;
@@ -59,7 +59,7 @@ public final class EntropyProgram {
         }
     }
 
-    /** A number that hangs on the order of the numbers. */
+    /** A number that depends on the order of the numbers. */
     static int folded(List<Integer> numbers) {
         int folded = 0;
         for (int number : numbers) {

@@ -27,7 +27,7 @@ final class Loads extends Thread {
         }
     }
 
-    /** It lives until then: where a thread stands in its group follows from who else is there. */
+    /** The thread stays alive until now, because a thread's index in its group depends on the other live threads. */
     void end() throws InterruptedException {
         stopped = true;
         join();
@@ -40,7 +40,7 @@ final class Loads extends Thread {
         }
     }
 
-    /** What is done beside it. */
+    /** The work that runs concurrently with it. */
     static int work() {
         Map<String, List<Integer>> words = new HashMap<>();
         for (int i = 0; i < 2_000; i++) {

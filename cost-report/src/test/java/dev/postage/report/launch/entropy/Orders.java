@@ -9,7 +9,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** The order in which something is gone through. */
+/** Iteration orders that may differ between JVMs. */
 final class Orders {
     /** So many that an iteration may begin in hundreds of thousands of places. */
     private static final int MANY = 100_000;

@@ -8,7 +8,7 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.concurrent.ForkJoinPool;
 
-/** What a program is told of the machine, the user and the folder. */
+/** What a program can see of the machine, the user and the folder. */
 final class Surroundings {
     private static final int MEBIBYTE = 1 << 20;
 
@@ -17,7 +17,7 @@ final class Surroundings {
 
     private Surroundings() {}
 
-    /** Not by formatting, whose tables are a matter of chance themselves where nothing is fixed. */
+    /** Avoids formatting, whose own tables are nondeterministic in an ordinary JVM. */
     static int locale() {
         return "TITLE".toLowerCase(Locale.getDefault()).hashCode();
     }

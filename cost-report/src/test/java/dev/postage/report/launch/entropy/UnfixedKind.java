@@ -3,7 +3,7 @@ package dev.postage.report.launch.entropy;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** A kind of entropy that stays, and what the report says of it. */
+/** A kind of entropy that Postage cannot fix, and how the report explains it. */
 public enum UnfixedKind {
     NANO_TIME("nanoseconds", "a loop count taken from `System.nanoTime`", "clock", "java.lang.System"),
     MILLISECONDS("milliseconds", "`System.currentTimeMillis`", "clock", "java.lang.System"),
@@ -39,7 +39,7 @@ public enum UnfixedKind {
         return cause;
     }
 
-    /** How the name of the class begins whose method the report suspects, or finds to differ. */
+    /** The start of the name of the class whose method the report suspects, or finds to differ. */
     public String suspect() {
         return suspect;
     }

@@ -17,7 +17,7 @@ import java.util.UUID;
 import java.util.stream.Stream;
 
 /**
- * Does as much as something says that no JVM has in common with another, each kind in a method of its own. The first
+ * Does an amount of work that differs in every JVM, with each kind in a method of its own. The first
  * argument names the kind, or is {@code all}; the second is how often it is done.
  */
 public final class UnfixedProgram {
@@ -108,7 +108,7 @@ public final class UnfixedProgram {
         }
     }
 
-    /** Hands over to another thread and looks until it has handed back. */
+    /** Hands over to another thread and polls until it has handed back. */
     private static void thread() throws InterruptedException {
         there = false;
         Thread other = new Thread(UnfixedProgram::handBack);
@@ -131,7 +131,7 @@ public final class UnfixedProgram {
         }
     }
 
-    /** Looks until another thread has loaded a class. */
+    /** Polls until another thread has loaded a class. */
     private static void loading() throws InterruptedException {
         Loader loader = new Loader();
         Thread other = new Thread(loader::load);
@@ -160,7 +160,7 @@ public final class UnfixedProgram {
         }
     }
 
-    /** Looks until a timer has expired. */
+    /** Polls until a timer has expired. */
     private static void timer() {
         there = false;
         Timer timer = new Timer(true);

@@ -1,2 +1,2 @@
-/** Programs whose work hangs on chance or on where they run, each kind on a thread of its own, started by tests. */
+/** Test programs whose work is nondeterministic or depends on their environment. Each kind runs on its own thread. */
 package dev.postage.report.launch.entropy;

@@ -16,7 +16,7 @@ final class ArgumentEncodingTest {
     }
 
     @Test
-    void noProgramGetsQuestionMarksForLetters() {
+    void rejectsCharactersThatTheLocaleCannotEncode() {
         assertThatThrownBy(() -> ArgumentEncoding.requireEncodable(command("Zürich", "a"), StandardCharsets.US_ASCII))
                 .isInstanceOf(ProcessException.class)
                 .hasMessage(
@@ -27,7 +27,7 @@ final class ArgumentEncodingTest {
     }
 
     @Test
-    void takesWhatTheLocaleKnows() {
+    void acceptsCharactersThatTheLocaleCanEncode() {
         assertThatCode(() -> ArgumentEncoding.requireEncodable(command("Zürich", "ß"), StandardCharsets.ISO_8859_1))
                 .doesNotThrowAnyException();
         assertThatCode(() -> ArgumentEncoding.requireEncodable(command("日本", "\uFFFD"), StandardCharsets.UTF_8))

@@ -26,7 +26,7 @@ final class ChildProcessTest {
     private final PrintStream copy = new PrintStream(copied, true, StandardCharsets.UTF_8);
 
     @Test
-    void tellsTheExitCode() throws Exception {
+    void reportsTheExitCode() throws Exception {
         try (ChildProcess child = ChildProcess.start(TestPrograms.command(Restless.class, "5"), copy)) {
             ProcessResult result = child.await(LONG);
             assertThat(result.exitCode()).hasValue(5);
@@ -48,7 +48,7 @@ final class ChildProcessTest {
 
     @Test
     @Tag("ci")
-    void endsWhatAProgramLeftBehind() throws Exception {
+    void endsProcessesThatAProgramLeftBehind() throws Exception {
         try (ChildProcess child = ChildProcess.start(TestPrograms.command(Restless.class, "leave"), copy)) {
             ProcessResult result = child.await(LONG);
             assertThat(result.exitCode()).hasValue(0);
@@ -56,7 +56,7 @@ final class ChildProcessTest {
         }
     }
 
-    /** Numbers of the processes it says it started. */
+    /** The process IDs that the program printed. */
     private static List<Long> started(ProcessResult result) {
         return result.lastLines().stream()
                 .filter(line -> line.startsWith("started "))
@@ -69,7 +69,7 @@ final class ChildProcessTest {
     }
 
     @Test
-    void keepsTheEndOfMuchOutputAndPassesAllOfItOn() throws Exception {
+    void forwardsAllOutputAndKeepsItsTail() throws Exception {
         try (ChildProcess child = ChildProcess.start(TestPrograms.command(Restless.class, "chatter"), copy)) {
             ProcessResult result = child.await(LONG);
             assertThat(result.exitCode()).hasValue(3);
@@ -89,7 +89,7 @@ final class ChildProcessTest {
     }
 
     @Test
-    void tellsWhichSignalEndedTheProgram() throws Exception {
+    void reportsWhichSignalEndedTheProgram() throws Exception {
         try (ChildProcess child = ChildProcess.start(signalled(), copy)) {
             ProcessResult result = child.await(LONG);
             assertThat(result.exitCode()).hasValue(143);
@@ -97,7 +97,7 @@ final class ChildProcessTest {
     }
 
     @Test
-    void blamesNoProgramForASignalThatThisProcessGetsABitLater() throws Exception {
+    void doesNotBlameTheProgramForASignalThatAlsoReachesPostage() throws Exception {
         Thread command = Thread.currentThread();
         Thread signal = new Thread(() -> {
             LockSupport.parkNanos(Duration.ofMillis(300).toNanos());
@@ -114,7 +114,7 @@ final class ChildProcessTest {
     }
 
     @Test
-    void saysWhatCannotBeStarted() {
+    void namesTheCommandThatCannotBeStarted() {
         Command command = new Command(List.of("/no/such/program"), new TreeMap<>(), Path.of(""));
         PrintStream nowhere = new PrintStream(OutputStream.nullOutputStream(), true, StandardCharsets.UTF_8);
         assertThatThrownBy(() -> ChildProcess.start(command, nowhere))
@@ -122,9 +122,9 @@ final class ChildProcessTest {
                 .hasMessageStartingWith("could not start /no/such/program in ");
     }
 
-    /** The shell's own limit, and the words of the real JVM under it. */
+    /** Runs a real JVM under a limit that the shell sets. */
     @Test
-    void saysWhatTheSystemRefuses() throws Exception {
+    void reportsWhichSystemLimitWasHit() throws Exception {
         String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
         String limited = "ulimit -v 1000000 && exec " + java + " -version";
         Command command = new Command(List.of("/bin/sh", "-c", limited), new TreeMap<>(), Path.of(""));
@@ -139,7 +139,7 @@ final class ChildProcessTest {
     }
 
     @Test
-    void knowsTheWordsForEachLimit() {
+    void recognisesTheErrorMessageOfEachLimit() {
         assertThat(new LaunchException("could not start java: error=24, Too many open files"))
                 .hasMessageEndingWith("The system does not allow more open files: raise the limit (ulimit -n)");
         assertThat(new LaunchException("could not start java: error=11, Resource temporarily unavailable"))

@@ -1,8 +1,8 @@
 package dev.postage.report.launch.programs;
 
 /**
- * A scenario without a broker whose messages cost as much as it is told: steps, blocks, messages. The word {@code chance}
- * in the place of the steps makes them depend on the process's number, which no two JVMs share, and {@code late} does so
+ * A scenario without a broker whose messages have a given cost. It takes steps, objects and messages. The word {@code chance}
+ * instead of the steps makes them depend on the process ID, which no two JVMs share, and {@code late} does so
  * after the fifteenth message.
  */
 public final class Effort {

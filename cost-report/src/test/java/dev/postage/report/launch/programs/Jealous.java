@@ -4,8 +4,8 @@ import java.io.File;
 import java.io.IOException;
 
 /**
- * Needs a file for itself, as others need a port, and fails where another has it. It keeps the file until
- * that has happened once, so that two which run side by side do meet.
+ * Needs exclusive use of a file, as a server needs its port, and fails if another instance has it. It holds the file until
+ * that has happened once, so that two parallel instances are sure to collide.
  */
 public final class Jealous {
     private Jealous() {}

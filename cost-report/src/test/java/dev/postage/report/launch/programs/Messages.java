@@ -3,7 +3,7 @@ package dev.postage.report.launch.programs;
 import java.io.IOException;
 import java.util.function.IntConsumer;
 
-/** A scenario without a broker: handles as many messages as it is told, in the way its first argument says. */
+/** A scenario without a broker: handles the given number of messages in the way that its first argument selects. */
 public final class Messages {
     /** In a stack of the usual size there is room for some 8,000 calls in the interpreter, and for more when compiled. */
     private static final int DEEP = 6_000;

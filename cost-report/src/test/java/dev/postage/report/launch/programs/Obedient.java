@@ -12,7 +12,7 @@ import java.util.TreeSet;
 /**
  * A service that does what its first argument says: greets like a broker or a feeder and serves, or fails in some way;
  * {@code environment} greets with the names of its variables.
- * With a second argument it writes its orders to a file of that name.
+ * With a second argument it writes the requests to a file of that name.
  */
 public final class Obedient {
     private static final long LATE_MS = 1_500;

@@ -6,7 +6,7 @@ import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
-/** A scenario that is told by its environment where it works, and reads its messages from standard input, a line each. */
+/** A scenario that is configured through its environment, and reads its messages from standard input, a line each. */
 public final class Orders {
     private static byte[] last = new byte[0];
 

@@ -3,7 +3,7 @@ package dev.postage.report.launch.programs;
 import java.lang.reflect.Proxy;
 import java.util.function.IntUnaryOperator;
 
-/** Handles messages, each in every way in which a thread gets from method to method. */
+/** Handles messages, using every way in which control can pass from one method to another. */
 public final class Paths {
     private static final Runnable PROXY = (Runnable) Proxy.newProxyInstance(
             Paths.class.getClassLoader(), new Class<?>[] {Runnable.class}, (proxy, method, arguments) -> {
@@ -31,7 +31,7 @@ public final class Paths {
 
     private static void after() {}
 
-    /** What is called after an exception has been caught is called by who has caught it. */
+    /** A call that follows a caught exception belongs to the method that caught it. */
     private static void exceptions() {
         try {
             failing(2);
@@ -52,7 +52,7 @@ public final class Paths {
         throw new IllegalStateException("expected");
     }
 
-    /** No handler may stand around the call of the constructor above, which fails. */
+    /** The superclass constructor throws, and no exception handler may cover that call. */
     private static void constructors() {
         try {
             new Derived();

@@ -4,8 +4,8 @@ import java.io.IOException;
 
 /**
  * A program that misbehaves as its arguments say: {@code chatter} prints without need, {@code hang} never ends,
- * {@code leave} ends and leaves another process behind; {@code hang} and {@code leave} first start a process that does
- * not listen to SIGTERM and print its number.
+ * {@code leave} ends and leaves another process behind; {@code hang} and {@code leave} first start a process that
+ * ignores SIGTERM, and print its ID.
  */
 public final class Restless {
     private Restless() {}

@@ -74,7 +74,7 @@ final class InputReaderTest {
     }
 
     @Test
-    void soAreTheClassesThatPatchAModule() throws IOException {
+    void classesThatPatchAModuleAreInputs() throws IOException {
         Path project = project("class T {}");
         Path patch = project("class T { int f; }").resolve("classes");
 

@@ -105,7 +105,7 @@ final class TestCheckTest {
     }
 
     @Test
-    void aBreachInTheSharedJvmAloneIsNoFailure() throws Exception {
+    void aBreachOnlyInTheSharedJvmDoesNotFailTheTest() throws Exception {
         check(USUAL, USUAL);
 
         assertThat(check(new Work(100, 20_000, 200), USUAL).document().exitCode())
@@ -122,7 +122,7 @@ final class TestCheckTest {
     }
 
     @Test
-    void norDoesALibrarysCache() throws Exception {
+    void aLibrarysCacheDoesNotHideARegression() throws Exception {
         Work cached = new Work(100, 9_000, 100);
         check(cached, USUAL);
 
@@ -241,7 +241,7 @@ final class TestCheckTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"cold.instructions<=100000000", "run.objects<=100000000", "retained.bytes<=0"})
-    void limitsThatASharedJvmCannotCheckAlwaysGetTheirOwn(String limit) throws Exception {
+    void limitsThatASharedJvmCannotCheckUseASeparateJvm(String limit) throws Exception {
         check(USUAL, USUAL);
 
         check(USUAL, USUAL, limit);
@@ -251,7 +251,7 @@ final class TestCheckTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"PROVE", "COMPARE", "RENEW"})
-    void soDoTheseModes(TestMode strict) throws Exception {
+    void strictModesAlwaysUseASeparateJvm(TestMode strict) throws Exception {
         check(USUAL, USUAL);
         mode = strict;
 

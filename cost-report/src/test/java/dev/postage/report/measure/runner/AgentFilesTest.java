@@ -25,20 +25,20 @@ class AgentFilesTest {
     }
 
     @Test
-    void coldStartFindsNothingOfEarlierRuns() throws LaunchException {
+    void aColdStartReusesNothingFromEarlierRuns() throws LaunchException {
         files.deleteInstrumented();
         assertThat(files.instrumented()).doesNotExist();
     }
 
     @Test
-    void longerRunsFindWhatTheColdStartHasKept() throws LaunchException {
+    void longerRunsReuseTheClassesOfTheColdStart() throws LaunchException {
         files.deleteCounts();
         assertThat(files.instrumented()).exists();
         assertThat(files.counts()).doesNotExist();
     }
 
     @Test
-    void saysWhichFileStays() throws IOException {
+    void namesTheFileThatCannotBeDeleted() throws IOException {
         Files.delete(files.instrumented());
         Files.createDirectories(files.instrumented().resolve("full"));
         assertThatThrownBy(() -> files.deleteInstrumented())

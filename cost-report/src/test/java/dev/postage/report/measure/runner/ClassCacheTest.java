@@ -40,13 +40,13 @@ class ClassCacheTest {
     }
 
     @Test
-    void hasNothingAtFirst() {
+    void startsEmpty() {
         assertThat(cache.copy(ClassCache.Key.ofJdk(jvm(), Clock.REAL), target)).isFalse();
         assertThat(target).doesNotExist();
     }
 
     @Test
-    void givesBackWhatWasKept() throws IOException {
+    void returnsAStoredFile() throws IOException {
         cache.store(ClassCache.Key.ofJdk(jvm(), Clock.REAL), woven);
         assertThat(cache.copy(ClassCache.Key.ofJdk(jvm(), Clock.REAL), target)).isTrue();
         assertThat(target).hasBinaryContent(whole("classes"));
@@ -64,7 +64,7 @@ class ClassCacheTest {
     }
 
     @Test
-    void replacesWhatIsDamaged() throws IOException {
+    void replacesADamagedFile() throws IOException {
         cache.store(ClassCache.Key.ofJdk(jvm(), Clock.REAL), woven);
         Path kept = folder.resolve("a/cache").toFile().listFiles()[0].toPath();
         for (byte[] damaged : new byte[][] {"klasses".getBytes(StandardCharsets.US_ASCII), {}, {1}}) {
@@ -78,7 +78,7 @@ class ClassCacheTest {
     }
 
     @Test
-    void hasNothingForAnotherAgent() throws IOException {
+    void missesForADifferentAgent() throws IOException {
         cache.store(ClassCache.Key.ofJdk(jvm(), Clock.REAL), woven);
         Files.writeString(agent, "agent 2");
         assertThat(cache.copy(ClassCache.Key.ofJdk(jvm(), Clock.REAL), target)).isFalse();
@@ -114,7 +114,7 @@ class ClassCacheTest {
     }
 
     @Test
-    void doesWithoutAFolderItCannotWrite() throws IOException {
+    void toleratesAnUnwritableFolder() throws IOException {
         ClassCache nowhere = new ClassCache(Optional.of(agent.resolve("cache")));
         nowhere.store(ClassCache.Key.ofJdk(jvm(), Clock.REAL), woven);
         assertThat(nowhere.copy(ClassCache.Key.ofJdk(jvm(), Clock.REAL), target))
@@ -122,7 +122,7 @@ class ClassCacheTest {
     }
 
     @Test
-    void isWhereTheEnvironmentSays() {
+    void takesItsFolderFromTheEnvironment() {
         assertThat(ClassCache.of(Map.of("POSTAGE_CACHE", "/c", "HOME", "/h")).folder())
                 .contains(Path.of("/c"));
         assertThat(ClassCache.of(Map.of("POSTAGE_CACHE", "off", "HOME", "/h")).folder())

@@ -17,7 +17,7 @@ final class ExecutionModeTest {
 
     @ParameterizedTest
     @ValueSource(ints = {17, 25})
-    void theFirstCompilerCountsEveryInstructionOnlyWithEveryIntrinsicOff(int feature) {
+    void c1CountsEveryInstructionOnlyWithEveryIntrinsicOff(int feature) {
         List<String> names = new ArrayList<>(FastMode.intrinsics(feature));
         String all = names.size() + " of " + names.size();
         assertThat(entries(feature, "C1", String.join(",", names))).containsExactly(all, "fast", "instructions");
@@ -40,7 +40,7 @@ final class ExecutionModeTest {
     }
 
     @Test
-    void bodiesThatTheAgentLeftOutAreInNoModeCounted() {
+    void noModeCountsBodiesThatTheAgentSkipped() {
         assertThat(ExecutionMode.entries(Map.of("jvm.compiler", "none", "unit.counted", "outside-intrinsics"), NAMES))
                 .containsEntry("mode", "xint")
                 .containsEntry("unit", OUTSIDE);
@@ -54,13 +54,13 @@ final class ExecutionModeTest {
         "any, outside-intrinsics, false",
         "none, outside-intrinsics, false"
     })
-    void bodiesThatWereCountedAndMayHaveBeenReplacedAreInNoUnit(String compiler, String counted, boolean broken) {
+    void theUnitIsInvalidIfIntrinsicsMayHaveReplacedCountedBodies(String compiler, String counted, boolean broken) {
         assertThat(ExecutionMode.unitBroken(Map.of("jvm.compiler", compiler, "unit.counted", counted), NAMES))
                 .isEqualTo(broken);
     }
 
     @Test
-    void whereTheAgentSaidNothingTheWeakerUnitHolds() {
+    void assumesTheWeakerUnitIfTheAgentReportedNothing() {
         assertThat(ExecutionMode.entries(Map.of(), List.of()).get("unit")).isEqualTo(OUTSIDE);
     }
 

@@ -29,7 +29,7 @@ final class HostConditionsTest {
     }
 
     @Test
-    void eachPlaceHasItsOwn() {
+    void recordsEachConditionSeparately() {
         assertThat(HERE)
                 .containsOnlyKeys(
                         "program.at.folder",
@@ -47,7 +47,7 @@ final class HostConditionsTest {
     }
 
     @Test
-    void namesNothing() {
+    void storesOnlyDigests() {
         assertThat(HERE.values()).allMatch(value -> value.matches("[0-9a-f]{12}"));
     }
 }

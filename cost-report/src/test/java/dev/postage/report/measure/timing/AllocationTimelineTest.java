@@ -2,8 +2,8 @@ package dev.postage.report.measure.timing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.postage.report.measure.timing.AllocationTimeline.OfThread;
 import dev.postage.report.measure.timing.AllocationTimeline.Reading;
+import dev.postage.report.measure.timing.AllocationTimeline.ThreadReading;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -22,22 +22,25 @@ final class AllocationTimelineTest {
     }
 
     @Test
-    void endsTheWarmUpAfterAsMuchTimeWhereMessagesAllocateNothing() {
+    void endsTheWarmUpByTimeIfMessagesAllocateNothing() {
         AllocationTimeline longer = new AllocationTimeline(
                 List.of(new Reading(1_000, 10), new Reading(1_010, 5_000), new Reading(1_200, 5_010)));
         assertThat(longer.doneNs(SHORTER, 100)).isEqualTo(1_030);
     }
 
     @Test
-    void endsTheWarmUpWithTheRunWhereThatWasQuicker() {
+    void theWarmUpNeverOutlastsTheRun() {
         AllocationTimeline quick = new AllocationTimeline(List.of(new Reading(1_000, 10), new Reading(1_010, 4_000)));
         assertThat(quick.doneNs(SHORTER, 100)).isEqualTo(1_010);
     }
 
     @Test
-    void addsUpThreadsInTheOrderOfTimeWhateverTheOrderInTheFile() {
+    void sumsThreadsChronologicallyRegardlessOfFileOrder() {
         AllocationTimeline added = AllocationTimeline.added(List.of(
-                new OfThread(30, 1, 500), new OfThread(10, 1, 100), new OfThread(20, 2, 40), new OfThread(40, 2, 50)));
+                new ThreadReading(30, 1, 500),
+                new ThreadReading(10, 1, 100),
+                new ThreadReading(20, 2, 40),
+                new ThreadReading(40, 2, 50)));
         assertThat(added.readings())
                 .containsExactly(
                         new Reading(10, 100), new Reading(20, 140), new Reading(30, 540), new Reading(40, 550));

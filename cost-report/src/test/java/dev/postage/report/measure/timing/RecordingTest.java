@@ -37,7 +37,7 @@ final class RecordingTest {
     }
 
     @Test
-    void readsRecordingsThatStandOneBehindTheOther() throws IOException {
+    void readsConcatenatedRecordings() throws IOException {
         byte[] one = SampleAggregatorTest.recording();
         byte[] two = Arrays.copyOf(one, 2 * one.length);
         System.arraycopy(one, 0, two, one.length, one.length);
@@ -46,7 +46,7 @@ final class RecordingTest {
     }
 
     @Test
-    void refusesWhatIsNoRecording() {
+    void rejectsAFileThatIsNotARecording() {
         String expected = ". Record it again";
         assertThatThrownBy(() -> events(new byte[0]))
                 .isInstanceOf(RecordingException.class)
@@ -63,7 +63,7 @@ final class RecordingTest {
 
     @ParameterizedTest
     @ValueSource(ints = {1, HEADER - 1, HEADER, HEADER + 1, 5_000})
-    void refusesRecordingsThatEndTooEarly(int length) throws IOException {
+    void rejectsTruncatedRecordings(int length) throws IOException {
         byte[] whole = SampleAggregatorTest.recording();
         assertThatThrownBy(() -> events(Arrays.copyOf(whole, length))).isInstanceOf(RecordingException.class);
         assertThatThrownBy(() -> events(Arrays.copyOf(whole, whole.length - length)))

@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 
-/** Writes down what a listener is told. */
-final class Heard implements Listener {
+/** Records the events that it receives. */
+final class RecordingListener implements Listener {
     private final Queue<String> events = new ConcurrentLinkedQueue<>();
 
     List<String> events() {
