@@ -1,5 +1,9 @@
 package dev.postage.report.baseline;
 
+import static dev.postage.report.runs.NoiseThresholds.RARE_ITEM_FACTOR;
+import static dev.postage.report.runs.NoiseThresholds.WHOLE_RUN_BUILT_IN_DIVISOR;
+import static dev.postage.report.runs.NoiseThresholds.WHOLE_RUN_DIVISOR;
+
 import dev.postage.report.cost.Figures;
 import dev.postage.report.cost.Measure;
 import dev.postage.report.cost.MetricId;
@@ -23,15 +27,6 @@ import java.util.stream.Stream;
  * @param now what was measured
  */
 record EntryUpdate(Recorded earlier, Recorded now) {
-    /** Whole runs that differ by no more than one part in this many count as unchanged. */
-    private static final long TOLERANCE = 1_000;
-
-    /** The same for the built-in metrics, whose small totals one more lock or read moves further. */
-    private static final long BUILT_IN_TOLERANCE = 20;
-
-    /** An item is rare if it is at most this many times its metric's noise. */
-    private static final int RARE_ITEM = 4;
-
     /** The entry to save. It always has the metrics and default limits of the new measurement. */
     Recorded merged() {
         Figures before = earlier.figures();
@@ -154,7 +149,7 @@ record EntryUpdate(Recorded earlier, Recorded now) {
 
     /** Rare items may come and go. */
     private boolean keepsMainItems(Map<String, Long> items, Map<String, Long> others, MetricId metric) {
-        long rare = RARE_ITEM * Noise.over(now.figures().messages(), metric);
+        long rare = RARE_ITEM_FACTOR * Noise.over(now.figures().messages(), metric);
         return items.entrySet().stream().allMatch(item -> item.getValue() <= rare || others.containsKey(item.getKey()));
     }
 
@@ -170,11 +165,11 @@ record EntryUpdate(Recorded earlier, Recorded now) {
                 && MetricLines.builtIn(now).stream()
                         .filter(metric -> !metric.type().isWaiting())
                         .allMatch(metric -> Math.abs(metric.of(after) - metric.of(before))
-                                <= metric.of(before) / BUILT_IN_TOLERANCE);
+                                <= metric.of(before) / WHOLE_RUN_BUILT_IN_DIVISOR);
         return exact.plus((same ? before : after).builtInPart());
     }
 
     private static Counts unlessClose(Counts before, Counts after) {
-        return before.combine(after, (was, is) -> Math.abs(is - was) <= was / TOLERANCE ? was : is);
+        return before.combine(after, (was, is) -> Math.abs(is - was) <= was / WHOLE_RUN_DIVISOR ? was : is);
     }
 }

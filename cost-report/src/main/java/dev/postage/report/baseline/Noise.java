@@ -1,5 +1,13 @@
 package dev.postage.report.baseline;
 
+import static dev.postage.report.runs.NoiseThresholds.BUILT_IN_NOISE_PERCENT;
+import static dev.postage.report.runs.NoiseThresholds.CERTAIN_CHANGE_FACTOR;
+import static dev.postage.report.runs.NoiseThresholds.CLEAR_TIME_PERCENT;
+import static dev.postage.report.runs.NoiseThresholds.LARGE_CHANGE_DIVISOR;
+import static dev.postage.report.runs.NoiseThresholds.LIMIT_FLOOR_DIVISOR;
+import static dev.postage.report.runs.NoiseThresholds.RARE_EVENT_DIVISOR;
+import static dev.postage.report.runs.NoiseThresholds.SLOWER_MACHINE_FACTOR;
+
 import dev.postage.report.cost.Amount;
 import dev.postage.report.cost.Measure;
 import dev.postage.report.cost.MetricId;
@@ -13,20 +21,6 @@ import java.util.Set;
 
 /** Knows how far the built-in metrics of unchanged code can move beyond the spread that a few JVMs on one machine show. */
 final class Noise {
-    /** How many times slower another machine may be. Its idle threads time out that much more often per message. */
-    private static final int SLOWER_MACHINE = 3;
-
-    private static final int PERCENT = 5;
-
-    /** A change is clear of a spread that is this many times smaller, and large if the metric is less than this many times larger. */
-    private static final int MARGIN = 10;
-
-    /** The share of a default limit's floor that counts as noise. */
-    private static final BigDecimal SHARE_OF_FLOOR = new BigDecimal("0.25");
-
-    /** The noise per message of a metric without a default limit. */
-    private static final BigDecimal WITHOUT_FLOOR = new BigDecimal("0.1");
-
     /** The work that a thread does each time it runs out of messages. */
     private static final Set<Work> POLLING = Set.of(Work.PARK, Work.SYSTEM_CALL);
 
@@ -45,13 +39,14 @@ final class Noise {
             return true;
         }
         long expected = highestExpected(lower, measure).difference();
-        long noise = Math.max(PERCENT * expected / 100, over(lower.figures().messages(), metric));
+        long noise = Math.max(
+                BUILT_IN_NOISE_PERCENT * expected / 100, over(lower.figures().messages(), metric));
         return higher.lowest(measure).difference() - expected <= noise && !isCertain(lower, higher, measure);
     }
 
     /** Work that moved into native code without a price has only left the estimate, not the program. */
     private static boolean isClearlyFaster(Recorded lower, Recorded higher, Measure time) {
-        double most = higher.lowest(time).difference() * (100.0 - Recorded.CLEAR_TIME_PERCENT) / 100;
+        double most = higher.lowest(time).difference() * (100.0 - CLEAR_TIME_PERCENT) / 100;
         long moreUnpriced = quantity(lower, Work.UNPRICED) - quantity(higher, Work.UNPRICED);
         return highestExpected(lower, time).difference() <= most
                 && 2 * moreUnpriced < lower.figures().messages();
@@ -71,17 +66,17 @@ final class Noise {
         long base = lower.highest(measure).difference();
         long gap = higher.lowest(measure).difference() - base;
         long widths = lower.spread().width(metric) + higher.spread().width(metric);
-        if (metric.type().isRetained() || metric.type().isWaiting() || gap <= MARGIN * widths) {
+        if (metric.type().isRetained() || metric.type().isWaiting() || gap <= CERTAIN_CHANGE_FACTOR * widths) {
             return false;
         }
-        boolean whole = MARGIN * widths < messages && (gap + widths) % messages <= widths;
-        return whole || (base > over(messages, metric) && MARGIN * gap > base);
+        boolean whole = CERTAIN_CHANGE_FACTOR * widths < messages && (gap + widths) % messages <= widths;
+        return whole || (base > over(messages, metric) && LARGE_CHANGE_DIVISOR * gap > base);
     }
 
     static Amount highestExpected(Recorded entry, Measure measure) {
         Amount highest = entry.highest(measure);
         long polling = entry.spread().width(measure.id()) > 0 ? polling(entry, measure) : 0;
-        return new Amount(highest.difference() + (SLOWER_MACHINE - 1) * polling, highest.messages());
+        return new Amount(highest.difference() + (SLOWER_MACHINE_FACTOR - 1) * polling, highest.messages());
     }
 
     /** The part of a measure that may come from threads that look for work and find none. */
@@ -104,10 +99,9 @@ final class Noise {
     /** The largest change over this many messages that can be noise, however small the metric is. */
     static long over(long messages, MetricId metric) {
         return DefaultLimit.current(List.of(metric)).stream()
-                .map(limit -> limit.floor().multiply(SHARE_OF_FLOOR))
+                .map(limit -> limit.floor().multiply(BigDecimal.valueOf(messages)))
+                .map(floor -> floor.longValue() / LIMIT_FLOOR_DIVISOR)
                 .findFirst()
-                .orElse(WITHOUT_FLOOR)
-                .multiply(BigDecimal.valueOf(messages))
-                .longValue();
+                .orElse(messages / RARE_EVENT_DIVISOR);
     }
 }

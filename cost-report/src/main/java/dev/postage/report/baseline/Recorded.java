@@ -16,6 +16,7 @@ import dev.postage.report.runs.Coverage;
 import dev.postage.report.runs.Fingerprint;
 import dev.postage.report.runs.Items;
 import dev.postage.report.runs.MethodKey;
+import dev.postage.report.runs.NoiseThresholds;
 import dev.postage.report.runs.OwnCode;
 import dev.postage.report.runs.Run;
 import dev.postage.report.runs.RunSet;
@@ -61,7 +62,7 @@ public record Recorded(
      * The estimate of time has clearly moved if the lower value is this many percent below the higher one. It is based
      * on an approximate instruction mix, so a change of a few percent is not significant.
      */
-    public static final int CLEAR_TIME_PERCENT = 10;
+    public static final int CLEAR_TIME_PERCENT = NoiseThresholds.CLEAR_TIME_PERCENT;
 
     private static final List<DefaultLimit> UNSTATED_LIMITS = DefaultLimit.parseAll(LegacyBaselines.DEFAULT_LIMITS);
 

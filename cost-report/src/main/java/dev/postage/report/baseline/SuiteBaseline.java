@@ -1,5 +1,9 @@
 package dev.postage.report.baseline;
 
+import static dev.postage.report.runs.NoiseThresholds.FIRST_RUN_PERCENT;
+import static dev.postage.report.runs.NoiseThresholds.MIN_RUNS_FOR_WRITE_LIMITS;
+import static dev.postage.report.runs.NoiseThresholds.TEST_INSTRUCTIONS_FLOOR;
+
 import dev.postage.report.cost.Figures;
 import dev.postage.report.cost.Metric;
 import dev.postage.report.cost.MetricId;
@@ -34,26 +38,18 @@ import java.util.TreeMap;
  * scenarios can have the same name.
  */
 public final class SuiteBaseline {
-    /** Which test pays for filling a cache depends on the other tests, so first runs get at least this allowance. */
-    private static final BigDecimal FIRST_RUN_PERCENT = BigDecimal.valueOf(5);
-
     /**
      * A suite has no spread, so it only gets default limits on metrics that do not depend on timing or on which test ran before.
      */
     private static final Set<MetricType> SOUND =
             Set.of(MetricType.SQL_STATEMENTS, MetricType.SQL_COMMITS, MetricType.FILE_SYNCS);
 
-    /** A full buffer or a pool's keep-alive falls to whichever run comes next, which only evens out over many runs. */
+    /** The metrics that only get a default limit if a test runs often enough to even out buffering. */
     private static final Set<MetricType> SOUND_OVER_MANY_RUNS = Set.of(
             MetricType.SOCKET_WRITES,
             MetricType.SOCKET_BYTES_WRITTEN,
             MetricType.FILE_WRITES,
             MetricType.FILE_BYTES_WRITTEN);
-
-    private static final long MANY_RUNS = 200;
-
-    /** A test's own cost can be so small that an added null check is more than 5 % of it. */
-    private static final BigDecimal INSTRUCTIONS_FLOOR = BigDecimal.valueOf(50);
 
     private static final List<Phase> PHASES = List.of(Phase.COLD, Phase.STEADY);
 
@@ -164,14 +160,14 @@ public final class SuiteBaseline {
     private static List<DefaultLimit> withFloor(List<DefaultLimit> limits) {
         return limits.stream()
                 .map(limit -> limit.metric() == Metric.INSTRUCTIONS
-                        ? new DefaultLimit(limit.metric(), limit.percent(), INSTRUCTIONS_FLOOR)
+                        ? new DefaultLimit(limit.metric(), limit.percent(), BigDecimal.valueOf(TEST_INSTRUCTIONS_FLOOR))
                         : limit)
                 .toList();
     }
 
     /** The default limits that this release saves for this many first runs ({@link Phase#COLD}) or later runs. */
     public static List<DefaultLimit> currentDefaults(List<MetricId> metrics, Phase phase, long runs) {
-        BigDecimal least = phase == Phase.COLD ? FIRST_RUN_PERCENT : BigDecimal.ZERO;
+        BigDecimal least = phase == Phase.COLD ? BigDecimal.valueOf(FIRST_RUN_PERCENT) : BigDecimal.ZERO;
         return DefaultLimit.current(metrics).stream()
                 .filter(limit -> isSound(limit.metric().type(), runs))
                 .map(limit -> new DefaultLimit(limit.metric(), limit.percent().max(least), limit.floor()))
@@ -179,7 +175,9 @@ public final class SuiteBaseline {
     }
 
     private static boolean isSound(MetricType type, long runs) {
-        return !type.isBuiltIn() || SOUND.contains(type) || (runs >= MANY_RUNS && SOUND_OVER_MANY_RUNS.contains(type));
+        return !type.isBuiltIn()
+                || SOUND.contains(type)
+                || (runs >= MIN_RUNS_FOR_WRITE_LIMITS && SOUND_OVER_MANY_RUNS.contains(type));
     }
 
     /** A test has no whole runs, coverage, methods or types, so its entry has no lines for them. */

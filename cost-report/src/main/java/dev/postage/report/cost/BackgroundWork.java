@@ -1,5 +1,7 @@
 package dev.postage.report.cost;
 
+import static dev.postage.report.runs.NoiseThresholds.BACKGROUND_WORK_DIVISOR;
+
 import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.Run;
 import dev.postage.report.runs.RunSet;
@@ -16,8 +18,6 @@ import java.util.TreeMap;
  * if it is large.
  */
 final class BackgroundWork {
-    private static final int MUCH = 10;
-
     private BackgroundWork() {}
 
     /** By pool, over the messages of the steady cost. */
@@ -34,7 +34,7 @@ final class BackgroundWork {
         others.replaceAll((pool, none) -> {
             Counts later = inWholeRuns(runs, pool);
             Counts meanwhile = inTheMiddle(runs, pool);
-            Counts work = later.instructions() > chosen.instructions() / MUCH
+            Counts work = later.instructions() > chosen.instructions() / BACKGROUND_WORK_DIVISOR
                             && later.instructions() > meanwhile.instructions()
                     ? later
                     : meanwhile;

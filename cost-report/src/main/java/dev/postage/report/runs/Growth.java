@@ -1,5 +1,11 @@
 package dev.postage.report.runs;
 
+import static dev.postage.report.runs.NoiseThresholds.LEAK_ROUNDING_DIVISOR;
+import static dev.postage.report.runs.NoiseThresholds.MAX_MESSAGES_PER_LEAKED_OBJECT;
+import static dev.postage.report.runs.NoiseThresholds.MIN_ARRAY_GROWTH_BYTES;
+import static dev.postage.report.runs.NoiseThresholds.ONE_OFF_ARRAY_BYTES;
+import static dev.postage.report.runs.NoiseThresholds.ONE_OFF_OBJECTS;
+
 import dev.postage.agent.counts.LiveMemory.Size;
 
 /**
@@ -11,21 +17,6 @@ import dev.postage.agent.counts.LiveMemory.Size;
  * @param common whether the JDK itself creates instances when it loads and links classes, as of strings and arrays
  */
 record Growth(long objects, long bytes, long messages, boolean common) {
-    /** Linking a call site or loading a few classes leaves fewer objects of one type than this. */
-    private static final long ONE_OFF_OBJECTS = 64;
-
-    /** In long runs, a type must gain an object in this many messages. */
-    private static final long RAREST = 16;
-
-    /** The size that an array is assumed to have if it was created once. */
-    private static final long ONE_OFF_BYTES = 256;
-
-    /** However short the runs are, arrays must grow by this much. */
-    private static final long LEAST_BYTES = 100;
-
-    /** The share of the messages by which a number of objects may miss a whole number per message. */
-    private static final long DRIFT = 10;
-
     static Growth between(Size smaller, Size larger, long messages, boolean common) {
         return new Growth(larger.objects() - smaller.objects(), larger.bytes() - smaller.bytes(), messages, common);
     }
@@ -33,7 +24,7 @@ record Growth(long objects, long bytes, long messages, boolean common) {
     /** Whether there are more new objects than one-off work explains. */
     boolean addsObjects() {
         long oneOff = common ? ONE_OFF_OBJECTS : Math.min(ONE_OFF_OBJECTS, messages - messages / 4);
-        return objects >= Math.max(oneOff, messages / RAREST);
+        return objects >= Math.max(oneOff, messages / MAX_MESSAGES_PER_LEAKED_OBJECT);
     }
 
     /**
@@ -46,14 +37,15 @@ record Growth(long objects, long bytes, long messages, boolean common) {
             long whole = wholePerMessage();
             return new Size(whole, Math.max(0, variableSize ? bytes : bytes / objects * whole));
         }
-        boolean grows = variableSize && bytes >= Math.max(messages, LEAST_BYTES) + Math.abs(objects) * ONE_OFF_BYTES;
+        boolean grows = variableSize
+                && bytes >= Math.max(messages, MIN_ARRAY_GROWTH_BYTES) + Math.abs(objects) * ONE_OFF_ARRAY_BYTES;
         return new Size(0, grows ? bytes : 0);
     }
 
     /** One string per message and three from linking are one per message. */
     private long wholePerMessage() {
         long nearest = (objects + messages / 2) / messages * messages;
-        return nearest > 0 && Math.abs(objects - nearest) <= Math.min(ONE_OFF_OBJECTS, messages / DRIFT)
+        return nearest > 0 && Math.abs(objects - nearest) <= Math.min(ONE_OFF_OBJECTS, messages / LEAK_ROUNDING_DIVISOR)
                 ? nearest
                 : objects;
     }

@@ -1,5 +1,7 @@
 package dev.postage.report.runs;
 
+import static dev.postage.report.runs.NoiseThresholds.END_OF_RUN_DIVISOR;
+
 import java.util.Collections;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -17,8 +19,6 @@ import java.util.TreeMap;
  */
 public record Middle(
         long messages, Tally tally, Counts end, long endMessages, Counts after, SortedMap<String, Counts> others) {
-    private static final int TENTH = 10;
-
     public Middle {
         others = Collections.unmodifiableSortedMap(new TreeMap<>(others));
     }
@@ -30,6 +30,6 @@ public record Middle(
     public boolean goesOn() {
         double here = (double) tally.total().instructions() / messages;
         double there = (double) end.instructions() / endMessages;
-        return Math.abs(there - here) <= here / TENTH;
+        return Math.abs(there - here) <= here / END_OF_RUN_DIVISOR;
     }
 }

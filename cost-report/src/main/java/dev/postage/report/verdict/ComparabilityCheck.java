@@ -1,5 +1,8 @@
 package dev.postage.report.verdict;
 
+import static dev.postage.report.runs.NoiseThresholds.HOUSEKEEPING_DIVISOR;
+import static dev.postage.report.runs.NoiseThresholds.SHUTDOWN_WORK_DIVISOR;
+
 import dev.postage.report.baseline.Recorded;
 import dev.postage.report.baseline.Recorded.CoverageSize;
 import dev.postage.report.cost.Cost;
@@ -78,7 +81,7 @@ final class ComparabilityCheck {
         boolean asked = cost.scenario().expectation() == Expectation.OPEN
                 || Fingerprint.DELIVERING.equals(
                         cost.runs().fingerprint().entries().get(Fingerprint.THREADS));
-        return asked && later.instructions() > cost.figures().steady().instructions() / 4
+        return asked && later.instructions() > cost.figures().steady().instructions() / SHUTDOWN_WORK_DIVISOR
                 ? Optional.of(
                         new Verdict.Obstacle.LaterWork(later, cost.figures().messages()))
                 : Optional.empty();
@@ -96,12 +99,13 @@ final class ComparabilityCheck {
 
     private static boolean isMuch(Counts others, Figures figures) {
         boolean standard = others.instructions() > 0
-                && (others.instructions() >= figures.steady().instructions() / 100
+                && (others.instructions() >= figures.steady().instructions() / HOUSEKEEPING_DIVISOR
                         || others.blocks() >= Math.max(2, figures.messages() / 2));
         return standard
                 || others.exactPart().extra().entrySet().stream()
                         .anyMatch(extra -> extra.getValue()
-                                >= Math.max(figures.steady().extra(extra.getKey()), figures.messages()) / 100);
+                                >= Math.max(figures.steady().extra(extra.getKey()), figures.messages())
+                                        / HOUSEKEEPING_DIVISOR);
     }
 
     private static void addDifferences(Recorded before, Cost cost, List<Verdict.Obstacle> obstacles) {

@@ -1,5 +1,7 @@
 package dev.postage.report.verdict;
 
+import static dev.postage.report.runs.NoiseThresholds.MIN_CULPRIT_PERCENT;
+
 import dev.postage.report.baseline.Recorded;
 import dev.postage.report.cost.Metric;
 import dev.postage.report.cost.MetricId;
@@ -22,9 +24,6 @@ import java.util.stream.Stream;
 /** Ranks the source lines of a scenario that broke limits, by their share in the metrics of those limits. */
 final class CulpritSearch {
     private static final int MOST = 5;
-
-    /** A line with a smaller share of the growth is noise, or a side effect. */
-    private static final int LEAST_PERCENT = 2;
 
     private final Judged judged;
     private final List<MeasuredLine> lines;
@@ -114,7 +113,7 @@ final class CulpritSearch {
     }
 
     private static List<LineCost> first(Stream<LineCost> ranked, ToDoubleFunction<Counts> share) {
-        return ranked.filter(line -> 100 * share.applyAsDouble(line.counts()) >= LEAST_PERCENT)
+        return ranked.filter(line -> 100 * share.applyAsDouble(line.counts()) >= MIN_CULPRIT_PERCENT)
                 .limit(MOST)
                 .toList();
     }

@@ -1,5 +1,9 @@
 package dev.postage.report.verdict;
 
+import static dev.postage.report.runs.NoiseThresholds.NARROW_OBJECT_SPREAD_DIVISOR;
+import static dev.postage.report.runs.NoiseThresholds.NARROW_SPREAD_DIVISOR;
+import static dev.postage.report.runs.NoiseThresholds.RELEASE_DRIFT_DIVISOR;
+
 import dev.postage.report.baseline.Recorded;
 import dev.postage.report.cost.Amount;
 import dev.postage.report.cost.Cost;
@@ -10,7 +14,6 @@ import dev.postage.report.cost.MetricId;
 import dev.postage.report.cost.Phase;
 import dev.postage.report.runs.Observations;
 import dev.postage.report.verdict.LimitCheck.Outcome;
-import java.math.BigDecimal;
 import java.util.Optional;
 
 /**
@@ -21,8 +24,6 @@ import java.util.Optional;
  * every tenth message, has grown when even its lowest value is beyond the highest of before by more than either varies.
  */
 final class LimitChecker {
-    private static final BigDecimal LITTLE = new BigDecimal("0.01");
-
     private static final Measure BLOCKS = new Measure(Phase.STEADY, Metric.BLOCKS);
 
     private LimitChecker() {}
@@ -73,14 +74,11 @@ final class LimitChecker {
         return DefaultLimits.waivedIfFaster(check, comparable.get(), cost);
     }
 
-    /**
-     * How much of a whole run's growth may be due to Postage. Another agent changes the order in which the JVM loads the
-     * program's classes, which moves start-up by a few hundredths of a percent and leaves the steady cost alone.
-     */
+    /** How much of a whole run's growth may be due to another release of Postage. The steady cost is not affected. */
     private static long releaseDrift(Measure measure, Recorded baseline, Cost cost) {
         boolean drifts = measure.phase() != Phase.STEADY
                 && baseline.fingerprint().isFromOtherRelease(cost.runs().fingerprint());
-        return drifts ? measure.id().of(baseline.figures().cold()) / 100 : 0;
+        return drifts ? measure.id().of(baseline.figures().cold()) / RELEASE_DRIFT_DIVISOR : 0;
     }
 
     static LimitCheck decided(Limit limit, Amount actual, Optional<Amount> before, Allowance allowed) {
@@ -132,16 +130,12 @@ final class LimitChecker {
         long width = Math.max(
                 cost.highest(measure).difference() - cost.lowest(measure).difference(),
                 before.highest(measure).difference() - before.lowest(measure).difference());
-        BigDecimal little =
-                BigDecimal.valueOf(before.highest(measure).difference()).abs().multiply(LITTLE);
+        long narrow = Math.abs(before.highest(measure).difference()) / NARROW_SPREAD_DIVISOR;
         if (measure.equals(BLOCKS)) {
-            little = little.max(BigDecimal.valueOf(cost.figures().messages()).movePointLeft(1));
+            narrow = Math.max(narrow, cost.figures().messages() / NARROW_OBJECT_SPREAD_DIVISOR);
         }
         boolean demandsLess = ((Bound.Growth) limit.bound()).percent().signum() < 0;
-        if (strict == Outcome.HELD
-                || width == 0
-                || demandsLess
-                || BigDecimal.valueOf(width).compareTo(little) > 0) {
+        if (strict == Outcome.HELD || width == 0 || demandsLess || width > narrow) {
             return strict;
         }
         return allowed.wider(width).permits(cost.lowest(measure)) ? Outcome.HELD : Outcome.BROKEN;

@@ -1,5 +1,7 @@
 package dev.postage.report.cost.lines;
 
+import static dev.postage.report.runs.NoiseThresholds.LINE_GROWTH_DIVISOR;
+
 import dev.postage.report.lines.RecordedLine;
 import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.MethodKey;
@@ -32,9 +34,6 @@ final class LineMatcher {
      * @param past what its growth is measured against: its cost before, and any {@link MovedWork}
      */
     record Match(MeasuredLine now, Optional<RecordedLine> before, RecordedLine past) {
-        /** A line runs more often if its instructions grew by more than one part in this many, which noise does not reach. */
-        private static final long CLEARLY = 50;
-
         Match(MeasuredLine now, Optional<RecordedLine> before) {
             this(now, before, before.orElseGet(now.recorded()::withoutCost));
         }
@@ -50,7 +49,7 @@ final class LineMatcher {
 
         boolean runsMoreOften() {
             long then = past.instructions();
-            return now.recorded().instructions() > then + then / CLEARLY;
+            return now.recorded().instructions() > then + then / LINE_GROWTH_DIVISOR;
         }
 
         LineCost growth(ToDoubleFunction<Counts> weight) {

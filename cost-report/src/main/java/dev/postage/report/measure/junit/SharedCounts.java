@@ -1,5 +1,9 @@
 package dev.postage.report.measure.junit;
 
+import static dev.postage.report.runs.NoiseThresholds.SHARED_JVM_NOISE_PERCENT;
+import static dev.postage.report.runs.NoiseThresholds.SHARED_JVM_OFFSET_PERCENT;
+import static dev.postage.report.runs.NoiseThresholds.SHARED_JVM_RARE_EVENT_DIVISOR;
+
 import dev.postage.report.baseline.Recorded;
 import dev.postage.report.cost.Amount;
 import dev.postage.report.cost.Cost;
@@ -28,12 +32,6 @@ import java.util.stream.Stream;
  * @param ranges the steady totals that leave the verdict as it was, by the label of their metric
  */
 record SharedCounts(String ownCode, SortedMap<String, Range> ranges) {
-    /** Other identity hash codes move the totals of a Spring test by about a tenth of this, in percent. */
-    private static final int NOISE = 1;
-
-    /** If the two JVMs are further apart than this many percent, other tests have done part of this one's work. */
-    private static final int MOST_APART = 5;
-
     /** Both ends are included. */
     record Range(long lowest, long highest) {}
 
@@ -104,7 +102,7 @@ record SharedCounts(String ownCode, SortedMap<String, Range> ranges) {
                 && MetricId.standard().stream().allMatch(metric -> {
                     long expected = metric.of(baseline.figures().steady());
                     long distance = Math.abs(metric.of(cost.figures().steady()) - expected);
-                    return distance <= expected * NOISE / 100
+                    return distance <= expected * SHARED_JVM_NOISE_PERCENT / 100
                             && holds(
                                     shared,
                                     metric,
@@ -123,7 +121,8 @@ record SharedCounts(String ownCode, SortedMap<String, Range> ranges) {
         return ownCode(shared).equals(ownCode(alone))
                 && MetricId.standard().stream().allMatch(metric -> {
                     long expected = metric.of(alone.figures().steady());
-                    return Math.abs(metric.of(shared.figures().steady()) - expected) <= expected * MOST_APART / 100;
+                    return Math.abs(metric.of(shared.figures().steady()) - expected)
+                            <= expected * SHARED_JVM_OFFSET_PERCENT / 100;
                 });
     }
 
@@ -140,9 +139,8 @@ record SharedCounts(String ownCode, SortedMap<String, Range> ranges) {
     /** Noise, but no more than the test could grow by without breaking a limit. */
     private static long tolerance(MetricId metric, Judged alone) {
         Amount highest = alone.cost().highest(Measure.steady(metric));
-        // rare events, such as the timeouts of idle threads, vary by more than a share of themselves
-        long tolerance = Math.abs(highest.difference()) * NOISE / 100
-                + (metric.type().isBuiltIn() ? highest.messages() / 10 : 0);
+        long tolerance = Math.abs(highest.difference()) * SHARED_JVM_NOISE_PERCENT / 100
+                + (metric.type().isBuiltIn() ? highest.messages() / SHARED_JVM_RARE_EVENT_DIVISOR : 0);
         while (tolerance > 0
                 && !holds(alone, metric, new Amount(highest.difference() + tolerance, highest.messages()))) {
             tolerance /= 2;

@@ -1,5 +1,9 @@
 package dev.postage.report.verdict.cause;
 
+import static dev.postage.report.runs.NoiseThresholds.EDITED_TEST_GROWTH_FACTOR;
+import static dev.postage.report.runs.NoiseThresholds.SHARED_STATE_GROWTH_FACTOR;
+import static dev.postage.report.runs.NoiseThresholds.UNLINKED_GROWTH_FACTOR;
+
 import dev.postage.report.baseline.SavedSuite;
 import dev.postage.report.cost.SuiteCost;
 import dev.postage.report.cost.code.CodeChange;
@@ -28,15 +32,6 @@ import java.util.stream.Stream;
  * growth no change explains. Tests are identified by their methods. Not thread-safe.
  */
 public final class CauseFinder {
-    /** The least growth, as a share of a test's cost, that is blamed on a change with no visible link to the test. */
-    private static final double WITHOUT_LINK = 1;
-
-    /** The same for a test that was edited too, and so may well do several times as much. */
-    private static final double DESPITE_EDIT = 100;
-
-    /** The same for a change that only other tests ran, in a class whose static fields the test reads. */
-    private static final double THROUGH_STATE = 10;
-
     private final Map<MethodKey, Waiver> waivers = new HashMap<>();
     private final Map<CodeChange, List<OwnGrowth>> affected = new LinkedHashMap<>();
     private final List<OwnGrowth> unaffected = new ArrayList<>();
@@ -78,8 +73,9 @@ public final class CauseFinder {
         blame(affected, new NoiseFilter(unaffected, wholeSuite)::confirms);
         blameLargeGrowth(tests, 0, test -> reach.of(test.test().cost()).keySet());
         blameLargeGrowth(tests, 0, reach::declarationsUsedBy);
-        blameLargeGrowth(tests, WITHOUT_LINK, test -> isEdited(test) ? List.of() : reach.indirect());
-        blameLargeGrowth(tests, THROUGH_STATE, test -> isEdited(test) ? List.of() : reach.stateReadBy(test));
+        blameLargeGrowth(tests, UNLINKED_GROWTH_FACTOR, test -> isEdited(test) ? List.of() : reach.indirect());
+        blameLargeGrowth(
+                tests, SHARED_STATE_GROWTH_FACTOR, test -> isEdited(test) ? List.of() : reach.stateReadBy(test));
         return List.copyOf(causes.values());
     }
 
@@ -108,7 +104,7 @@ public final class CauseFinder {
         Map<CodeChange, List<OwnGrowth>> byChange = new LinkedHashMap<>();
         for (OwnGrowth test : tests) {
             if (waivers.containsKey(test.method())
-                    && noise.isFarExceededBy(test, isEdited(test) ? DESPITE_EDIT : least)) {
+                    && noise.isFarExceededBy(test, isEdited(test) ? EDITED_TEST_GROWTH_FACTOR : least)) {
                 leads.apply(test).stream()
                         .filter(change -> !change.ofTests())
                         .forEach(change -> byChange.computeIfAbsent(change, key -> new ArrayList<>())

@@ -1,5 +1,9 @@
 package dev.postage.report.verdict.cause;
 
+import static dev.postage.report.runs.NoiseThresholds.PARTIAL_SUITE_NOISE_PERCENT;
+import static dev.postage.report.runs.NoiseThresholds.SIGNIFICANCE_PERCENT;
+import static dev.postage.report.runs.NoiseThresholds.SLIGHT_CHANGE_PERCENT;
+
 import dev.postage.report.cost.MetricId;
 import java.util.List;
 import java.util.function.ToIntFunction;
@@ -13,15 +17,6 @@ import java.util.function.ToIntFunction;
  * @param wholeSuite whether every test of the baseline ran
  */
 record NoiseFilter(List<OwnGrowth> unaffected, boolean wholeSuite) {
-    /** How likely it may be that chance explains the growth. */
-    private static final double CHANCE = 0.02;
-
-    /** In a part of a suite, tests inherit the caches of those that did not run, and none becomes cheaper in return. */
-    private static final double RATE_IN_A_PART = 0.02;
-
-    /** Growth by this share of the baseline breaks no limit, but supports the tests that do. */
-    static final double SLIGHT = 0.01;
-
     boolean confirms(Suspect suspect) {
         List<OwnGrowth> tests = suspect.tests();
         List<OwnGrowth> grown =
@@ -30,15 +25,18 @@ record NoiseFilter(List<OwnGrowth> unaffected, boolean wholeSuite) {
         if (suspect.accountsFor(grown, 0.5) || (heavier && 2 * grown.size() > tests.size())) {
             return true;
         }
-        double least = !wholeSuite && grown.stream().allMatch(OwnGrowth::hasMoreOneTimeWork) ? RATE_IN_A_PART : 0;
+        double least = !wholeSuite && grown.stream().allMatch(OwnGrowth::hasMoreOneTimeWork)
+                ? PARTIAL_SUITE_NOISE_PERCENT / 100.0
+                : 0;
         double rate = Math.max(least, noiseRate(tests, NoiseFilter::beyondLimits));
         long rose = count(tests, NoiseFilter::slightly, 1);
         if (rate > 0 && !heavier && 2 * rose <= tests.size()) {
             // noise clusters in the tests of one feature, so its rate alone can't convict code that looks no heavier
             return false;
         }
-        return atLeast(grown.size(), tests.size(), rate) <= CHANCE
-                || atLeast(rose, tests.size(), Math.max(least, noiseRate(tests, NoiseFilter::slightly))) <= CHANCE;
+        return atLeast(grown.size(), tests.size(), rate) <= SIGNIFICANCE_PERCENT / 100.0
+                || atLeast(rose, tests.size(), Math.max(least, noiseRate(tests, NoiseFilter::slightly)))
+                        <= SIGNIFICANCE_PERCENT / 100.0;
     }
 
     /**
@@ -68,7 +66,7 @@ record NoiseFilter(List<OwnGrowth> unaffected, boolean wholeSuite) {
         double most = MetricId.standard().stream()
                 .mapToDouble(test::relativeGrowth)
                 .reduce(0, (one, other) -> Math.abs(one) >= Math.abs(other) ? one : other);
-        return Math.abs(most) < SLIGHT ? 0 : (int) Math.signum(most);
+        return Math.abs(most) < SLIGHT_CHANGE_PERCENT / 100.0 ? 0 : (int) Math.signum(most);
     }
 
     /** The upper tail of the binomial distribution. Its terms are logarithms, which thousands of trials don't underflow. */

@@ -1,5 +1,12 @@
 package dev.postage.report.verdict.cause;
 
+import static dev.postage.report.runs.NoiseThresholds.HUGE_GROWTH_FACTOR;
+import static dev.postage.report.runs.NoiseThresholds.INHERITED_WORK_FACTOR;
+import static dev.postage.report.runs.NoiseThresholds.LARGE_GROWTH_FACTOR;
+import static dev.postage.report.runs.NoiseThresholds.MODERATE_GROWTH_PERCENT;
+import static dev.postage.report.runs.NoiseThresholds.SIMILAR_WORK_FACTOR;
+import static dev.postage.report.runs.NoiseThresholds.SLIGHT_CHANGE_PERCENT;
+
 import dev.postage.report.baseline.SavedSuite;
 import dev.postage.report.cost.MetricId;
 import dev.postage.report.cost.code.SavedCode;
@@ -16,21 +23,6 @@ import java.util.stream.Stream;
  * cache, is missing from another one, which has either become cheaper or did not run. Not thread-safe.
  */
 final class NoiseLevel {
-    /** A test can inherit work from several others, so growth must be this many times the noise. */
-    private static final int MARGIN = 4;
-
-    /** If there is any noise, growth by less than this share of a test's cost may be more of it. */
-    private static final double MODERATE = 0.25;
-
-    /** From this growth on, as a multiple of a test's cost, the work must have existed in the baseline to be noise. */
-    private static final double LARGE = 10;
-
-    /** From this growth on, another test must also have shed a similar amount. */
-    private static final double HUGE = 100;
-
-    /** Amounts of work are similar if they differ by at most this factor. */
-    private static final int SIMILAR = 2;
-
     private final SavedCode code;
     private final List<OwnGrowth> compared;
 
@@ -63,37 +55,40 @@ final class NoiseLevel {
         return test.grown().stream().map(check -> check.limit().measure().id()).anyMatch(metric -> {
             double noise = levels.computeIfAbsent(metric, key -> shed(key).max().orElse(0));
             return test.knows(metric)
-                    && (test.growth(metric) * test.runs() > MARGIN * noise
+                    && (test.growth(metric) * test.runs() > INHERITED_WORK_FACTOR * noise
                             || doesNewWork(test, metric)
                             || lacksSource(test, metric))
-                    && test.relativeGrowth(metric) >= Math.max(least, noise > 0 ? MODERATE : 0);
+                    && test.relativeGrowth(metric) >= Math.max(least, noise > 0 ? MODERATE_GROWTH_PERCENT / 100.0 : 0);
         });
     }
 
     /** A test cannot inherit more of a method's work than all tests together used to do. */
     private boolean doesNewWork(OwnGrowth test, MetricId metric) {
-        return test.relativeGrowth(metric) >= LARGE
+        return test.relativeGrowth(metric) >= LARGE_GROWTH_FACTOR
                 && test.selfCosts().entrySet().stream().anyMatch(method -> {
                     double before = metric.of(code.costOf(method.getKey()));
                     // a method that no test ran may have run during set-up
                     return before > 0
-                            && metric.of(method.getValue()) > SIMILAR * before + test.meanBefore(metric) * test.runs();
+                            && metric.of(method.getValue())
+                                    > SIMILAR_WORK_FACTOR * before + test.meanBefore(metric) * test.runs();
                 });
     }
 
     /** Without this, deleting or speeding up one huge test would excuse any regression in a small one. */
     private boolean lacksSource(OwnGrowth test, MetricId metric) {
         double growth = test.growth(metric) * test.runs();
-        return test.relativeGrowth(metric) >= HUGE
+        return test.relativeGrowth(metric) >= HUGE_GROWTH_FACTOR
                 && !test.hasMoreOneTimeWork()
-                && shed(metric).noneMatch(work -> growth <= MARGIN * work && work <= SIMILAR * growth);
+                && shed(metric)
+                        .noneMatch(
+                                work -> growth <= INHERITED_WORK_FACTOR * work && work <= SIMILAR_WORK_FACTOR * growth);
     }
 
     /** The work that each test has shed, in all its runs. */
     private DoubleStream shed(MetricId metric) {
         DoubleStream falls = compared.stream()
                 // the jitter of one huge test would otherwise cover for all the others
-                .filter(test -> test.knows(metric) && test.relativeGrowth(metric) <= -NoiseFilter.SLIGHT)
+                .filter(test -> test.knows(metric) && test.relativeGrowth(metric) <= -SLIGHT_CHANGE_PERCENT / 100.0)
                 .mapToDouble(test -> -test.growth(metric) * test.runs());
         return DoubleStream.concat(falls, absent.values().stream().mapToDouble(metric::of));
     }

@@ -1,0 +1,179 @@
+package dev.postage.report.runs;
+
+/**
+ * The thresholds that separate a real change in cost from noise. Changing one can change verdicts on existing
+ * baselines.
+ *
+ * <p>These are round numbers chosen by judgement; none was fitted to data. If a measurement supports a value, its
+ * comment says "Observed". For all others, the comment explains why a threshold is needed, but no recorded data favours
+ * that particular value. {@code docs/results/suites.md} reports how the suite gate did on five projects.
+ *
+ * <p>A {@code DIVISOR} of 50 means one fiftieth, and a {@code FACTOR} of 4 means four times.
+ */
+public final class NoiseThresholds {
+    // Retained memory
+
+    /** Linking a call site or loading a few classes is assumed to leave fewer live objects of one type than this. */
+    public static final int ONE_OFF_OBJECTS = 64;
+
+    /** The size allowed for each array that such one-time work leaves behind. */
+    public static final int ONE_OFF_ARRAY_BYTES = 256;
+
+    /** Arrays must grow by this much even in a short run, so that one longer string does not look like a leak. */
+    public static final int MIN_ARRAY_GROWTH_BYTES = 100;
+
+    /** Long runs collect more stray objects, so a type only leaks if it gains an object at least this often. */
+    public static final int MAX_MESSAGES_PER_LEAKED_OBJECT = 16;
+
+    /** A leak is rounded to whole objects per message if it is this close, because linking adds a few more. */
+    public static final int LEAK_ROUNDING_DIVISOR = 10;
+
+    // The cost of a scenario
+
+    /** The last messages may differ from the middle ones by this share, because they include the final flush. */
+    public static final int END_OF_RUN_DIVISOR = 10;
+
+    /**
+     * Whole runs include startup noise, so the difference between them is only attributed to an uncounted thread if it
+     * exceeds this share of the steady cost.
+     */
+    public static final int BACKGROUND_WORK_DIVISOR = 10;
+
+    /** Uncounted threads may do this share of the steady cost, because timers and housekeeping are never idle. */
+    public static final int HOUSEKEEPING_DIVISOR = 100;
+
+    /** Work after the last message may reach this share of the steady cost, to flush buffers and close connections. */
+    public static final int SHUTDOWN_WORK_DIVISOR = 4;
+
+    /** Lines are counted in one JVM and have no spread, so a line must grow by this share to "run more often". */
+    public static final int LINE_GROWTH_DIVISOR = 50;
+
+    /** A line with a smaller share of the growth is not blamed, because it is probably noise or a side effect. */
+    public static final int MIN_CULPRIT_PERCENT = 2;
+
+    // Comparing a scenario with its baseline
+
+    /**
+     * A spread up to this share of the baseline is added to a limit on growth. Otherwise the slightest jitter would
+     * leave a limit of +0 % undecided.
+     */
+    public static final int NARROW_SPREAD_DIVISOR = 100;
+
+    /** The same in objects per message. It is well below one, so that one more object per message still fails. */
+    public static final int NARROW_OBJECT_SPREAD_DIVISOR = 10;
+
+    /**
+     * The share of the cold start by which whole runs may exceed a baseline from another release of Postage. Observed:
+     * another agent changes the order of class loading, which moves startup by a few hundredths of a percent.
+     */
+    public static final int RELEASE_DRIFT_DIVISOR = 100;
+
+    /** The time estimate uses an approximate instruction mix, so it only counts as changed if it moves this much. */
+    public static final int CLEAR_TIME_PERCENT = 10;
+
+    /**
+     * A varying built-in metric may move this far beyond its spread, because a few JVMs do not show its whole range.
+     */
+    public static final int BUILT_IN_NOISE_PERCENT = 5;
+
+    /**
+     * A percentage is useless near zero, so a built-in metric may also move by this share of its default limit's floor.
+     */
+    public static final int LIMIT_FLOOR_DIVISOR = 4;
+
+    /**
+     * How much rare events, such as idle timeouts, may add per message to a built-in metric without a default limit.
+     */
+    public static final int RARE_EVENT_DIVISOR = 10;
+
+    /** A change within those allowances can still count if it is this many times the two spreads together. */
+    public static final int CERTAIN_CHANGE_FACTOR = 10;
+
+    /**
+     * Such a change must be a whole number per message or exceed this share, because a heartbeat can affect all JVMs
+     * alike.
+     */
+    public static final int LARGE_CHANGE_DIVISOR = 10;
+
+    /** How much slower another machine may be. Its idle threads time out that much more often per message. */
+    public static final int SLOWER_MACHINE_FACTOR = 3;
+
+    // Saving a baseline again
+
+    /** Each JVM starts a little differently, so a whole run keeps its saved totals if they are within this share. */
+    public static final int WHOLE_RUN_DIVISOR = 1_000;
+
+    /** The same for built-in metrics, whose totals are so small that one more lock or read moves them further. */
+    public static final int WHOLE_RUN_BUILT_IN_DIVISOR = 20;
+
+    /** An item up to this many times its metric's noise, such as a pool's test query, may appear or disappear. */
+    public static final int RARE_ITEM_FACTOR = 4;
+
+    // Tests in a shared JVM
+
+    /** How far totals may move between shared JVMs. Observed: identity hash codes move a Spring test by about 0.1 %. */
+    public static final int SHARED_JVM_NOISE_PERCENT = 1;
+
+    /** How much further a built-in metric may move per message, because rare events vary by more than a percentage. */
+    public static final int SHARED_JVM_RARE_EVENT_DIVISOR = 10;
+
+    /**
+     * If a shared JVM differs from the test's own by more than this, other tests have done part of its work. Observed:
+     * earlier tests move a Spring test by about 1 %.
+     */
+    public static final int SHARED_JVM_OFFSET_PERCENT = 5;
+
+    // Test suites
+
+    /**
+     * The least growth allowed for a test's first run, because the order of the tests decides which one fills a cache.
+     */
+    public static final int FIRST_RUN_PERCENT = 5;
+
+    /** A test may always grow by this many instructions, because one null check can be over 5 % of a tiny test. */
+    public static final int TEST_INSTRUCTIONS_FLOOR = 50;
+
+    /** A full buffer or a keep-alive is charged to whichever run comes next, which only evens out over many runs. */
+    public static final int MIN_RUNS_FOR_WRITE_LIMITS = 200;
+
+    /** A change is blamed if the probability that so many of its tests grew by chance is below this. */
+    public static final int SIGNIFICANCE_PERCENT = 2;
+
+    /**
+     * The share of tests assumed to grow by chance in a partial run. They fill the caches of the tests that were
+     * skipped, and no test becomes cheaper to reveal it.
+     */
+    public static final int PARTIAL_SUITE_NOISE_PERCENT = 2;
+
+    /** A test that moves by less is ignored as jitter. From here on it counts as evidence, even within its limits. */
+    public static final int SLIGHT_CHANGE_PERCENT = 1;
+
+    /** A test can inherit work from several others, so it must grow by this many times the largest saving. */
+    public static final int INHERITED_WORK_FACTOR = 4;
+
+    /** Work rarely costs exactly the same in another test, so amounts within this factor may be the same work. */
+    public static final int SIMILAR_WORK_FACTOR = 2;
+
+    /**
+     * If a run has any noise, smaller growth may be part of it. Observed: shuffling jsoup's tests made three of them
+     * allocate 5 to 24 % more.
+     */
+    public static final int MODERATE_GROWTH_PERCENT = 25;
+
+    /** Growth by this multiple of a test's cost is only excused if the baseline's tests already did that work. */
+    public static final int LARGE_GROWTH_FACTOR = 10;
+
+    /** Growth by this multiple is only excused by more one-time work, or if another test saved a similar amount. */
+    public static final int HUGE_GROWTH_FACTOR = 100;
+
+    /** A change with no visible link to a test is a weak lead, so the test must have grown by this multiple. */
+    public static final int UNLINKED_GROWTH_FACTOR = 1;
+
+    /** The same for a weaker lead: a change that other tests ran, in a class whose static fields the test reads. */
+    public static final int SHARED_STATE_GROWTH_FACTOR = 10;
+
+    /** The same for a test that was edited too, and so may well do several times as much on purpose. */
+    public static final int EDITED_TEST_GROWTH_FACTOR = 100;
+
+    private NoiseThresholds() {}
+}
