@@ -7,6 +7,7 @@ import static dev.postage.report.runs.NoiseThresholds.SLIGHT_CHANGE_PERCENT;
 import dev.postage.report.cost.MetricId;
 import java.util.List;
 import java.util.function.ToIntFunction;
+import org.apache.commons.statistics.distribution.BinomialDistribution;
 
 /**
  * Tells growth that a change caused from growth that only coincides with it. A lazily filled cache costs whichever test
@@ -29,14 +30,13 @@ record NoiseFilter(List<OwnGrowth> unaffected, boolean wholeSuite) {
                 ? PARTIAL_SUITE_NOISE_PERCENT / 100.0
                 : 0;
         double rate = Math.max(least, noiseRate(tests, NoiseFilter::beyondLimits));
-        long rose = count(tests, NoiseFilter::slightly, 1);
+        int rose = count(tests, NoiseFilter::slightly, 1);
         if (rate > 0 && !heavier && 2 * rose <= tests.size()) {
             // noise clusters in the tests of one feature, so its rate alone can't convict code that looks no heavier
             return false;
         }
-        return atLeast(grown.size(), tests.size(), rate) <= SIGNIFICANCE_PERCENT / 100.0
-                || atLeast(rose, tests.size(), Math.max(least, noiseRate(tests, NoiseFilter::slightly)))
-                        <= SIGNIFICANCE_PERCENT / 100.0;
+        return isSignificant(grown.size(), tests.size(), rate)
+                || isSignificant(rose, tests.size(), Math.max(least, noiseRate(tests, NoiseFilter::slightly)));
     }
 
     /**
@@ -52,8 +52,8 @@ record NoiseFilter(List<OwnGrowth> unaffected, boolean wholeSuite) {
         return Math.max(both, Math.max(fell / tests.size(), othersRose / (unaffected.size() + 1)));
     }
 
-    private static long count(List<OwnGrowth> tests, ToIntFunction<OwnGrowth> direction, int wanted) {
-        return tests.stream()
+    private static int count(List<OwnGrowth> tests, ToIntFunction<OwnGrowth> direction, int wanted) {
+        return (int) tests.stream()
                 .filter(test -> direction.applyAsInt(test) == wanted)
                 .count();
     }
@@ -69,17 +69,12 @@ record NoiseFilter(List<OwnGrowth> unaffected, boolean wholeSuite) {
         return Math.abs(most) < SLIGHT_CHANGE_PERCENT / 100.0 ? 0 : (int) Math.signum(most);
     }
 
-    /** The upper tail of the binomial distribution. Its terms are logarithms, which thousands of trials don't underflow. */
-    private static double atLeast(long hits, int trials, double rate) {
-        if (hits == 0 || rate >= 1) {
-            return 1;
-        }
-        double tail = 0;
-        double term = trials * StrictMath.log1p(-rate);
-        for (int k = 1; k <= trials; k++) {
-            term += StrictMath.log((trials - k + 1.0) / k * rate / (1 - rate));
-            tail += k >= hits ? StrictMath.exp(term) : 0;
-        }
-        return tail;
+    /**
+     * Whether it is unlikely that at least this many tests grew by chance.
+     *
+     * @param rate the probability that one test grows by chance, from 0 to 1
+     */
+    static boolean isSignificant(int grown, int tests, double rate) {
+        return BinomialDistribution.of(tests, rate).survivalProbability(grown - 1) < SIGNIFICANCE_PERCENT / 100.0;
     }
 }
