@@ -5,6 +5,7 @@ import static dev.postage.report.runs.NoiseThresholds.SHUTDOWN_WORK_DIVISOR;
 
 import dev.postage.report.baseline.Recorded;
 import dev.postage.report.baseline.Recorded.CoverageSize;
+import dev.postage.report.baseline.legacy.LegacyBaselines;
 import dev.postage.report.cost.Cost;
 import dev.postage.report.cost.Expectation;
 import dev.postage.report.cost.Figures;
@@ -24,11 +25,6 @@ import java.util.TreeMap;
 
 /** Finds the reasons why a cost must not be compared with its baseline or its limits. */
 final class ComparabilityCheck {
-    private static final String NO_VERSION = "unpackaged";
-
-    /** The fewest classes of its own such an agent ever had in a JVM; there were up to five more. */
-    private static final long LEAST_OWN_CLASSES = 157;
-
     private ComparabilityCheck() {}
 
     static List<Verdict.Obstacle> between(Optional<Recorded> recorded, Cost cost, List<Limit> limits) {
@@ -121,19 +117,12 @@ final class ComparabilityCheck {
         if (!cost.runs().fingerprint().entries().containsKey(Fingerprint.INHERITED_OPTIONS)) {
             addLower(Kind.HIDDEN, then.hidden(), now.hidden(), obstacles);
         }
-        addLower(Kind.EXCLUDED, excluded(before), now.excluded(), obstacles);
+        long excluded = LegacyBaselines.excludedProgramClasses(then.excluded(), before.fingerprint());
+        addLower(Kind.EXCLUDED, excluded, now.excluded(), obstacles);
         long messages = cost.figures().messages();
         if (messages != before.figures().messages()) {
             obstacles.add(new Verdict.Obstacle.OtherMessages(before.figures().messages(), messages));
         }
-    }
-
-    /** Classes of the program that were left out. Agents that said no version counted their own among them. */
-    private static long excluded(Recorded before) {
-        long excluded = before.coverage().excluded();
-        return NO_VERSION.equals(before.fingerprint().entries().get(Fingerprint.AGENT_VERSION))
-                ? Math.max(0, excluded - LEAST_OWN_CLASSES)
-                : excluded;
     }
 
     // Each kind by itself: one class less of the one kind must not hide one more of the other.

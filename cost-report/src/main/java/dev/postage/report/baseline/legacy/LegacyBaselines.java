@@ -1,6 +1,7 @@
 package dev.postage.report.baseline.legacy;
 
 import dev.postage.report.baseline.syntax.Line;
+import dev.postage.report.runs.Fingerprint;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -15,7 +16,20 @@ public final class LegacyBaselines {
 
     static final String COLUMNS = "columns instructions blocks bytes";
 
+    /** The version that the earliest agents reported. They counted their own classes among the excluded ones. */
+    private static final String UNVERSIONED_AGENT = "unpackaged";
+
+    /** Those agents loaded between 157 and 162 classes of their own. */
+    private static final long MIN_AGENT_CLASSES = 157;
+
     private LegacyBaselines() {}
+
+    /** How many of an entry's excluded classes belong to the program rather than the agent. */
+    public static long excludedProgramClasses(long excluded, Fingerprint conditions) {
+        return UNVERSIONED_AGENT.equals(conditions.entries().get(Fingerprint.AGENT_VERSION))
+                ? Math.max(0, excluded - MIN_AGENT_CLASSES)
+                : excluded;
+    }
 
     /**
      * The same content in version 4, without comments. A file of any other version only loses its comments.
