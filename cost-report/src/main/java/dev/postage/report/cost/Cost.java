@@ -206,7 +206,7 @@ public record Cost(
      * removes most timer-driven and one-time work.
      */
     public SortedMap<String, Counts> others() {
-        return BackgroundWork.of(runs);
+        return UncountedWork.onOtherThreads(runs);
     }
 
     /**
@@ -214,7 +214,7 @@ public record Cost(
      * difference between two runs, over the messages of the steady cost, so the program's shutdown contributes little.
      */
     public Counts later() {
-        return DeferredWork.of(runs);
+        return UncountedWork.afterLastDelivery(runs);
     }
 
     /** The metrics that were measured, the standard ones first. */

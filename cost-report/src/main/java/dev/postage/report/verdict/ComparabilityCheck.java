@@ -90,7 +90,7 @@ final class ComparabilityCheck {
         }
         return recorded.filter(before ->
                         limit.needsBaseline() && !before.figures().metrics().contains(metric))
-                .map(before -> new Verdict.Obstacle.UnmeasuredMetric(metric.label(), true));
+                .map(before -> new Verdict.Obstacle.UnmeasuredMetric(metric.label(), true, Optional.empty()));
     }
 
     private static boolean isMuch(Counts others, Figures figures) {

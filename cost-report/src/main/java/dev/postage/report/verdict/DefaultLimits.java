@@ -12,7 +12,6 @@ import dev.postage.report.runs.Items;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -57,15 +56,7 @@ final class DefaultLimits {
                         .anyMatch(limit -> limit.metric().equals(time))
                 && cost.figures().metricsSharedWith(before.figures()).contains(time)
                 && before.movedTo(Recorded.of(cost), Measure.steady(time)) < 0;
-        return waived
-                ? new LimitCheck(
-                        check.limit(),
-                        check.actual(),
-                        check.before(),
-                        check.allowed(),
-                        LimitCheck.Outcome.HELD,
-                        Optional.of(WAIVER))
-                : check;
+        return waived ? check.waived(WAIVER) : check;
     }
 
     static Allowance allowance(Limit limit, Recorded before, Recorded now) {

@@ -112,13 +112,7 @@ public record JudgedTest(
         return with(checks.stream()
                 .map(check -> check.outcome() == LimitCheck.Outcome.BROKEN
                                 && check.limit().origin() instanceof Origin.BuiltIn
-                        ? new LimitCheck(
-                                check.limit(),
-                                check.actual(),
-                                check.before(),
-                                check.allowed(),
-                                LimitCheck.Outcome.HELD,
-                                Optional.of(reason))
+                        ? check.waived(reason)
                         : check)
                 .toList());
     }

@@ -40,4 +40,9 @@ public record LimitCheck(
     public boolean undecided() {
         return outcome == Outcome.UNCHECKED && allowed.isPresent();
     }
+
+    /** A copy that passes for this reason, whatever its value. */
+    LimitCheck waived(String reason) {
+        return new LimitCheck(limit, actual, before, allowed, Outcome.HELD, Optional.of(reason));
+    }
 }

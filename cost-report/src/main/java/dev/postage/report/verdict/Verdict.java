@@ -185,10 +185,6 @@ public sealed interface Verdict {
          * @param reason why this measurement lacks it, as sentences; empty if that is unknown or the baseline lacks it
          */
         record UnmeasuredMetric(String metric, boolean inBaseline, Optional<String> reason) implements Obstacle {
-            /** A metric that is missing for no known reason. */
-            public UnmeasuredMetric(String metric, boolean inBaseline) {
-                this(metric, inBaseline, Optional.empty());
-            }
 
             /** A metric that this measurement lacks, given the reasons by label. */
             static UnmeasuredMetric of(MetricId metric, Map<String, String> reasons) {

@@ -19,6 +19,7 @@ import dev.postage.report.sample.SampleProgram;
 import dev.postage.report.sample.Samples;
 import dev.postage.report.verdict.Verdict.Obstacle.UnmeasuredMetric;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** An extra metric is judged like a standard one, and one that was not measured never counts as zero. */
@@ -64,7 +65,7 @@ final class ExtraMetricVerdictTest {
     void growthCannotBeJudgedAgainstABaselineWithoutTheMetric() throws Exception {
         Judge judge = judge(List.of(), uncounted());
         assertThat(judge.judge(calling(0), limits(CALLS + "<=+0%")).verdict())
-                .isEqualTo(new Verdict.NotComparable(List.of(new UnmeasuredMetric(CALLS, true))));
+                .isEqualTo(new Verdict.NotComparable(List.of(new UnmeasuredMetric(CALLS, true, Optional.empty()))));
         assertThat(judge.judge(calling(0), limits(CALLS + "<=+0%", "objects<=1"))
                         .verdict())
                 .isInstanceOf(Verdict.Breach.class);
@@ -73,7 +74,7 @@ final class ExtraMetricVerdictTest {
     @Test
     void aLimitOnAMetricThatWasNotCountedDoesNotPass() throws Exception {
         assertThat(judge(List.of()).judge(uncounted(), limits(CALLS + "<=5")).verdict())
-                .isEqualTo(new Verdict.NotComparable(List.of(new UnmeasuredMetric(CALLS, false))));
+                .isEqualTo(new Verdict.NotComparable(List.of(new UnmeasuredMetric(CALLS, false, Optional.empty()))));
     }
 
     @Test
