@@ -12,6 +12,7 @@ import dev.postage.report.runs.Fingerprint;
 import dev.postage.report.runs.MethodKey;
 import dev.postage.report.runs.Observations;
 import dev.postage.report.runs.OwnCode;
+import dev.postage.report.runs.Tally;
 import dev.postage.report.runs.TimeEstimate;
 import java.util.List;
 import java.util.Map;
@@ -113,7 +114,7 @@ record EntryUpdate(Recorded earlier, Recorded now) {
                             .steady()
                             .exactPart()
                             .equals(now.figures().steady().exactPart())
-                    && earlier.withExactMethods().summarizes(now.withExactMethods());
+                    && withExactMethods(earlier).summarizes(withExactMethods(now));
         }
         return now.figures().metrics().stream()
                 .filter(metric -> !metric.type().isBuiltIn())
@@ -122,6 +123,11 @@ record EntryUpdate(Recorded earlier, Recorded now) {
                         // otherwise every later comparison would report growth
                         && now.lowest(measure).difference()
                                 <= earlier.highest(measure).difference());
+    }
+
+    private static Recorded withExactMethods(Recorded entry) {
+        Tally tally = new Tally(entry.figures().steady(), entry.methods(), entry.types());
+        return entry.with(tally.exactPart().methods(), entry.types());
     }
 
     /** Whether a built-in metric and its items differ by no more than noise. */

@@ -19,15 +19,35 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Knows how far the built-in metrics of unchanged code can move beyond the spread that a few JVMs on one machine show. */
+/**
+ * Decides whether two entries differ by more than noise. Built-in metrics can move further than the spread of a few
+ * JVMs on one machine suggests.
+ */
 final class Noise {
     /** The work that a thread does each time it runs out of messages. */
     private static final Set<Work> POLLING = Set.of(Work.PARK, Work.SYSTEM_CALL);
 
     private Noise() {}
 
+    /** Implements {@link Recorded#movedTo}. */
+    static int direction(Recorded earlier, Recorded later, Measure measure) {
+        if (isClearlyBelow(later, earlier, measure)) {
+            return -1;
+        }
+        return isClearlyBelow(earlier, later, measure) ? 1 : 0;
+    }
+
+    private static boolean isClearlyBelow(Recorded lower, Recorded higher, Measure measure) {
+        long gap = higher.lowest(measure).difference() - lower.highest(measure).difference();
+        return gap > Math.max(width(lower, measure), width(higher, measure)) && !explains(lower, higher, measure);
+    }
+
+    private static long width(Recorded entry, Measure measure) {
+        return entry.highest(measure).difference() - entry.lowest(measure).difference();
+    }
+
     /** Whether chance may be all that puts one entry above the other. Never for counts that JVMs reproduce exactly. */
-    static boolean explains(Recorded lower, Recorded higher, Measure measure) {
+    private static boolean explains(Recorded lower, Recorded higher, Measure measure) {
         MetricId metric = measure.id();
         if (metric.type().isTime()) {
             return !isClearlyFaster(lower, higher, measure);

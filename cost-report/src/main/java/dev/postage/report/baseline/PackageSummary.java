@@ -174,6 +174,20 @@ final class PackageSummary {
                 || entry.types().keySet().stream().anyMatch(PackageSummary::isPackage);
     }
 
+    /** What a method cost; empty if the entry may have added it to a sum. */
+    Optional<Counts> costOf(MethodKey method) {
+        return keyOf(method).equals(method) && !mayBeInOwnSum(method)
+                ? Optional.of(entry.methods().getOrDefault(method, Counts.ZERO))
+                : Optional.empty();
+    }
+
+    /** The allocations of a type; empty if the entry has added it to a sum, or has no types. */
+    Optional<Allocation> allocationsOf(String type) {
+        return !entry.types().isEmpty() && keyOf(type).equals(type)
+                ? Optional.of(entry.types().getOrDefault(type, Allocation.ZERO))
+                : Optional.empty();
+    }
+
     /** Adds up later methods under the keys of the entry. Those of a package that it does not list keep their names. */
     SortedMap<MethodKey, Counts> methodsLike(Map<MethodKey, Counts> later) {
         Map<MethodKey, Counts> keyed = sums(later, this::keyOf, Counts::plus);
@@ -182,7 +196,7 @@ final class PackageSummary {
     }
 
     /** Whether the entry may have added this own method to its package, so that its cost there is unknown. */
-    boolean mayBeInOwnSum(MethodKey method) {
+    private boolean mayBeInOwnSum(MethodKey method) {
         return !entry.methods().containsKey(method)
                 && ownSumOf(method)
                         .filter(sum -> entry.methods().containsKey(sum))
@@ -198,7 +212,7 @@ final class PackageSummary {
      * The key under which the entry has a method, or would have it. An own method is never part of a library's sum, although that
      * may have a package above it, as {@code org.apache.commons} is.
      */
-    MethodKey keyOf(MethodKey method) {
+    private MethodKey keyOf(MethodKey method) {
         if (own.declares(method)) {
             return SourceNames.stable(method);
         }
@@ -211,7 +225,7 @@ final class PackageSummary {
     }
 
     /** The same for a type. */
-    String keyOf(String type) {
+    private String keyOf(String type) {
         if (own.contains(type)) {
             return SourceNames.stable(type);
         }

@@ -3,7 +3,6 @@ package dev.postage.report.baseline;
 import dev.postage.report.baseline.legacy.LegacyBaselines;
 import dev.postage.report.cost.Amount;
 import dev.postage.report.cost.Cost;
-import dev.postage.report.cost.Expectation;
 import dev.postage.report.cost.Figures;
 import dev.postage.report.cost.Measure;
 import dev.postage.report.cost.MetricId;
@@ -29,7 +28,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.function.ToLongFunction;
-import java.util.stream.Stream;
 
 /**
  * One entry of a baseline: the saved cost of a scenario or test. The program's own methods and types are added up by their
@@ -109,31 +107,7 @@ public record Recorded(
 
     /** The entry for a new measurement, with today's default limits. */
     public static Recorded of(Cost cost) {
-        Fingerprint fingerprint = cost.runs().fingerprint();
-        Spread spread = cost.spread();
-        if (cost.scenario().expectation() == Expectation.VARIES
-                && cost.repeats().size() > 1) {
-            fingerprint = fingerprint.with(Map.of(Fingerprint.EXPECT, "varies"));
-            Spread all = Spread.of(Stream.concat(
-                            cost.repeats().stream().map(Figures::steady), Stream.of(spread.lowest(), spread.highest()))
-                    .toList());
-            spread = new Spread(all.lowest(), all.highest(), cost.repeats().size());
-        } else if (cost.exactness().comparison().middle().isEmpty()
-                && !spread.affectsExactness()
-                && !spread.lowest().equals(spread.highest())) {
-            // in a baseline, several JVMs mean that the standard metrics were taken from the middle of the runs
-            spread = new Spread(spread.lowest(), spread.highest(), 1);
-        }
-        return new Recorded(
-                cost.figures(),
-                CoverageSize.of(cost.runs()),
-                fingerprint,
-                cost.methods(),
-                cost.types(),
-                spread,
-                DefaultLimit.current(cost.metrics()),
-                TimeEstimate.pricesId(),
-                cost.lines().recorded());
+        return EntryFactory.of(cost);
     }
 
     /** Whether the scenario was declared to vary and measured several times, so that its spread is known. */
@@ -171,15 +145,7 @@ public record Recorded(
      * share of its default limit, and the estimate of time by {@value #CLEAR_TIME_PERCENT} %.
      */
     public int movedTo(Recorded later, Measure measure) {
-        long lowest = later.lowest(measure).difference();
-        long highest = later.highest(measure).difference();
-        long before = lowest(measure).difference();
-        long most = highest(measure).difference();
-        long varies = Math.max(highest - lowest, most - before);
-        if (highest < before - varies) {
-            return Noise.explains(later, this, measure) ? 0 : -1;
-        }
-        return lowest > most + varies && !Noise.explains(this, later, measure) ? 1 : 0;
+        return Noise.direction(this, later, measure);
     }
 
     /** The highest value to expect of unchanged code. That is the highest measured, except for the timeouts of idle threads. */
@@ -231,18 +197,14 @@ public record Recorded(
      * known.
      */
     public Optional<Counts> method(MethodKey method) {
-        PackageSummary summary = new PackageSummary(this);
-        return summary.keyOf(method).equals(method) && !summary.mayBeInOwnSum(method)
-                ? Optional.of(methods.getOrDefault(method, Counts.ZERO))
-                        .map(counts -> hasTimeByMethod() ? counts : TimeEstimate.removedFrom(counts))
-                : Optional.empty();
+        return new PackageSummary(this)
+                .costOf(method)
+                .map(counts -> hasTimeByMethod() ? counts : TimeEstimate.removedFrom(counts));
     }
 
     /** The allocations of a type; empty if only a sum that includes it is known, or if the entry has no types. */
     public Optional<Allocation> type(String type) {
-        return !types.isEmpty() && new PackageSummary(this).keyOf(type).equals(type)
-                ? Optional.of(types.getOrDefault(type, Allocation.ZERO))
-                : Optional.empty();
+        return new PackageSummary(this).allocationsOf(type);
     }
 
     /** Whether an item that this entry does not list cost nothing. Files keep only the items of some metrics. */
@@ -268,11 +230,6 @@ public record Recorded(
     boolean summarizes(Recorded other) {
         return methodsLikeThese(other.methods).equals(methods)
                 && typesLikeThese(other.types).equals(types);
-    }
-
-    /** This entry with only the counts that decide exactness in its methods. */
-    Recorded withExactMethods() {
-        return with(new Tally(figures.steady(), methods, types).exactPart().methods(), types);
     }
 
     /** This entry with other methods and types. */
