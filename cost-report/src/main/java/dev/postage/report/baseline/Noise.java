@@ -46,7 +46,9 @@ final class Noise {
         return entry.highest(measure).difference() - entry.lowest(measure).difference();
     }
 
-    /** Whether chance may be all that puts one entry above the other. Never for counts that JVMs reproduce exactly. */
+    /**
+     * Whether noise could explain the gap between the entries. It never explains counts that JVMs reproduce exactly.
+     */
     private static boolean explains(Recorded lower, Recorded higher, Measure measure) {
         MetricId metric = measure.id();
         if (metric.type().isTime()) {

@@ -32,10 +32,10 @@ final class PackageSummary {
     private static final int DEPTH = 3;
 
     /** With more sums than this, as in a service with several frameworks, they are made one level higher. */
-    private static final int MOST_SUMS = 60;
+    private static final int MAX_SUMS = 60;
 
     /** In such a service, a cost below one part in this many of the whole is minor. */
-    private static final long MINOR = 1_000;
+    private static final long MINOR_DIVISOR = 1_000;
 
     /** What a summary keeps about the program, besides its places. The rest changes with every build. */
     private static final Set<String> STABLE = Set.of(
@@ -73,7 +73,7 @@ final class PackageSummary {
         long sums = narrow.methods().keySet().stream()
                 .filter(PackageSummary::isPackage)
                 .count();
-        return sums <= MOST_SUMS ? narrow : summary.withoutMinor(summary.by(PackageSummary::familyOf, stable));
+        return sums <= MAX_SUMS ? narrow : summary.withoutMinor(summary.by(PackageSummary::familyOf, stable));
     }
 
     /** The source lines still have the instructions of each own method, so a failure names it all the same. */
@@ -95,7 +95,7 @@ final class PackageSummary {
     private MethodKey sumIfMinor(MethodKey method, Counts cost) {
         Counts instructions = new Counts(cost.instructions(), 0, 0);
         boolean minor = TimeEstimate.removedFrom(cost).equals(instructions)
-                && cost.instructions() < entry.figures().steady().instructions() / MINOR;
+                && cost.instructions() < entry.figures().steady().instructions() / MINOR_DIVISOR;
         return minor ? ownSumOf(method).orElse(method) : method;
     }
 
@@ -109,7 +109,7 @@ final class PackageSummary {
 
     private boolean isMinor(Allocation type) {
         Counts whole = entry.figures().steady();
-        return type.blocks() < whole.blocks() / MINOR && type.bytes() < whole.bytes() / MINOR;
+        return type.blocks() < whole.blocks() / MINOR_DIVISOR && type.bytes() < whole.bytes() / MINOR_DIVISOR;
     }
 
     private Recorded by(UnaryOperator<String> group, Recorded stable) {
@@ -141,7 +141,7 @@ final class PackageSummary {
         return leadingNames(className, DEPTH);
     }
 
-    /** Such as {@code org.hibernate.*}. The star tells it from the sum of a package that has no more than these names. */
+    /** Such as {@code org.hibernate.*}. The star distinguishes it from the sum of {@code org.hibernate} itself. */
     private static String familyOf(String className) {
         return leadingNames(className, DEPTH - 1) + ".*";
     }

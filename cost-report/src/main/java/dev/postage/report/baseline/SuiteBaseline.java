@@ -41,11 +41,11 @@ public final class SuiteBaseline {
     /**
      * A suite has no spread, so it only gets default limits on metrics that do not depend on timing or on which test ran before.
      */
-    private static final Set<MetricType> SOUND =
+    private static final Set<MetricType> STABLE =
             Set.of(MetricType.SQL_STATEMENTS, MetricType.SQL_COMMITS, MetricType.FILE_SYNCS);
 
     /** The metrics that only get a default limit if a test runs often enough to even out buffering. */
-    private static final Set<MetricType> SOUND_OVER_MANY_RUNS = Set.of(
+    private static final Set<MetricType> STABLE_OVER_MANY_RUNS = Set.of(
             MetricType.SOCKET_WRITES,
             MetricType.SOCKET_BYTES_WRITTEN,
             MetricType.FILE_WRITES,
@@ -169,15 +169,15 @@ public final class SuiteBaseline {
     public static List<DefaultLimit> currentDefaults(List<MetricId> metrics, Phase phase, long runs) {
         BigDecimal least = phase == Phase.COLD ? BigDecimal.valueOf(FIRST_RUN_PERCENT) : BigDecimal.ZERO;
         return DefaultLimit.current(metrics).stream()
-                .filter(limit -> isSound(limit.metric().type(), runs))
+                .filter(limit -> isStable(limit.metric().type(), runs))
                 .map(limit -> new DefaultLimit(limit.metric(), limit.percent().max(least), limit.floor()))
                 .toList();
     }
 
-    private static boolean isSound(MetricType type, long runs) {
+    private static boolean isStable(MetricType type, long runs) {
         return !type.isBuiltIn()
-                || SOUND.contains(type)
-                || (runs >= MIN_RUNS_FOR_WRITE_LIMITS && SOUND_OVER_MANY_RUNS.contains(type));
+                || STABLE.contains(type)
+                || (runs >= MIN_RUNS_FOR_WRITE_LIMITS && STABLE_OVER_MANY_RUNS.contains(type));
     }
 
     /** A test has no whole runs, coverage, methods or types, so its entry has no lines for them. */

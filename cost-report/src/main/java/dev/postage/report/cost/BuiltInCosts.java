@@ -41,13 +41,13 @@ final class BuiltInCosts {
 
     private List<List<Counts>> totalsOfSameMessages() {
         Map<Long, List<Counts>> beginnings = new TreeMap<>();
-        Map<Long, List<Counts>> wholes = new TreeMap<>();
+        Map<Long, List<Counts>> wholeRuns = new TreeMap<>();
         for (Run run : jvms()) {
             run.beginnings().forEach((deliveries, tally) -> add(beginnings, deliveries, tally));
-            add(wholes, run.n(), run.measured());
+            add(wholeRuns, run.n(), run.measured());
         }
         List<List<Counts>> groups = new ArrayList<>(beginnings.values());
-        groups.addAll(wholes.values());
+        groups.addAll(wholeRuns.values());
         if (jvms().size() == 1) {
             // a single JVM can only be compared with itself
             List<Counts> windows = ownWindows(
@@ -155,7 +155,7 @@ final class BuiltInCosts {
         return counts.retaining(varying).builtInPart();
     }
 
-    /** Without uncounted metrics, and with zero where the smaller run happened to count more than the larger one. */
+    /** Drops uncounted metrics, and uses zero if the smaller run happened to count more than the larger one. */
     Tally plausible(Tally tally) {
         return tally.map(this::plausible);
     }

@@ -9,8 +9,8 @@ import java.util.List;
 final class CauseClassifier {
     private static final List<CauseRule> RULES = List.of(
             rule(Cause.LAZY_INITIALISATION, ".*#<clinit>"),
-            rule(Cause.CONTENTION, RaceDetector.ATTEMPTS),
-            rule(Cause.UNKNOWN, RaceDetector.ON_THE_WAY),
+            rule(Cause.CONTENTION, RaceDetector.COMPARE_AND_SET),
+            rule(Cause.UNKNOWN, RaceDetector.VAR_HANDLE_HELPERS),
             rule(
                     Cause.COLLECTION,
                     "java\\.lang\\.ref\\..*",

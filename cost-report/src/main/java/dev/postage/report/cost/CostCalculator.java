@@ -15,7 +15,14 @@ import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.stream.IntStream;
 
-/** Computes the {@link Cost} of a scenario from its measurements. */
+/**
+ * Computes the {@link Cost} of a scenario from its measurements.
+ *
+ * <p>The steady cost is normally the larger run minus the smaller one. If the JVMs disagree, that difference includes
+ * the noise of both. Unless the scenario is declared to be exact or to vary, each JVM's cost is then read from the
+ * middle of its own run. The two approaches cover different messages, so if their results differ, the other result is
+ * kept for comparison with a baseline that used it.
+ */
 final class CostCalculator {
 
     private final List<RunSet> measurements;
@@ -25,7 +32,7 @@ final class CostCalculator {
     private final TimeCosts time;
 
     CostCalculator(List<RunSet> measurements, Owners owners) {
-        requireAlike(measurements);
+        requireSameRunSizes(measurements);
         this.measurements = List.copyOf(measurements);
         this.steady = measurements.stream().map(RunSet::steady).toList();
         this.owners = owners.with(OwnCode.of(measurements.get(0).fingerprint()));
@@ -34,47 +41,47 @@ final class CostCalculator {
     }
 
     Cost cost(Scenario scenario) {
-        return RetainedCosts.addedTo(counted(scenario), measurements);
+        return RetainedCosts.addedTo(withoutRetainedMemory(scenario), measurements);
     }
 
-    private Cost counted(Scenario scenario) {
+    private Cost withoutRetainedMemory(Scenario scenario) {
         Exactness exactness = new ExactnessCheck(measurements, steady).exactness();
         if (scenario.expectation() != Expectation.OPEN || exactness instanceof Exactness.Once) {
-            return told(scenario, exactness);
+            return fromRunDifference(scenario, exactness);
         }
-        PerJvmCosts each = PerJvmCosts.of(measurements);
+        PerJvmCosts perJvm = PerJvmCosts.of(measurements);
         boolean agreed = exactness instanceof Exactness.Identical;
-        Cost cost = agreed ? told(scenario, exactness) : fromEachJvm(scenario, exactness, each);
-        if (!each.middle() || followsNumberOfMessages(exactness)) {
+        Cost cost = agreed ? fromRunDifference(scenario, exactness) : fromEachJvm(scenario, exactness, perJvm);
+        if (!perJvm.middle() || dependsOnMessageCount(exactness)) {
             return cost;
         }
-        Cost other = fromEachJvm(scenario, exactness, agreed ? each : PerJvmCosts.ofSecondHalves(measurements));
+        Cost other = fromEachJvm(scenario, exactness, agreed ? perJvm : PerJvmCosts.ofSecondHalves(measurements));
         return cost.spread().overlaps(other.spread()) ? cost : cost.withOtherWindow(other);
     }
 
-    private static boolean followsNumberOfMessages(Exactness exactness) {
+    private static boolean dependsOnMessageCount(Exactness exactness) {
         return exactness instanceof Exactness.Differing differing
                 && differing.methods().stream().allMatch(method -> method.cause() == Cause.NUMBER_OF_MESSAGES);
     }
 
-    /** The median of what each JVM counted by itself, which needs no agreement on whole runs. */
-    private Cost fromEachJvm(Scenario scenario, Exactness whole, PerJvmCosts each) {
-        boolean byNumber = followsNumberOfMessages(whole);
-        List<Tally> tallies = each.tallies().stream().map(builtIn::plausible).toList();
-        int middle = middle(tallies);
-        Tally tally = tallies.get(middle);
-        RunSet runs = measurements.get(middle % measurements.size());
+    /** The median of the costs that the JVMs measured individually. Their whole runs need not agree. */
+    private Cost fromEachJvm(Scenario scenario, Exactness ofWholeRuns, PerJvmCosts perJvm) {
+        boolean dependsOnCount = dependsOnMessageCount(ofWholeRuns);
+        List<Tally> tallies = perJvm.tallies().stream().map(builtIn::plausible).toList();
+        int median = medianIndex(tallies);
+        Tally tally = tallies.get(median);
+        RunSet runs = measurements.get(median % measurements.size());
         Figures figures = time.priced(builtIn.figures(Figures.of(runs), tally.total()));
         SortedMap<MethodKey, Counts> methods = time.priced(tally.methods(), runs);
-        Exactness.Comparison comparison = each.middle()
+        Exactness.Comparison comparison = perJvm.middle()
                 ? Exactness.Comparison.ofMiddle(measurements.size(), tallies.size(), runs.messages())
                 : new Exactness.Comparison(tallies.size(), 2 * tallies.size(), OptionalLong.empty());
         Exactness exactness = ExactnessCheck.differing(comparison, runs.messages(), tallies)
                 .map(Exactness.class::cast)
-                .orElseGet(() -> byNumber ? whole : new Exactness.Identical(comparison));
+                .orElseGet(() -> dependsOnCount ? ofWholeRuns : new Exactness.Identical(comparison));
         List<Counts> values = new ArrayList<>(tallies.stream().map(Tally::total).toList());
-        if (byNumber) {
-            // what it costs in a run of fewer messages is as true
+        if (dependsOnCount) {
+            // the cost in the smaller runs is just as valid, so the spread includes it
             values.addAll(PerJvmCosts.ofSmallerRuns(measurements));
         }
         return new Cost(
@@ -96,24 +103,25 @@ final class CostCalculator {
                 spread(values));
     }
 
-    private Cost told(Scenario scenario, Exactness exactness) {
-        int middle = middle(steady);
-        Tally tally = builtIn.steady(measurements.get(middle), steady.get(middle));
-        SortedMap<MethodKey, Counts> methods = time.priced(tally.methods(), measurements.get(middle));
+    /** The larger run minus the smaller one, in the median measurement. */
+    private Cost fromRunDifference(Scenario scenario, Exactness exactness) {
+        int median = medianIndex(steady);
+        Tally tally = builtIn.steady(measurements.get(median), steady.get(median));
+        SortedMap<MethodKey, Counts> methods = time.priced(tally.methods(), measurements.get(median));
         List<Figures> unpriced = measurements.stream().map(builtIn::figures).toList();
         List<Figures> repeats = unpriced.stream().map(time::priced).toList();
         return new Cost(
                 scenario,
-                repeats.get(middle),
+                repeats.get(median),
                 methods,
                 tally.types(),
                 owners.split(methods),
-                coldOwners(measurements.get(middle)),
+                coldOwners(measurements.get(median)),
                 exactness,
                 Linearity.of(measurements, !(exactness instanceof Exactness.Differing)),
-                withAllDisturbed(middle),
+                withAllOutliers(median),
                 repeats,
-                builtIn.spread(unpriced.get(middle).steady(), time::priced));
+                builtIn.spread(unpriced.get(median).steady(), time::priced));
     }
 
     private Spread spread(List<Counts> values) {
@@ -124,15 +132,15 @@ final class CostCalculator {
         return owners.split(TimeCosts.withoutWork(runs.cold().whole().methods()));
     }
 
-    /** The runs of one measurement, and whatever was left out of any. */
-    private RunSet withAllDisturbed(int index) {
+    /** The runs of one measurement, with the outliers that were discarded from all of them. */
+    private RunSet withAllOutliers(int index) {
         RunSet runs = measurements.get(index);
         List<Run> disturbed =
                 measurements.stream().flatMap(set -> set.disturbed().stream()).toList();
         return new RunSet(runs.runs(), runs.further(), runs.controls(), disturbed, runs.oneJvm());
     }
 
-    private static int middle(List<Tally> tallies) {
+    private static int medianIndex(List<Tally> tallies) {
         List<Integer> byCost = IntStream.range(0, tallies.size())
                 .boxed()
                 .sorted(Comparator.comparing(index -> tallies.get(index).total(), Counts.BY_COST))
@@ -140,7 +148,7 @@ final class CostCalculator {
         return byCost.get((byCost.size() - 1) / 2);
     }
 
-    private static void requireAlike(List<RunSet> measurements) {
+    private static void requireSameRunSizes(List<RunSet> measurements) {
         List<List<Long>> numbers =
                 measurements.stream().map(CostCalculator::deliveries).distinct().toList();
         if (numbers.size() != 1) {

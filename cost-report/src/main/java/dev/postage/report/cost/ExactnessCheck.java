@@ -62,11 +62,12 @@ final class ExactnessCheck {
         return deliveries.isEmpty()
                 ? Optional.empty()
                 : differing(comparison(deliveries), deliveries.getAsLong(), beginnings(deliveries.getAsLong()))
-                        .map(differing -> followsTheNumber() ? differing.because(Cause.NUMBER_OF_MESSAGES) : differing);
+                        .map(differing ->
+                                dependsOnMessageCount() ? differing.because(Cause.NUMBER_OF_MESSAGES) : differing);
     }
 
-    /** Whether runs of as many deliveries agree, several of each, while those of another number do something else. */
-    private boolean followsTheNumber() {
+    /** Whether both runs were repeated with identical counts, so that only their size can explain a difference. */
+    private boolean dependsOnMessageCount() {
         return measurements.stream()
                 .allMatch(set -> Stream.of(set.lower(), set.upper())
                         .map(set::repeated)
@@ -125,7 +126,7 @@ final class ExactnessCheck {
         return new Exactness.Comparison(measurements.size(), (int) runs().count(), deliveries);
     }
 
-    /** The same with the runs that a control was found to be the same as. */
+    /** Adds the sizes of the runs that a control run confirmed. */
     private Exactness.Comparison controlled(Exactness.Comparison comparison) {
         return comparison.controlling(
                 measurements.get(0).controls().stream().map(Run::n).distinct().toList());
@@ -142,7 +143,7 @@ final class ExactnessCheck {
                         set.controls().stream()));
     }
 
-    /** How tallies of the same messages differ; nothing where they are the same for each method. */
+    /** How tallies of the same messages differ; empty if they agree in every method. */
     static Optional<Exactness.Differing> differing(
             Exactness.Comparison comparison, long messages, List<Tally> compared) {
         if (compared.stream().skip(1).allMatch(compared.get(0)::agreesWith)) {

@@ -22,7 +22,7 @@ final class NativeNondeterminismSources {
 
     private final Function<String, Set<MethodKey>> called;
 
-    /** @param called the methods that the class of a name calls; none where its class file is not found */
+    /** @param called gives the methods that a class calls, by class name; empty if its class file is not found */
     NativeNondeterminismSources(Function<String, Set<MethodKey>> called) {
         this.called = called;
     }

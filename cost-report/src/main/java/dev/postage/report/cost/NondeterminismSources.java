@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
  * expensive one is reported for each cause.
  */
 final class NondeterminismSources {
-    private static final Pattern HANDING_OUT = Pattern.compile(String.join(
+    private static final Pattern SOURCES = Pattern.compile(String.join(
             "|",
             "java\\.util\\.(Random|SplittableRandom|concurrent\\.ThreadLocalRandom)#(next\\w*|ints|longs|doubles)",
             "java\\.util\\.random\\.\\w+#next\\w*",
@@ -38,7 +38,7 @@ final class NondeterminismSources {
     private static final Pattern REFERENCES =
             Pattern.compile("java\\.lang\\.ref\\.\\w+#(<init>|get|refersTo|poll|remove)");
 
-    /** So much is allocated before the first collection in the heap of a measured JVM, about. */
+    /** Roughly how much a measured JVM allocates before its first garbage collection. */
     private static final long FIRST_COLLECTION_BYTES = 600_000_000;
 
     private NondeterminismSources() {}
@@ -48,7 +48,7 @@ final class NondeterminismSources {
         Map<Cause, Exactness.Suspect> costliest = new EnumMap<>(Cause.class);
         tally.methods().entrySet().stream()
                 .filter(entry -> entry.getValue().instructions() > 0 && !known.contains(entry.getKey()))
-                .filter(entry -> handsOut(entry.getKey(), tally.total().bytes()))
+                .filter(entry -> isSource(entry.getKey(), tally.total().bytes()))
                 .sorted(Comparator.comparingLong((Map.Entry<MethodKey, Counts> entry) ->
                                 entry.getValue().instructions())
                         .reversed())
@@ -61,9 +61,9 @@ final class NondeterminismSources {
         return new Exactness.Suspect(method, CauseClassifier.of(method), caller);
     }
 
-    private static boolean handsOut(MethodKey method, long bytes) {
+    private static boolean isSource(MethodKey method, long bytes) {
         String name = method.qualifiedName();
-        return HANDING_OUT.matcher(name).matches()
+        return SOURCES.matcher(name).matches()
                 || (bytes >= FIRST_COLLECTION_BYTES && REFERENCES.matcher(name).matches());
     }
 }

@@ -12,12 +12,12 @@ import java.util.stream.Stream;
 public final class OutlierFilter {
     private OutlierFilter() {}
 
-    /** Whether all runs that control each other counted the same. */
+    /** Whether all runs that can be compared have the same counts. */
     public static boolean agreed(RunSet runs) {
         return new ExactnessCheck(List.of(runs), List.of(runs.steady())).exactness() instanceof Exactness.Identical;
     }
 
-    /** The runs without the one that alone counted something else; nothing when there is no such run. */
+    /** The runs without their single outlier; empty if there is none. */
     public static Optional<RunSet> of(RunSet runs) {
         return Stream.concat(runs.repeated(runs.lower()).stream(), runs.largest().stream())
                 .flatMap(run -> without(runs, run).stream())
@@ -28,7 +28,7 @@ public final class OutlierFilter {
         return runs.without(disturbed).filter(OutlierFilter::isControlled).filter(OutlierFilter::agreed);
     }
 
-    /** The smaller run is compared with the first deliveries of the larger ones, where deliveries are seen. */
+    /** With a delivery point, the first deliveries of the larger runs serve as the control for the smaller run. */
     private static boolean isControlled(RunSet runs) {
         return runs.largest().size() > 1
                 && (runs.upper().window().isPresent()

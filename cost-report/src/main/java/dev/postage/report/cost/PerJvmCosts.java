@@ -13,8 +13,8 @@ import java.util.stream.Stream;
  * The steady cost according to each JVM on its own, taken from the middle half of its run. If there is no delivery
  * point, or the last messages cost much more or less than the others, a smaller run is subtracted instead.
  *
- * @param tallies one for each JVM, or for each two
- * @param middle whether they are of the middle
+ * @param tallies one for each JVM, or for each pair of runs
+ * @param middle whether they come from the middle half
  */
 record PerJvmCosts(List<Tally> tallies, boolean middle) {
 
@@ -30,13 +30,13 @@ record PerJvmCosts(List<Tally> tallies, boolean middle) {
         return middles.size() == largest.size() ? new PerJvmCosts(middles, true) : ofSecondHalves(measurements);
     }
 
-    /** What each of the largest runs cost more than a smaller one. */
+    /** Each of the largest runs minus a smaller one. */
     static PerJvmCosts ofSecondHalves(List<RunSet> measurements) {
         return new PerJvmCosts(
                 measurements.stream().flatMap(PerJvmCosts::differences).toList(), false);
     }
 
-    /** What as many messages would cost if they cost what those in the middle of the smaller runs do. */
+    /** The cost of the middle of each smaller run, scaled to the number of messages in the steady cost. */
     static List<Counts> ofSmallerRuns(List<RunSet> measurements) {
         long messages = measurements.get(0).messages();
         return measurements.stream()
@@ -55,9 +55,10 @@ record PerJvmCosts(List<Tally> tallies, boolean middle) {
         List<Run> smaller = runs.repeated(runs.lower());
         List<Tally> differences = new ArrayList<>();
         for (int i = 0; i < larger.size(); i++) {
-            Tally beside = smaller.get(Math.min(i, smaller.size() - 1)).measured();
-            Tally own = larger.get(i).beginnings().get(runs.lower().n());
-            differences.add(larger.get(i).measured().minus(runs.oneJvm() && own != null ? own : beside));
+            Tally smallerRun = smaller.get(Math.min(i, smaller.size() - 1)).measured();
+            Tally firstHalf = larger.get(i).beginnings().get(runs.lower().n());
+            differences.add(
+                    larger.get(i).measured().minus(runs.oneJvm() && firstHalf != null ? firstHalf : smallerRun));
         }
         return differences.stream();
     }

@@ -7,97 +7,108 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
 /**
- * Recognises threads that contend for one value. The loser retries, so its whole loop varies between JVMs, although
- * only the compare-and-set has a name that reveals the cause.
+ * Recognises counts that vary because threads race to update a value. The loser retries, so every method in its loop
+ * varies, but {@link CauseClassifier} can only identify the compare-and-set by name. This class attributes the rest of
+ * the loop to contention too. That affects the advice in a report, never the verdict.
  */
 public final class RaceDetector {
-    /** Methods that change a value unless another thread was quicker. */
-    static final String ATTEMPTS =
+    /** Atomic updates that fail if another thread got there first. */
+    static final String COMPARE_AND_SET =
             "(java\\.util\\.concurrent\\.atomic\\.|java\\.lang\\.invoke\\.VarHandle|(jdk\\.internal|sun)\\.misc\\.Unsafe)"
                     + "[\\w$]*#(weakC|c)ompareAnd\\w+";
 
-    /** Methods that each access through a {@code VarHandle} passes, not only the first. */
-    static final String ON_THE_WAY =
+    /** Methods that run on every {@code VarHandle} access. Their names would otherwise suggest lazy initialisation. */
+    static final String VAR_HANDLE_HELPERS =
             "java\\.lang\\.invoke\\.VarHandle(Guards|\\w+s\\$\\w+)#(guard_|get|set|runtimeTypeCheck)\\w*"
                     + "|java\\.lang\\.invoke\\.VarHandle#(check\\w+|isDirect|asDirect|target)"
                     + "|java\\.lang\\.invoke\\.VarForm#getMemberName\\w*"
                     + "|java\\.lang\\.Class#cast";
 
-    /** Runs once for each access through a {@code VarHandle}, and again for each thread that comes there at the same time. */
+    /** Links a {@code VarHandle} call site on first use. Threads that arrive together each run it. */
     private static final Pattern LINKER =
             Pattern.compile("java\\.lang\\.invoke\\.MethodHandleNatives#varHandleOperationLinkerMethod");
 
-    private static final Pattern ATTEMPT = Pattern.compile(ATTEMPTS + "|" + LINKER.pattern());
-    private static final Pattern PASSED = Pattern.compile(ON_THE_WAY);
+    private static final Pattern RETRIED = Pattern.compile(COMPARE_AND_SET + "|" + LINKER.pattern());
+    private static final Pattern HELPER = Pattern.compile(VAR_HANDLE_HELPERS);
 
-    /** Nearly every program with threads has suspects of these, so that they speak against no race. */
-    private static final Set<Cause> COME_WITH_THREADS = Set.of(Cause.THREAD_START, Cause.IDENTITY_HASH);
+    /** Almost every multithreaded program has suspects with these causes, so they are no evidence against a race. */
+    private static final Set<Cause> COMMON_WITH_THREADS = Set.of(Cause.THREAD_START, Cause.IDENTITY_HASH);
 
-    /** Attempts do not explain a method that differs by more than so many times their instructions. */
-    private static final int LONGEST_LOOP = 100;
+    /** A method in a retry loop is assumed to vary by at most this many times as much as the compare-and-set. */
+    private static final int MAX_LOOP_FACTOR = 100;
 
-    /** What the names of the methods suggest that link an access; it looks types up in a table of weak references. */
-    private static final Set<Cause> OF_LINKING = Set.of(Cause.LAZY_INITIALISATION, Cause.HASH_ORDER, Cause.COLLECTION);
+    /** The causes that the linker's callees appear to have, because it looks up types in a weak hash table. */
+    private static final Set<Cause> LINKING_CAUSES =
+            Set.of(Cause.LAZY_INITIALISATION, Cause.HASH_ORDER, Cause.COLLECTION);
 
-    /** None of these executes more than so many times the linker's instructions. */
-    private static final int LONGEST_LINKING = 10;
+    /** Each of those callees is assumed to vary by less than this many times as much as the linker. */
+    private static final int MAX_LINKING_FACTOR = 10;
 
     private RaceDetector() {}
 
-    /** Whether attempts to change a value are among these methods, and no method with another known cause differs more. */
+    /**
+     * Whether a race explains these methods: the number of retries varies, and no method varies too much to be due to
+     * them.
+     */
     public static boolean among(List<MethodSpread> differing) {
-        long attempts = attempts(differing);
-        return attempts > 0
+        long retryInstructions = retryInstructions(differing);
+        return retryInstructions > 0
                 && differing.stream().allMatch(spread -> switch (spread.cause()) {
                     case CONTENTION -> true;
-                    case UNKNOWN -> width(spread) / LONGEST_LOOP <= attempts;
-                    default -> width(spread) <= attempts;
+                    case UNKNOWN -> width(spread) / MAX_LOOP_FACTOR <= retryInstructions;
+                    default -> width(spread) <= retryInstructions;
                 });
     }
 
     /**
-     * The same methods, with contention as the cause of those that a race explains.
+     * Returns the same methods, with contention as the cause of those that a race explains.
      *
-     * @param suspects where one of them could steer a loop as well, the loop's cause stays unknown
+     * @param suspects other sources of nondeterminism. If one could also make a loop vary, as random numbers can, the
+     *     cause of that loop stays unknown
      */
     public static List<MethodSpread> named(List<MethodSpread> differing, List<Exactness.Suspect> suspects) {
-        boolean steered = !suspects.stream().map(Exactness.Suspect::cause).allMatch(COME_WITH_THREADS::contains);
-        return withLoops(steered ? differing : withLinking(differing), steered);
+        boolean hasOtherSuspect =
+                !suspects.stream().map(Exactness.Suspect::cause).allMatch(COMMON_WITH_THREADS::contains);
+        return markRetryLoops(hasOtherSuspect ? differing : markRepeatedLinking(differing), hasOtherSuspect);
     }
 
-    /** Where one JVM linked nothing, it is a first use that came sooner or later. */
-    private static List<MethodSpread> withLinking(List<MethodSpread> differing) {
-        long again = differing.stream()
-                .filter(spread -> is(LINKER, spread.method()) && spread.lowest().instructions() > 0)
+    /** Only applies if every JVM ran the linker. Otherwise the first use merely came earlier or later. */
+    private static List<MethodSpread> markRepeatedLinking(List<MethodSpread> differing) {
+        long linkerInstructions = differing.stream()
+                .filter(spread ->
+                        matches(LINKER, spread.method()) && spread.lowest().instructions() > 0)
                 .mapToLong(RaceDetector::width)
                 .sum();
-        return contended(
+        return markAsContention(
                 differing,
-                spread -> OF_LINKING.contains(spread.cause())
+                spread -> LINKING_CAUSES.contains(spread.cause())
                         && !spread.method().name().equals("<clinit>")
-                        && width(spread) / LONGEST_LINKING < again);
+                        && width(spread) / MAX_LINKING_FACTOR < linkerInstructions);
     }
 
-    private static List<MethodSpread> withLoops(List<MethodSpread> differing, boolean steered) {
-        if (attempts(differing) == 0) {
+    private static List<MethodSpread> markRetryLoops(List<MethodSpread> differing, boolean hasOtherSuspect) {
+        if (retryInstructions(differing) == 0) {
             return differing;
         }
-        boolean alone = !steered && among(differing);
-        return contended(
-                differing, spread -> spread.cause() == Cause.UNKNOWN && (alone || is(PASSED, spread.method())));
+        boolean raceExplainsAll = !hasOtherSuspect && among(differing);
+        return markAsContention(
+                differing,
+                spread -> spread.cause() == Cause.UNKNOWN && (raceExplainsAll || matches(HELPER, spread.method())));
     }
 
-    private static List<MethodSpread> contended(List<MethodSpread> differing, Predicate<MethodSpread> ofRace) {
+    private static List<MethodSpread> markAsContention(
+            List<MethodSpread> differing, Predicate<MethodSpread> causedByRace) {
         return differing.stream()
-                .map(spread -> ofRace.test(spread)
+                .map(spread -> causedByRace.test(spread)
                         ? new MethodSpread(spread.method(), spread.lowest(), spread.highest(), Cause.CONTENTION)
                         : spread)
                 .toList();
     }
 
-    private static long attempts(List<MethodSpread> differing) {
+    /** By how many instructions the retried operations differ between JVMs. */
+    private static long retryInstructions(List<MethodSpread> differing) {
         return differing.stream()
-                .filter(spread -> spread.cause() == Cause.CONTENTION && is(ATTEMPT, spread.method()))
+                .filter(spread -> spread.cause() == Cause.CONTENTION && matches(RETRIED, spread.method()))
                 .mapToLong(RaceDetector::width)
                 .sum();
     }
@@ -106,7 +117,7 @@ public final class RaceDetector {
         return spread.highest().instructions() - spread.lowest().instructions();
     }
 
-    private static boolean is(Pattern names, MethodKey method) {
+    private static boolean matches(Pattern names, MethodKey method) {
         return names.matcher(method.qualifiedName()).matches();
     }
 }

@@ -29,7 +29,7 @@ public final class Segments {
     }
 
     /**
-     * What a single JVM shows: whether each quarter but the first costs the same.
+     * Checks a single JVM against itself: the last three quarters of its run must cost the same.
      *
      * @param run its number of deliveries is divisible by four
      */
@@ -66,7 +66,7 @@ public final class Segments {
                 && larger.hasSteadyMarks()
                 && same(larger.secondQuarter(), larger.between(3 * larger.quarter, larger.beforeEnd))
                 && same(larger.surplusOfThirdQuarter(), smaller.surplusOfThirdQuarter())
-                // the last delivery may end in its own way, for example by flushing half a batch
+                // the last delivery may differ from the others, for example by flushing a partial batch
                 && same(larger.after(larger.beforeEnd), smaller.after(smaller.beforeEnd))
                 && OutlierFilter.agreed(RunSet.of(runs));
     }

@@ -63,12 +63,12 @@ public final class CallPaths {
     private CallTree tree(boolean byThread, BiFunction<PathCounts, Integer, Counts> counts) {
         CallTreeBuilder builder = new CallTreeBuilder();
         for (PathCounts paths : threads) {
-            int beginning = byThread ? builder.call(-1, thread(paths.thread())) : -1;
-            int[] places = new int[paths.size()];
-            for (int i = 0; i < places.length; i++) {
-                int caller = paths.caller(i) < 0 ? beginning : places[paths.caller(i)];
-                places[i] = builder.call(caller, method(paths, i));
-                builder.add(places[i], counts.apply(paths, i));
+            int root = byThread ? builder.call(-1, thread(paths.thread())) : -1;
+            int[] indexes = new int[paths.size()];
+            for (int i = 0; i < indexes.length; i++) {
+                int caller = paths.caller(i) < 0 ? root : indexes[paths.caller(i)];
+                indexes[i] = builder.call(caller, method(paths, i));
+                builder.add(indexes[i], counts.apply(paths, i));
             }
         }
         return builder.build().minus(CallTree.EMPTY);

@@ -101,7 +101,7 @@ public record CallTree(List<Call> calls) {
         return builder.build();
     }
 
-    /** The same without paths on which nothing was counted, neither by their last method nor by what it called. */
+    /** Removes the paths that cost nothing, including their callees. */
     private CallTree withoutZeros() {
         boolean[] kept = new boolean[calls.size()];
         for (int i = calls.size() - 1; i >= 0; i--) {
@@ -112,12 +112,12 @@ public record CallTree(List<Call> calls) {
             }
         }
         List<Call> left = new ArrayList<>();
-        int[] places = new int[calls.size()];
+        int[] indexes = new int[calls.size()];
         for (int i = 0; i < calls.size(); i++) {
             if (kept[i]) {
                 Call call = calls.get(i);
-                places[i] = left.size();
-                left.add(new Call(call.caller() < 0 ? -1 : places[call.caller()], call.method(), call.self()));
+                indexes[i] = left.size();
+                left.add(new Call(call.caller() < 0 ? -1 : indexes[call.caller()], call.method(), call.self()));
             }
         }
         return new CallTree(left);

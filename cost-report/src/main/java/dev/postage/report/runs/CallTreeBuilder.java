@@ -13,7 +13,7 @@ import java.util.function.UnaryOperator;
 /** Builds a {@link CallTree}, merging call paths that consist of the same methods. */
 public final class CallTreeBuilder {
     private final List<Path> paths = new ArrayList<>();
-    private final SortedMap<MethodKey, Integer> beginnings = new TreeMap<>();
+    private final SortedMap<MethodKey, Integer> roots = new TreeMap<>();
 
     /** A call path and what has been added to it. */
     private static final class Path {
@@ -38,14 +38,14 @@ public final class CallTreeBuilder {
     }
 
     /**
-     * The path that goes on from a caller with a method.
+     * Finds or adds the path on which a caller calls a method.
      *
-     * @param caller a path given by this builder, or -1 where a thread begins
-     * @return its number, the same whenever it is asked for
+     * @param caller the ID of a path in this builder, or -1 for a thread's first method
+     * @return the path's ID, which never changes
      */
     public int call(int caller, MethodKey method) {
         SortedMap<MethodKey, Integer> callees =
-                caller < 0 ? beginnings : paths.get(caller).modifiableCallees();
+                caller < 0 ? roots : paths.get(caller).modifiableCallees();
         Integer known = callees.get(method);
         if (known != null) {
             return known;
@@ -55,7 +55,7 @@ public final class CallTreeBuilder {
         return paths.size() - 1;
     }
 
-    /** The same, but a path that ends at the method already where the caller's goes through it. */
+    /** Like {@link #call}, but a recursive call returns the path of the method's earlier call. */
     int callOrRecursion(int caller, MethodKey method) {
         for (int i = caller; i >= 0; i = paths.get(i).caller) {
             if (paths.get(i).method.equals(method)) {
@@ -78,25 +78,25 @@ public final class CallTreeBuilder {
      * @param counts maps the counts of each path
      */
     void addAll(CallTree tree, ToIntBiFunction<Integer, MethodKey> placement, UnaryOperator<Counts> counts) {
-        int[] places = new int[tree.calls().size()];
-        for (int i = 0; i < places.length; i++) {
+        int[] indexes = new int[tree.calls().size()];
+        for (int i = 0; i < indexes.length; i++) {
             CallTree.Call call = tree.calls().get(i);
-            places[i] = placement.applyAsInt(call.caller() < 0 ? -1 : places[call.caller()], call.method());
-            add(places[i], counts.apply(call.self()));
+            indexes[i] = placement.applyAsInt(call.caller() < 0 ? -1 : indexes[call.caller()], call.method());
+            add(indexes[i], counts.apply(call.self()));
         }
     }
 
-    /** The paths so far, in the order of their methods, whatever the order in which they came. */
+    /** Builds the tree, with siblings sorted by method regardless of the order in which they were added. */
     public CallTree build() {
         List<CallTree.Call> calls = new ArrayList<>();
-        int[] places = new int[paths.size()];
+        int[] indexes = new int[paths.size()];
         Deque<Integer> next = new ArrayDeque<>();
-        push(beginnings, next);
+        push(roots, next);
         while (!next.isEmpty()) {
             int number = next.pop();
             Path path = paths.get(number);
-            places[number] = calls.size();
-            calls.add(new CallTree.Call(path.caller < 0 ? -1 : places[path.caller], path.method, path.self));
+            indexes[number] = calls.size();
+            calls.add(new CallTree.Call(path.caller < 0 ? -1 : indexes[path.caller], path.method, path.self));
             push(path.callees, next);
         }
         return new CallTree(calls);

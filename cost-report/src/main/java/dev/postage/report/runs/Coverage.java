@@ -21,8 +21,11 @@ public record Coverage(
         List<Uncounted> excluded,
         List<Uncounted> failed) {
 
-    /** Reasons for classes that are there for the agent's sake, in the agent's words. */
-    private static final Set<String> OF_AGENT =
+    /**
+     * The reasons given for classes that are only loaded for the agent. They must match its {@code ClassFilter}
+     * exactly.
+     */
+    private static final Set<String> AGENT_REASONS =
             Set.of("the agent itself", "the agent's counters", "runs only because an agent is there");
 
     public Coverage {
@@ -33,7 +36,7 @@ public record Coverage(
     /** The number of excluded classes that belong to the program, as opposed to those loaded for the agent. */
     public long excludedOfProgram() {
         return excluded.stream()
-                .filter(excludedClass -> !OF_AGENT.contains(excludedClass.reason()))
+                .filter(excludedClass -> !AGENT_REASONS.contains(excludedClass.reason()))
                 .count();
     }
 

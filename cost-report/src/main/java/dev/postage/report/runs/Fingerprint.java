@@ -159,7 +159,9 @@ public record Fingerprint(SortedMap<String, String> entries) {
      * without any. A hidden value matches every value.
      */
     public List<Difference> obstaclesTo(Fingerprint later) {
-        return differencesTo(later).stream().filter(Difference::forbids).toList();
+        return differencesTo(later).stream()
+                .filter(Difference::preventsComparison)
+                .toList();
     }
 
     /**
@@ -175,7 +177,7 @@ public record Fingerprint(SortedMap<String, String> entries) {
             now = now.map(value -> Redaction.entry(name, value));
         }
 
-        private boolean forbids() {
+        private boolean preventsComparison() {
             if (before.isPresent() && now.isPresent() && Redaction.match(name, before.get(), now.get())) {
                 return false;
             }

@@ -34,17 +34,17 @@ public final class GeneratedClassNames {
         }
         String result = name;
         for (Rule rule : RULES) {
-            if (result.contains(rule.sign())) {
+            if (result.contains(rule.marker())) {
                 result = rule.number().matcher(result).replaceAll(rule.replacement());
             }
         }
         return result;
     }
 
-    private static Rule rule(String sign, String number, String replacement) {
-        return new Rule(sign, Pattern.compile(number), replacement);
+    private static Rule rule(String marker, String number, String replacement) {
+        return new Rule(marker, Pattern.compile(number), replacement);
     }
 
-    /** @param sign is part of every match, and found far sooner than one */
-    private record Rule(String sign, Pattern number, String replacement) {}
+    /** @param marker a substring of every match, which is much faster to search for than the pattern */
+    private record Rule(String marker, Pattern number, String replacement) {}
 }

@@ -42,7 +42,7 @@ record Growth(long objects, long bytes, long messages, boolean common) {
         return new Size(0, grows ? bytes : 0);
     }
 
-    /** One string per message and three from linking are one per message. */
+    /** Rounds to a whole number of objects per message if it is close: 1,003 for 1,000 messages becomes 1,000. */
     private long wholePerMessage() {
         long nearest = (objects + messages / 2) / messages * messages;
         return nearest > 0 && Math.abs(objects - nearest) <= Math.min(ONE_OFF_OBJECTS, messages / LEAK_ROUNDING_DIVISOR)

@@ -13,7 +13,7 @@ import java.util.function.IntFunction;
  * Resolves the method or type indexes of a counts file to names. A name is built and sorted only when it is first
  * needed, because most entries belong to start-up or to other threads. Not thread-safe.
  *
- * @param <K> a name; several indexes may have the same
+ * @param <K> a name; several indexes may share one
  * @param <V> a value
  */
 final class IndexedNames<K extends Comparable<K>, V> {
@@ -23,7 +23,7 @@ final class IndexedNames<K extends Comparable<K>, V> {
     private final boolean[] named;
     private final TreeMap<K, List<Integer>> indexes = new TreeMap<>();
 
-    /** The same names, of which a copy takes no comparison. */
+    /** Maps the same names to zero. Copying a sorted map needs no comparisons. */
     private final TreeMap<K, V> zeros = new TreeMap<>();
 
     /** @param size how many indexes there are */
@@ -35,11 +35,11 @@ final class IndexedNames<K extends Comparable<K>, V> {
     }
 
     /** A zero for each index, to add to. */
-    List<V> nothing() {
+    List<V> newTotals() {
         return new ArrayList<>(Collections.nCopies(named.length, zero));
     }
 
-    /** Values by name, those of one name added up, and without zeros. */
+    /** Sums the values by name, omitting zeros. */
     SortedMap<K, V> of(IntFunction<V> byIndex) {
         for (int i = 0; i < named.length; i++) {
             if (!named[i] && !zero.equals(byIndex.apply(i))) {

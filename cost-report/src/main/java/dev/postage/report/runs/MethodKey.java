@@ -9,7 +9,7 @@ package dev.postage.report.runs;
  * @param descriptor JVM method descriptor
  */
 public record MethodKey(String className, String name, String descriptor) implements Comparable<MethodKey> {
-    /** As the agent writes it, in the place of a class. */
+    /** The prefix that the agent gives the class name of an allocated type. */
     private static final String ALLOCATED = "new ";
 
     /** The key of a method whose names come from the VM, with its generated names normalised. */

@@ -28,8 +28,8 @@ public record Middle(
      * not, the two parts handled different kinds of message.
      */
     public boolean goesOn() {
-        double here = (double) tally.total().instructions() / messages;
-        double there = (double) end.instructions() / endMessages;
-        return Math.abs(there - here) <= here / END_OF_RUN_DIVISOR;
+        double inMiddle = (double) tally.total().instructions() / messages;
+        double atEnd = (double) end.instructions() / endMessages;
+        return Math.abs(atEnd - inMiddle) <= inMiddle / END_OF_RUN_DIVISOR;
     }
 }

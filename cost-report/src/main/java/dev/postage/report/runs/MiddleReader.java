@@ -18,7 +18,7 @@ final class MiddleReader {
     }
 
     /**
-     * The middle; nothing where there are too few deliveries, and where an older agent did not keep it.
+     * Reads the middle; empty if there are too few deliveries, or if an older agent took no snapshots there.
      *
      * @param n deliveries of the run
      * @param lastEnd the snapshot after the last of them

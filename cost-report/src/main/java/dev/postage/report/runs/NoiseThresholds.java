@@ -4,9 +4,9 @@ package dev.postage.report.runs;
  * The thresholds that separate a real change in cost from noise. Changing one can change verdicts on existing
  * baselines.
  *
- * <p>These are round numbers chosen by judgement; none was fitted to data. If a measurement supports a value, its
- * comment says "Observed". For all others, the comment explains why a threshold is needed, but no recorded data favours
- * that particular value. {@code docs/results/suites.md} reports how the suite gate did on five projects.
+ * <p>These are round numbers chosen by judgement. If a measurement supports a value, its comment says "Observed".
+ * <b>The others have no recorded data behind them</b>: their comments explain why a threshold is needed, not why it has
+ * that value. {@code docs/results/suites.md} reports how the suite gate did on five projects.
  *
  * <p>A {@code DIVISOR} of 50 means one fiftieth, and a {@code FACTOR} of 4 means four times.
  */

@@ -25,7 +25,7 @@ public final class RunException extends Exception {
         return reason;
     }
 
-    /** Whether no thread at all came to what was to be counted, as when its name is wrong. */
+    /** Whether no thread ever entered the code to be counted, for example because its name is misspelt. */
     public boolean neverEntered() {
         return neverEntered;
     }

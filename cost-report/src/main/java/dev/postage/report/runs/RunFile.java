@@ -26,7 +26,7 @@ public final class RunFile {
         return hasDeliveryPoint ? Run.withDeliveryPoint(deliveries, raw, filter) : Run.whole(deliveries, raw, filter);
     }
 
-    /** Where the reader was loaded from: it is part of the agent, so that both know the same versions of the file. */
+    /** The location of the agent's code. It contains the counts reader, so both support the same file versions. */
     public static CodeSource agent() {
         return CountsReader.class.getProtectionDomain().getCodeSource();
     }

@@ -25,7 +25,7 @@ final class RunReader {
         }
         this.n = n;
         this.counts = counts;
-        this.filter = filter.knowing(counts.deliverers());
+        this.filter = filter.withDeliverers(counts.deliverers());
         this.decoder = new CountsDecoder(counts);
         this.work = supportsTime() && decoder.obstacleToTime().isEmpty() ? new MethodWork(counts) : MethodWork.UNKNOWN;
         this.snapshots = new SnapshotSums(counts, this.filter, work);
@@ -135,7 +135,7 @@ final class RunReader {
         return handovers;
     }
 
-    /** The agent adds call paths up to the other counts: where they differ, one of them is wrong. */
+    /** Reads the call paths, and checks that they add up to the same totals as the methods. */
     private CallPaths paths(Tally whole, Optional<Tally> window) throws RunException {
         CallPaths paths = new CallPaths(counts, filter, window.isPresent(), work.isKnown());
         if (paths.isEmpty()) {

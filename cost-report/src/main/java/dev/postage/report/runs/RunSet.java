@@ -145,7 +145,7 @@ public record RunSet(List<Run> runs, Optional<Run> further, List<Run> controls, 
             others.remove(substitute.get());
             kept.set(kept.indexOf(left), substitute.get());
             if (oneJvm) {
-                // the smaller runs were beginnings of the one that is left out
+                // the smaller runs were read from the start of the discarded one
                 kept.replaceAll(run ->
                         run.n() < left.n() ? substitute.get().upTo(run.n()).orElse(run) : run);
             }

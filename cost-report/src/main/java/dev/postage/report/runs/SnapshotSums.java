@@ -17,7 +17,7 @@ import java.util.TreeMap;
 /** Adds up the selected threads of each snapshot in a counts file, and checks that the file is consistent. */
 final class SnapshotSums {
     // 18 digits: centuries of work, and sums and differences of two such numbers need no overflow check.
-    private static final long HIGHEST = 999_999_999_999_999_999L;
+    private static final long MAX_COUNT = 999_999_999_999_999_999L;
 
     private final IndexedNames<MethodKey, Counts> methods;
     private final IndexedNames<String, Allocation> types;
@@ -26,8 +26,8 @@ final class SnapshotSums {
     private final CountsDecoder decoder;
     private final MethodWork work;
 
-    /** Each is asked for several times; comparing two snapshots would take as long as adding one up. */
-    private final IdentityHashMap<Snapshot, Sums> added = new IdentityHashMap<>();
+    /** Keyed by identity, because comparing two snapshots would take as long as summing one. */
+    private final IdentityHashMap<Snapshot, Sums> cache = new IdentityHashMap<>();
 
     /** The selected threads of a snapshot, by the indexes of methods and types. */
     private record Sums(Counts total, List<Counts> methods, List<Allocation> types) {}
@@ -55,7 +55,7 @@ final class SnapshotSums {
 
     /** The selected threads between two snapshots. */
     Tally window(Snapshot begin, Snapshot end) throws RunException {
-        requireKeptNames(begin, end);
+        requireNoRenamedThreads(begin, end);
         Sums later = sums(end);
         Sums earlier = sums(begin);
         Tally window = new Tally(
@@ -77,17 +77,17 @@ final class SnapshotSums {
     }
 
     private Sums sums(Snapshot snapshot) throws RunException {
-        if (!added.containsKey(snapshot)) {
-            added.put(snapshot, addedUp(snapshot));
+        if (!cache.containsKey(snapshot)) {
+            cache.put(snapshot, addedUp(snapshot));
         }
-        return added.get(snapshot);
+        return cache.get(snapshot);
     }
 
     private Sums addedUp(Snapshot snapshot) throws RunException {
         Counts total = Counts.ZERO;
         Counts ofTypes = Counts.ZERO;
-        List<Counts> perMethod = methods.nothing();
-        List<Allocation> perType = types.nothing();
+        List<Counts> perMethod = methods.newTotals();
+        List<Allocation> perType = types.newTotals();
         for (ThreadCounts thread : snapshot.threads()) {
             if (filter.includes(thread.name())) {
                 total = inRange(total.plus(addMethods(thread, perMethod)).plus(decoder.items(thread)));
@@ -97,7 +97,7 @@ final class SnapshotSums {
         return new Sums(total.plus(work.ofInstructions(perMethod)), perMethod, perType);
     }
 
-    /** Every thread by name, threads of one name added up. */
+    /** The totals of all threads by name. Threads that share a name are added together. */
     SortedMap<String, ThreadTotals> threads(Snapshot snapshot) throws RunException {
         TreeMap<String, ThreadTotals> byName = new TreeMap<>();
         for (ThreadCounts thread : snapshot.threads()) {
@@ -108,9 +108,9 @@ final class SnapshotSums {
         return byName;
     }
 
-    // A thread renamed between two marks takes its past counts with it to the new name. Only a filter by name is
-    // misled, and not by numbers in names where these do not count.
-    private void requireKeptNames(Snapshot begin, Snapshot end) throws RunException {
+    // A thread renamed between two marks takes its past counts with it to the new name. That only matters if
+    // threads are selected by name. If they are selected by pool, a changed number is harmless.
+    private void requireNoRenamedThreads(Snapshot begin, Snapshot end) throws RunException {
         if (filter.isStandard() || filter.includesAll()) {
             return;
         }
@@ -187,15 +187,16 @@ final class SnapshotSums {
     }
 
     static Counts inRange(Counts counts) throws RunException {
-        if (counts.any(value -> value < 0 || value > HIGHEST)) {
-            throw inconsistent("a counter is below 0 or above " + HIGHEST);
+        if (counts.any(value -> value < 0 || value > MAX_COUNT)) {
+            throw inconsistent("a counter is below 0 or above " + MAX_COUNT);
         }
         return counts;
     }
 
     private static long vmBytesInRange(long vmBytes) throws RunException {
-        if (vmBytes < -HIGHEST || vmBytes > HIGHEST) {
-            throw inconsistent("the JVM reports " + vmBytes + " allocated bytes, more than the maximum of " + HIGHEST);
+        if (vmBytes < -MAX_COUNT || vmBytes > MAX_COUNT) {
+            throw inconsistent(
+                    "the JVM reports " + vmBytes + " allocated bytes, more than the maximum of " + MAX_COUNT);
         }
         return vmBytes;
     }

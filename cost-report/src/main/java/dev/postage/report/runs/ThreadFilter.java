@@ -24,7 +24,7 @@ public record ThreadFilter(List<Glob> globs, Optional<Set<String>> deliverers) {
             "Attach Listener",
             "DestroyJavaVM");
 
-    /** What numbers are in names of threads is another one for each thread of a pool, or in each run. */
+    /** The numbers in thread names differ within a pool, and from run to run. */
     private static final Pattern NUMBER = Pattern.compile("[0-9]+");
 
     public ThreadFilter {
@@ -65,7 +65,7 @@ public record ThreadFilter(List<Glob> globs, Optional<Set<String>> deliverers) {
     }
 
     /** The same filter for a run in which these threads entered a delivery point. */
-    ThreadFilter knowing(Collection<String> threadNames) {
+    ThreadFilter withDeliverers(Collection<String> threadNames) {
         return new ThreadFilter(
                 globs,
                 deliverers.map(

@@ -4,11 +4,11 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The limits that apply to one scenario. A limit of the command line stands in the place of the configuration's limits of
- * the same kind on the same measure; a built-in one applies where no other limit on growth does.
+ * The limits that apply to one scenario. A limit on the command line overrides configured limits of the same kind on
+ * the same measure. A default limit applies unless the user limits the growth of that measure.
  *
- * @param applied in the order in which they were set, built-in ones last
- * @param replaced limits of the configuration that do not apply
+ * @param applied in the order in which they were set, default limits last
+ * @param replaced the configured limits that were overridden
  */
 record AppliedLimits(List<Limit> applied, List<ReplacedLimit> replaced) {
 
@@ -32,7 +32,7 @@ record AppliedLimits(List<Limit> applied, List<ReplacedLimit> replaced) {
             }
         }
         applied.addAll(given);
-        applied.addAll(defaultsBeside(defaults, applied));
+        applied.addAll(remainingDefaults(defaults, applied));
         return new AppliedLimits(List.copyOf(applied), List.copyOf(replaced));
     }
 
@@ -43,8 +43,8 @@ record AppliedLimits(List<Limit> applied, List<ReplacedLimit> replaced) {
                 .toList();
     }
 
-    /** The default limits that none of the limits that were set replaces. */
-    static List<Limit> defaultsBeside(List<Limit> defaults, List<Limit> set) {
+    /** The default limits that the user's limits do not override. */
+    static List<Limit> remainingDefaults(List<Limit> defaults, List<Limit> set) {
         return defaults.stream()
                 .filter(limit -> set.stream().noneMatch(other -> sameKind(limit, other)))
                 .toList();

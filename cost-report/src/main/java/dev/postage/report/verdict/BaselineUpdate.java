@@ -17,22 +17,22 @@ import java.util.Optional;
  * also shows numbers that were measured under different conditions.
  *
  * @param scenario its name
- * @param before what the baseline said; empty for a scenario that it did not know
- * @param now what it says then
+ * @param before the old entry; empty for a new scenario
+ * @param now the numbers to save
  */
 public record BaselineUpdate(String scenario, Optional<Earlier> before, Figures now) {
     /**
-     * What the baseline said.
+     * The old entry, compared with the new measurement.
      *
      * @param figures its numbers
-     * @param conditions that are different now, without those of the program
-     * @param changes of methods and types; none where the numbers are of as many messages as now
-     * @param jdk how much more the classes of the JDK cost now, over all messages
+     * @param conditions the conditions that have changed, except those that describe the program
+     * @param changes the methods and types that changed; empty if the number of messages differs
+     * @param jdk how much more the JDK's classes cost now, over all messages
      */
     public record Earlier(
             Figures figures, List<Fingerprint.Difference> conditions, Optional<Changes> changes, Counts jdk) {}
 
-    /** A measured scenario beside what the baseline knows of it. */
+    /** Compares a measured scenario with its entry in the baseline. */
     public static BaselineUpdate of(BaselineFile baseline, Cost cost) {
         String name = cost.scenario().name();
         Optional<Earlier> before = baseline.scenario(name).entry().map(recorded -> earlier(recorded, cost));
@@ -40,14 +40,14 @@ public record BaselineUpdate(String scenario, Optional<Earlier> before, Figures 
     }
 
     private static Earlier earlier(Recorded recorded, Cost cost) {
-        boolean alike = recorded.figures().messages() == cost.figures().messages();
+        boolean sameMessages = recorded.figures().messages() == cost.figures().messages();
         return new Earlier(
                 recorded.figures(),
                 recorded.fingerprint().differencesTo(cost.runs().fingerprint()).stream()
                         .filter(difference -> !difference.name().startsWith(Fingerprint.PROGRAM))
                         .toList(),
-                alike ? Optional.of(Changes.between(recorded, cost)) : Optional.empty(),
-                alike ? jdk(cost.methods()).minus(jdk(recorded.methods())) : Counts.ZERO);
+                sameMessages ? Optional.of(Changes.between(recorded, cost)) : Optional.empty(),
+                sameMessages ? jdk(cost.methods()).minus(jdk(recorded.methods())) : Counts.ZERO);
     }
 
     private static Counts jdk(Map<MethodKey, Counts> methods) {

@@ -48,17 +48,14 @@ final class ComparabilityCheck {
         return List.copyOf(obstacles);
     }
 
-    /**
-     * Other threads' work for messages, where nobody has said whose work counts. Less than a hundredth of what is counted is no
-     * reason to ask, unless it makes an object for every other message: timers and housekeeping cost something at all times.
-     */
+    /** Finds uncounted threads that do work for messages, unless the user has chosen which threads to count. */
     private static Optional<Verdict.Obstacle> otherThreads(Cost cost) {
         Fingerprint conditions = cost.runs().fingerprint();
         if (!Fingerprint.DELIVERING.equals(conditions.entries().get(Fingerprint.THREADS))) {
             return Optional.empty();
         }
         TreeMap<String, Counts> pools = new TreeMap<>(cost.others());
-        pools.values().removeIf(counts -> !isMuch(counts, cost.figures()));
+        pools.values().removeIf(counts -> !exceedsHousekeeping(counts, cost.figures()));
         if (pools.isEmpty()) {
             return Optional.empty();
         }
@@ -71,13 +68,13 @@ final class ComparabilityCheck {
                 new Verdict.Obstacle.OtherThreads(pools, cost.figures().messages(), delivering));
     }
 
-    /** Less than a quarter of the cost is an end like any other: buffers are flushed, connections closed. */
+    /** Finds work after the last message that is too large to be an ordinary shutdown. */
     private static Optional<Verdict.Obstacle> laterWork(Cost cost) {
         Counts later = cost.later();
-        boolean asked = cost.scenario().expectation() == Expectation.OPEN
+        boolean applies = cost.scenario().expectation() == Expectation.OPEN
                 || Fingerprint.DELIVERING.equals(
                         cost.runs().fingerprint().entries().get(Fingerprint.THREADS));
-        return asked && later.instructions() > cost.figures().steady().instructions() / SHUTDOWN_WORK_DIVISOR
+        return applies && later.instructions() > cost.figures().steady().instructions() / SHUTDOWN_WORK_DIVISOR
                 ? Optional.of(
                         new Verdict.Obstacle.LaterWork(later, cost.figures().messages()))
                 : Optional.empty();
@@ -93,7 +90,8 @@ final class ComparabilityCheck {
                 .map(before -> new Verdict.Obstacle.UnmeasuredMetric(metric.label(), true, Optional.empty()));
     }
 
-    private static boolean isMuch(Counts others, Figures figures) {
+    /** Even cheap work counts if it allocates an object for every other message. */
+    private static boolean exceedsHousekeeping(Counts others, Figures figures) {
         boolean standard = others.instructions() > 0
                 && (others.instructions() >= figures.steady().instructions() / HOUSEKEEPING_DIVISOR
                         || others.blocks() >= Math.max(2, figures.messages() / 2));
@@ -112,21 +110,20 @@ final class ComparabilityCheck {
         }
         CoverageSize then = before.coverage();
         CoverageSize now = CoverageSize.of(cost.runs());
-        // a module path and other agents create hidden classes while the JVM starts, before Postage's agent can see
-        // them
+        // a module path and other agents create hidden classes at startup, before Postage's agent can see them
         if (!cost.runs().fingerprint().entries().containsKey(Fingerprint.INHERITED_OPTIONS)) {
-            addLower(Kind.HIDDEN, then.hidden(), now.hidden(), obstacles);
+            addIfCoverageFell(Kind.HIDDEN, then.hidden(), now.hidden(), obstacles);
         }
         long excluded = LegacyBaselines.excludedProgramClasses(then.excluded(), before.fingerprint());
-        addLower(Kind.EXCLUDED, excluded, now.excluded(), obstacles);
+        addIfCoverageFell(Kind.EXCLUDED, excluded, now.excluded(), obstacles);
         long messages = cost.figures().messages();
         if (messages != before.figures().messages()) {
             obstacles.add(new Verdict.Obstacle.OtherMessages(before.figures().messages(), messages));
         }
     }
 
-    // Each kind by itself: one class less of the one kind must not hide one more of the other.
-    private static void addLower(Kind kind, long before, long now, List<Verdict.Obstacle> obstacles) {
+    // Each kind is checked separately, so that a fall in one cannot hide a rise in the other.
+    private static void addIfCoverageFell(Kind kind, long before, long now, List<Verdict.Obstacle> obstacles) {
         if (now > before) {
             obstacles.add(new LowerCoverage(kind, before, now));
         }

@@ -23,7 +23,7 @@ import java.util.stream.Stream;
 
 /** Ranks the source lines of a scenario that broke limits, by their share in the metrics of those limits. */
 final class CulpritSearch {
-    private static final int MOST = 5;
+    private static final int MAX_LINES = 5;
 
     private final Judged judged;
     private final List<MeasuredLine> lines;
@@ -108,13 +108,13 @@ final class CulpritSearch {
                 .filter(line -> line.recorded().actions().keySet().stream().anyMatch(allocations::contains))
                 .map(line -> line.cost(Counts::bytes))
                 .sorted(Comparator.comparingLong(line -> -line.counts().bytes()))
-                .limit(MOST)
+                .limit(MAX_LINES)
                 .toList();
     }
 
     private static List<LineCost> first(Stream<LineCost> ranked, ToDoubleFunction<Counts> share) {
         return ranked.filter(line -> 100 * share.applyAsDouble(line.counts()) >= MIN_CULPRIT_PERCENT)
-                .limit(MOST)
+                .limit(MAX_LINES)
                 .toList();
     }
 

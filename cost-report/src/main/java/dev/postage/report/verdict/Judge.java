@@ -83,8 +83,8 @@ public final class Judge {
         AppliedLimits limits = AppliedLimits.choose(
                 List.of(cost.scenario().name()), configured, commandLine, withDefaults ? defaults : List.of());
         List<Verdict.Obstacle> obstacles = ComparabilityCheck.between(before, cost, limits.applied());
-        boolean inPartAlone = obstacles.stream().allMatch(Verdict.Obstacle::ofAPart);
-        Optional<Recorded> comparable = before.filter(recorded -> inPartAlone);
+        boolean canCheckLimits = obstacles.stream().allMatch(Verdict.Obstacle::ofAPart);
+        Optional<Recorded> comparable = before.filter(recorded -> canCheckLimits);
         Optional<OtherBuild> build = comparable.flatMap(recorded -> OtherBuild.between(recorded, cost));
         List<LimitCheck> checks = limits.applied().stream()
                 .filter(limit -> cost.metrics().contains(limit.measure().id()))
@@ -98,7 +98,7 @@ public final class Judge {
                 .toList();
         Verdict verdict = new VerdictChoice(cost, known, comparable, build, checks, obstacles).verdict();
         Stream<LimitCheck> skipped = comparable.stream()
-                .flatMap(recorded -> AppliedLimits.defaultsBeside(defaults, limits.applied()).stream()
+                .flatMap(recorded -> AppliedLimits.remainingDefaults(defaults, limits.applied()).stream()
                         .filter(limit -> cost.metrics().contains(limit.measure().id()))
                         .map(limit -> LimitChecker.unchecked(limit, cost, recorded)));
         return new Judged(
@@ -112,7 +112,7 @@ public final class Judge {
                         && Recorded.of(cost).declaredToVary());
     }
 
-    /** One scenario's findings, of which the weightiest becomes the verdict. */
+    /** One scenario's findings, of which the most serious becomes the verdict. */
     private record VerdictChoice(
             Cost cost,
             Optional<Baseline> known,
@@ -122,12 +122,12 @@ public final class Judge {
             List<Verdict.Obstacle> obstacles) {
 
         Verdict verdict() {
-            boolean inPartAlone = obstacles.stream().allMatch(Verdict.Obstacle::ofAPart);
+            boolean canCheckLimits = obstacles.stream().allMatch(Verdict.Obstacle::ofAPart);
             return notExact()
-                    .or(() -> inPartAlone ? breach() : notComparable())
+                    .or(() -> canCheckLimits ? breach() : notComparable())
                     .or(this::notComparable)
                     .or(this::breach)
-                    .or(this::openByBuild)
+                    .or(this::obscuredByJdkBuild)
                     .or(this::undecided)
                     .or(this::noBaseline)
                     .or(this::improved)
@@ -174,14 +174,17 @@ public final class Judge {
             return Optional.of(new Verdict.Breach(broken, grown, types, items));
         }
 
-        /** A limit on growth that the JDK's own change leaves open is no pass, unless a fixed one on the same measure holds. */
-        private Optional<Verdict> openByBuild() {
+        /**
+         * If another JDK build prevents checking a limit on growth, only a fixed limit on the same measure can give a
+         * pass.
+         */
+        private Optional<Verdict> obscuredByJdkBuild() {
             if (build.isEmpty() || comparable.isEmpty()) {
                 return Optional.empty();
             }
             boolean open = checks.stream()
                     .filter(check -> check.outcome() == LimitCheck.Outcome.UNCHECKED && !check.undecided())
-                    .anyMatch(check -> checks.stream().noneMatch(other -> isHeldFor(other, check)));
+                    .anyMatch(check -> checks.stream().noneMatch(other -> substitutesFor(other, check)));
             Fingerprint now = cost.runs().fingerprint();
             return open
                     ? Optional.of(new Verdict.NotComparable(List.of(new Verdict.Obstacle.OtherFingerprint(
@@ -189,7 +192,7 @@ public final class Judge {
                     : Optional.empty();
         }
 
-        private static boolean isHeldFor(LimitCheck fixed, LimitCheck open) {
+        private static boolean substitutesFor(LimitCheck fixed, LimitCheck open) {
             return fixed.outcome() == LimitCheck.Outcome.HELD
                     && !fixed.limit().needsBaseline()
                     && fixed.limit().measure().equals(open.limit().measure());
@@ -207,7 +210,7 @@ public final class Judge {
                     : Optional.empty());
         }
 
-        // Numbers that vary are lower than the baseline's every other time, and another JDK may be cheaper by itself.
+        // Varying counts are below the baseline half of the time, and a saving on another JDK may be due to that JDK.
         private Optional<Verdict> improved() {
             if (cost.scenario().expectation() == Expectation.VARIES || build.isPresent()) {
                 return Optional.empty();

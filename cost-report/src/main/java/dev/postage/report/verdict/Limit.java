@@ -51,7 +51,7 @@ public record Limit(Measure measure, Bound bound, Origin origin) {
 
     /** These limits, followed by today's default limits that none of them replaces. */
     public static List<Limit> withDefaults(List<Limit> limits) {
-        return Stream.concat(limits.stream(), AppliedLimits.defaultsBeside(builtIn(), limits).stream())
+        return Stream.concat(limits.stream(), AppliedLimits.remainingDefaults(builtIn(), limits).stream())
                 .toList();
     }
 

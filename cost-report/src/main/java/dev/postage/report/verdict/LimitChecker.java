@@ -17,18 +17,18 @@ import dev.postage.report.verdict.LimitCheck.Outcome;
 import java.util.Optional;
 
 /**
- * Holds single limits against a cost. Where JVMs did not measure the same, a limit is held when the highest value is within it,
- * broken when the lowest is beyond it, and between the two nothing is known.
+ * Checks one limit against a cost. If the JVMs measured different values, the limit holds if the highest is within it,
+ * is broken if the lowest exceeds it, and is otherwise undecided.
  *
- * <p>A growth is judged against a value that varies as well: what varies by a hundredth of itself at most, or by an object in
- * every tenth message, has grown when even its lowest value is beyond the highest of before by more than either varies.
+ * <p>A limit on growth starts from the baseline's highest value. If both spreads are narrow, it is never undecided: it
+ * is broken if the lowest value exceeds it by more than the wider spread, and holds otherwise.
  */
 final class LimitChecker {
     private static final Measure BLOCKS = new Measure(Phase.STEADY, Metric.BLOCKS);
 
     private LimitChecker() {}
 
-    /** @param build the baseline's, where it is another one */
+    /** @param build the baseline's JDK build, if it differs from the current one */
     static LimitCheck check(Limit limit, Cost cost, Optional<Recorded> comparable, Optional<OtherBuild> build) {
         Measure measure = limit.measure();
         Amount actual = cost.figures().amount(measure);
@@ -55,20 +55,20 @@ final class LimitChecker {
             allowed = DefaultLimits.allowance(limit, comparable.get(), now);
             outcome = allowed.permits(now.lowest(measure)) ? Outcome.HELD : Outcome.BROKEN;
         } else if (cost.scenario().expectation() == Expectation.VARIES && limit.origin() instanceof Origin.BuiltIn) {
-            // the user has accepted that the numbers vary, so only growth beyond their spread fails and nothing is
-            // undecided
+            // the counts are declared to vary, so only growth beyond their spread fails, and nothing is undecided
             Recorded now = Recorded.of(cost);
             allowed = allowed.wider(Math.max(
                     now.spread().width(measure.id()), comparable.get().spread().width(measure.id())));
             outcome = allowed.permits(now.lowest(measure)) ? Outcome.HELD : Outcome.BROKEN;
         } else {
-            outcome = outcome(allowed, cost, comparable.get(), limit);
+            outcome = growthOutcome(allowed, cost, comparable.get(), limit);
         }
-        boolean known = build.isEmpty()
+        boolean conclusive = build.isEmpty()
                 || outcome == Outcome.UNCHECKED
                 || (outcome == Outcome.HELD && DefaultLimits.isLenient(limit))
-                || (measure.phase() == Phase.STEADY && stays(outcome, allowed, cost, measure, build.get()));
-        LimitCheck check = known
+                || (measure.phase() == Phase.STEADY
+                        && isIndependentOfJdk(outcome, allowed, cost, measure, build.get()));
+        LimitCheck check = conclusive
                 ? new LimitCheck(limit, actual, before, Optional.of(allowed), outcome)
                 : new LimitCheck(limit, actual, before, Optional.empty(), Outcome.UNCHECKED);
         return DefaultLimits.waivedIfFaster(check, comparable.get(), cost);
@@ -96,8 +96,9 @@ final class LimitChecker {
                 Outcome.UNCHECKED);
     }
 
-    /** Whether the outcome would be the same with what the JDK's classes cost in the baseline, as far as that can be told. */
-    private static boolean stays(Outcome outcome, Allowance allowed, Cost cost, Measure measure, OtherBuild build) {
+    /** Whether the outcome would be the same if the JDK's classes cost what they did in the baseline. */
+    private static boolean isIndependentOfJdk(
+            Outcome outcome, Allowance allowed, Cost cost, Measure measure, OtherBuild build) {
         MetricId metric = measure.id();
         // I/O and waits are always counted in the JDK's methods, but it is the program that asks for them
         if (build.same(metric)
@@ -105,17 +106,17 @@ final class LimitChecker {
             return true;
         }
         return outcome == Outcome.HELD
-                ? allowed.permits(more(cost.highest(measure), metric.of(build.less())))
-                : !allowed.permits(more(cost.lowest(measure), -metric.of(build.more())));
+                ? allowed.permits(plus(cost.highest(measure), metric.of(build.less())))
+                : !allowed.permits(plus(cost.lowest(measure), -metric.of(build.more())));
     }
 
-    private static Amount more(Amount amount, long more) {
-        return new Amount(amount.difference() + more, amount.messages());
+    private static Amount plus(Amount amount, long offset) {
+        return new Amount(amount.difference() + offset, amount.messages());
     }
 
     private static Outcome outcome(Allowance allowed, Cost cost, Measure measure) {
         if (allowed.permits(cost.highest(measure))) {
-            // no message costs less than nothing: such a number is no sign that a limit holds
+            // a negative cost can only be noise, so it does not show that the limit holds
             boolean unknown = cost.scenario().expectation() == Expectation.OPEN
                     && !measure.id().type().isRetained()
                     && cost.figures().amount(measure).difference() < 0;
@@ -124,7 +125,7 @@ final class LimitChecker {
         return allowed.permits(cost.lowest(measure)) ? Outcome.UNCHECKED : Outcome.BROKEN;
     }
 
-    private static Outcome outcome(Allowance allowed, Cost cost, Recorded before, Limit limit) {
+    private static Outcome growthOutcome(Allowance allowed, Cost cost, Recorded before, Limit limit) {
         Measure measure = limit.measure();
         Outcome strict = outcome(allowed, cost, measure);
         long width = Math.max(
@@ -134,8 +135,8 @@ final class LimitChecker {
         if (measure.equals(BLOCKS)) {
             narrow = Math.max(narrow, cost.figures().messages() / NARROW_OBJECT_SPREAD_DIVISOR);
         }
-        boolean demandsLess = ((Bound.Growth) limit.bound()).percent().signum() < 0;
-        if (strict == Outcome.HELD || width == 0 || demandsLess || width > narrow) {
+        boolean requiresImprovement = ((Bound.Growth) limit.bound()).percent().signum() < 0;
+        if (strict == Outcome.HELD || width == 0 || requiresImprovement || width > narrow) {
             return strict;
         }
         return allowed.wider(width).permits(cost.lowest(measure)) ? Outcome.HELD : Outcome.BROKEN;

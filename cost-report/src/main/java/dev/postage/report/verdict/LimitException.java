@@ -7,7 +7,7 @@ public final class LimitException extends Exception {
     @Serial
     private static final long serialVersionUID = 1L;
 
-    /** @param position of the character that does not belong there, from 0 */
+    /** @param position the index of the offending character, from 0 */
     LimitException(String text, int position, String message) {
         super("limit '" + text + "', character " + (position + 1) + ": " + message);
     }

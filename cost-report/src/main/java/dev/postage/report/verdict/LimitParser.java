@@ -10,10 +10,10 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Reads limits and says precisely what is wrong with those that are none. */
+/** Parses a limit, and reports the position and cause of any error. */
 final class LimitParser {
     private static final String AT_MOST = "<=";
-    // Fifteen digits before and six behind the point are more than any count needs, and keep arithmetic cheap.
+    // Fifteen digits before and six after the point are more than any count needs, and keep arithmetic cheap.
     private static final Pattern NUMBER = Pattern.compile("[0-9]{1,15}(\\.[0-9]{1,6})?");
     private static final Pattern GROWTH = Pattern.compile("([+-])(" + NUMBER + ")%(?:\\+(.+))?");
     private static final Pattern DURATION = Pattern.compile("(" + NUMBER + ") ?(\\p{L}+)");

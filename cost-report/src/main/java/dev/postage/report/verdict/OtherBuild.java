@@ -31,35 +31,37 @@ import java.util.regex.Pattern;
 public record OtherBuild(String java, Counts more, Counts less) {
     private static final Set<String> BUILD = Set.of(Fingerprint.JAVA_VERSION, "java.vendor", "java.vm.name");
 
-    /** Each build has its own list of what has to be off so that all bytecode is counted. */
-    private static final String OFF = "jvm.intrinsics.off";
+    /** The intrinsics that must be disabled for all bytecode to be counted differ between builds. */
+    private static final String DISABLED_INTRINSICS = "jvm.intrinsics.off";
 
-    private static final Pattern NAMES_OFF = Pattern.compile("-XX:DisableIntrinsic=\\S+ ?");
-    private static final Pattern FEATURE = Pattern.compile("[^0-9].*");
+    private static final Pattern DISABLE_INTRINSIC_FLAG = Pattern.compile("-XX:DisableIntrinsic=\\S+ ?");
+    private static final Pattern AFTER_FEATURE_VERSION = Pattern.compile("[^0-9].*");
 
     /** The difference, if the JDK build is the only condition that changed. */
     static Optional<OtherBuild> between(Recorded before, Cost cost) {
         Fingerprint now = cost.runs().fingerprint();
         List<Fingerprint.Difference> differences = before.fingerprint().obstaclesTo(now);
-        boolean alone = differences.stream().allMatch(OtherBuild::isOfBuild)
+        boolean onlyBuildDiffers = differences.stream().allMatch(OtherBuild::isDueToBuild)
                 && differences.stream().anyMatch(difference -> BUILD.contains(difference.name()));
-        return alone ? Optional.of(of(before, cost)) : Optional.empty();
+        return onlyBuildDiffers ? Optional.of(of(before, cost)) : Optional.empty();
     }
 
-    private static boolean isOfBuild(Fingerprint.Difference difference) {
+    private static boolean isDueToBuild(Fingerprint.Difference difference) {
         String before = difference.before().orElse("");
         String now = difference.now().orElse("");
         return switch (difference.name()) {
-            case Fingerprint.JAVA_VERSION -> first(FEATURE, before).equals(first(FEATURE, now));
-            case Fingerprint.FLAGS -> first(NAMES_OFF, before).equals(first(NAMES_OFF, now));
-            case OFF -> true;
+            case Fingerprint.JAVA_VERSION ->
+                without(AFTER_FEATURE_VERSION, before).equals(without(AFTER_FEATURE_VERSION, now));
+            case Fingerprint.FLAGS ->
+                without(DISABLE_INTRINSIC_FLAG, before).equals(without(DISABLE_INTRINSIC_FLAG, now));
+            case DISABLED_INTRINSICS -> true;
             default -> BUILD.contains(difference.name());
         };
     }
 
-    /** The value without what the pattern first finds. */
-    private static String first(Pattern left, String value) {
-        return left.matcher(value).replaceFirst("");
+    /** Removes the first match of the pattern. */
+    private static String without(Pattern pattern, String value) {
+        return pattern.matcher(value).replaceFirst("");
     }
 
     private static OtherBuild of(Recorded before, Cost cost) {

@@ -11,23 +11,24 @@ import java.util.function.ToLongFunction;
 
 /** Picks the methods or types that a report names as the cause of a change. */
 final class Rankings {
-    private static final int MOST = 5;
+    private static final int MAX_RESULTS = 5;
 
     private Rankings() {}
 
     /**
      * At most five, taken in turn from the top of each metric's ranking, so that every metric names its culprit.
      *
-     * @param more how much one has grown; what has not is left out
+     * @param more gives the growth of an element; elements that did not grow are omitted
      */
     static <T> List<T> most(List<T> all, Function<T, Counts> more, List<MetricId> metrics) {
-        List<List<T>> rankings =
-                metrics.stream().map(metric -> ranking(all, more, metric, MOST)).toList();
+        List<List<T>> rankings = metrics.stream()
+                .map(metric -> ranking(all, more, metric, MAX_RESULTS))
+                .toList();
         Set<T> most = new LinkedHashSet<>();
         int longest = rankings.stream().mapToInt(List::size).max().orElse(0);
-        for (int rank = 0; rank < longest && most.size() < MOST; rank++) {
+        for (int rank = 0; rank < longest && most.size() < MAX_RESULTS; rank++) {
             for (List<T> ranking : rankings) {
-                if (rank < ranking.size() && most.size() < MOST) {
+                if (rank < ranking.size() && most.size() < MAX_RESULTS) {
                     most.add(ranking.get(rank));
                 }
             }
@@ -35,7 +36,7 @@ final class Rankings {
         return List.copyOf(most);
     }
 
-    /** The same of what has changed in either direction. */
+    /** Like {@link #most}, for changes in either direction. */
     static <T> List<T> moved(List<T> all, Function<T, Counts> more, List<MetricId> metrics) {
         return most(all, each -> more.apply(each).map(Math::abs), metrics);
     }
@@ -53,7 +54,7 @@ final class Rankings {
         return all.stream()
                 .filter(item -> change.applyAsLong(item) > 0)
                 .sorted(Comparator.comparingLong(change).reversed())
-                .limit(MOST)
+                .limit(MAX_RESULTS)
                 .toList();
     }
 

@@ -16,27 +16,27 @@ final class RenameDetector {
     private static final String ALL_OTHERS = "*";
 
     /** Keys that identify a method, most reliable first. Two methods match if they alone share a key. */
-    private static final List<BiFunction<MethodKey, Counts, String>> SIGNS = List.of(
-            (method, cost) -> method.className() + " " + numberless(method.name()) + " " + method.descriptor(),
+    private static final List<BiFunction<MethodKey, Counts, String>> MATCH_KEYS = List.of(
+            (method, cost) -> method.className() + " " + withoutNumber(method.name()) + " " + method.descriptor(),
             (method, cost) -> method.className() + " " + method.name(),
-            (method, cost) -> simple(method.className()) + " " + method.name() + " " + method.descriptor(),
+            (method, cost) -> simpleName(method.className()) + " " + method.name() + " " + method.descriptor(),
             (method, cost) -> method.className() + " " + method.descriptor() + " " + cost.exactPart(),
             (method, cost) -> method.name() + " " + method.descriptor() + " " + cost.exactPart());
 
-    private final SortedMap<MethodKey, Counts> gone;
-    private final SortedMap<MethodKey, Counts> come;
-    private final Map<MethodKey, MethodKey> earlier = new HashMap<>();
+    private final SortedMap<MethodKey, Counts> removed;
+    private final SortedMap<MethodKey, Counts> added;
+    private final Map<MethodKey, MethodKey> oldNames = new HashMap<>();
 
     private RenameDetector(Map<MethodKey, Counts> before, Map<MethodKey, Counts> now) {
-        gone = without(before, now);
-        come = without(now, before);
+        removed = without(before, now);
+        added = without(now, before);
     }
 
-    /** The earlier name of each method that has another one, by its name now. */
+    /** Maps the new name of each renamed method to its old name. */
     static Map<MethodKey, MethodKey> between(Map<MethodKey, Counts> before, Map<MethodKey, Counts> now) {
         RenameDetector renames = new RenameDetector(before, now);
-        SIGNS.forEach(renames::pair);
-        return renames.earlier;
+        MATCH_KEYS.forEach(renames::pair);
+        return renames.oldNames;
     }
 
     private static SortedMap<MethodKey, Counts> without(Map<MethodKey, Counts> some, Map<MethodKey, Counts> others) {
@@ -46,32 +46,32 @@ final class RenameDetector {
         return left;
     }
 
-    private void pair(BiFunction<MethodKey, Counts, String> sign) {
-        Map<String, List<MethodKey>> candidates = bySign(gone, sign);
-        bySign(come, sign).forEach((shared, methods) -> {
+    private void pair(BiFunction<MethodKey, Counts, String> matchKey) {
+        Map<String, List<MethodKey>> candidates = groupBy(removed, matchKey);
+        groupBy(added, matchKey).forEach((shared, methods) -> {
             List<MethodKey> before = candidates.getOrDefault(shared, List.of());
             if (methods.size() == 1 && before.size() == 1) {
-                earlier.put(methods.get(0), before.get(0));
-                come.remove(methods.get(0));
-                gone.remove(before.get(0));
+                oldNames.put(methods.get(0), before.get(0));
+                added.remove(methods.get(0));
+                removed.remove(before.get(0));
             }
         });
     }
 
-    private static Map<String, List<MethodKey>> bySign(
-            SortedMap<MethodKey, Counts> methods, BiFunction<MethodKey, Counts, String> sign) {
+    private static Map<String, List<MethodKey>> groupBy(
+            SortedMap<MethodKey, Counts> methods, BiFunction<MethodKey, Counts, String> matchKey) {
         Map<String, List<MethodKey>> all = new TreeMap<>();
-        methods.forEach((method, cost) -> all.computeIfAbsent(sign.apply(method, cost), any -> new ArrayList<>())
+        methods.forEach((method, cost) -> all.computeIfAbsent(matchKey.apply(method, cost), any -> new ArrayList<>())
                 .add(method));
         return all;
     }
 
     /** Compilers number lambdas and accessors by their place in the class. */
-    private static String numberless(String name) {
+    private static String withoutNumber(String name) {
         return name.replaceAll("\\$[0-9]+$", "");
     }
 
-    private static String simple(String className) {
+    private static String simpleName(String className) {
         return className.substring(className.lastIndexOf('.') + 1);
     }
 }

@@ -18,8 +18,8 @@ import java.util.Optional;
  * Suggests first limits from a measured cost. They pass today and fail as soon as a message allocates one more object.
  */
 public final class SuggestedLimits {
-    /** What compilers, libraries and updates of Java move without anybody's doing. */
-    private static final BigDecimal ROOM = new BigDecimal("1.05");
+    /** Allows for the small changes that come with a new compiler, library or JDK update. */
+    private static final BigDecimal HEADROOM = new BigDecimal("1.05");
 
     private static final MathContext THREE_DIGITS = new MathContext(3, RoundingMode.CEILING);
     private static final BigDecimal HALF = new BigDecimal("0.5");
@@ -27,17 +27,17 @@ public final class SuggestedLimits {
     private SuggestedLimits() {}
 
     /**
-     * A highest value.
+     * A suggested upper limit.
      *
      * @param metric per message
      * @param atMost the value
-     * @param tight whether the measured number has no room above it
+     * @param tight whether the limit equals the measured value
      */
     public record Start(MetricId metric, BigDecimal atMost, boolean tight) {}
 
     /**
-     * Objects first; none on a metric of which nothing certain is known, or on a built-in one that is zero. None on
-     * time either, because new prices would break a fixed limit on it.
+     * The suggestions, starting with objects. There are none for a negative cost or a built-in metric that is zero, and
+     * none for time, because new prices would break a fixed limit on it.
      */
     public static List<Start> of(Cost cost) {
         List<Start> limits = new ArrayList<>();
@@ -45,7 +45,8 @@ public final class SuggestedLimits {
             Measure measure = new Measure(Phase.STEADY, metric);
             if (cost.lowest(measure).difference() >= 0
                     && cost.figures().amount(measure).difference() >= 0) {
-                limits.add(metric == Metric.BLOCKS ? blocks(cost, measure) : roomy(metric, cost.highest(measure)));
+                limits.add(
+                        metric == Metric.BLOCKS ? blocks(cost, measure) : withHeadroom(metric, cost.highest(measure)));
             }
         }
         for (Limit usual : Limit.defaultsFor(cost.metrics())) {
@@ -75,7 +76,7 @@ public final class SuggestedLimits {
                 false));
     }
 
-    /** Objects that vary by less than half a one leave room for that, so that one more still breaks the limit. */
+    /** A count that barely varies gets half an object of headroom, so that one more object still breaks the limit. */
     private static Start blocks(Cost cost, Measure measure) {
         BigDecimal highest = value(cost.highest(measure), 3);
         BigDecimal width = highest.subtract(value(cost.lowest(measure), 3));
@@ -84,11 +85,11 @@ public final class SuggestedLimits {
         }
         return width.compareTo(HALF.movePointLeft(1)) <= 0
                 ? new Start(Metric.BLOCKS, value(cost.highest(measure), 1).add(HALF), false)
-                : roomy(Metric.BLOCKS, cost.highest(measure));
+                : withHeadroom(Metric.BLOCKS, cost.highest(measure));
     }
 
-    private static Start roomy(Metric metric, Amount highest) {
-        return new Start(metric, value(highest, 3).multiply(ROOM).round(THREE_DIGITS), false);
+    private static Start withHeadroom(Metric metric, Amount highest) {
+        return new Start(metric, value(highest, 3).multiply(HEADROOM).round(THREE_DIGITS), false);
     }
 
     private static BigDecimal value(Amount amount, int decimals) {

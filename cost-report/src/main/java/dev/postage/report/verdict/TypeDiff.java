@@ -9,13 +9,13 @@ import java.util.TreeSet;
 
 /** Pairs the allocated types of a cost with those of its baseline. */
 final class TypeDiff {
-    /** What clones and the like were called by agents that did not know their types. */
+    /** The placeholder that older agents used for clones and other objects whose type they did not know. */
     private static final String UNNAMED = "(clone or instance by Unsafe)";
 
     private TypeDiff() {}
 
     static List<TypeGrowth> all(Map<String, Allocation> before, Map<String, Allocation> now) {
-        // what it called by no name then would seem to have grown under its name
+        // objects that the baseline lists under the placeholder would look like growth of their real types
         boolean named = blocks(before, UNNAMED) <= blocks(now, UNNAMED);
         if (before.isEmpty() || !named) {
             return List.of();

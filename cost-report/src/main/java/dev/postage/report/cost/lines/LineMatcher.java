@@ -28,7 +28,7 @@ final class LineMatcher {
     private final List<RecordedLine> unused;
 
     /**
-     * A line and its past.
+     * A line and its counterpart in the baseline.
      *
      * @param before empty if the line is new, or did not run then
      * @param past what its growth is measured against: its cost before, and any {@link MovedWork}

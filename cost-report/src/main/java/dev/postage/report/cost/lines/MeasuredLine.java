@@ -12,7 +12,7 @@ import java.util.function.ToDoubleFunction;
  * A source line of the program's own code that messages execute.
  *
  * @param place where the line is; its counts are those of the line's own instructions, with their estimated time
- * @param method tells its method from all others in this run, overloads and lambdas included
+ * @param method identifies its method within this run, overloads and lambdas included
  * @param recorded what a baseline keeps of it
  * @param callees the own methods that it calls, directly or through libraries, by the same key
  */

@@ -49,14 +49,14 @@ final class MovedWork {
 
     /** If several lines do more of an action, it has most likely moved to the one whose growth is closest to it. */
     private void handOver(String action, Counts counts) {
-        List<Integer> heirs = IntStream.range(0, lines.size())
+        List<Integer> candidates = IntStream.range(0, lines.size())
                 .filter(i -> lines.get(i).now().recorded().actions().containsKey(action)
                         && lines.get(i).changed())
                 .boxed()
                 .sorted(Comparator.comparingLong(i -> distance(lines.get(i).growthOf(action), counts)))
                 .toList();
         Counts rest = counts;
-        for (int i : heirs) {
+        for (int i : candidates) {
             Counts taken = lines.get(i).growthOf(action).positivePart().combine(rest, Math::min);
             lines.set(i, lines.get(i).inheriting(action, taken));
             rest = rest.minus(taken);

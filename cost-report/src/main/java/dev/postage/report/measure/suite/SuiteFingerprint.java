@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
 
 /** Selects the conditions that must match before the counts of two JVMs that users started can be added or compared. */
 final class SuiteFingerprint {
-    /** The agent's entry for the unit of instruction counts. */
+    /** The agent's entries that are compared unchanged. */
     private static final List<String> RELEVANT = List.of(
             "array.header",
             Fingerprint.JAVA_VERSION,

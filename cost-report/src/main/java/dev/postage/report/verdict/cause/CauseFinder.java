@@ -100,11 +100,11 @@ public final class CauseFinder {
 
     /** Growth far beyond the noise is no coincidence, however many other tests moved a little. */
     private void blameLargeGrowth(
-            List<OwnGrowth> tests, double least, Function<OwnGrowth, Collection<CodeChange>> leads) {
+            List<OwnGrowth> tests, double minGrowth, Function<OwnGrowth, Collection<CodeChange>> leads) {
         Map<CodeChange, List<OwnGrowth>> byChange = new LinkedHashMap<>();
         for (OwnGrowth test : tests) {
             if (waivers.containsKey(test.method())
-                    && noise.isFarExceededBy(test, isEdited(test) ? EDITED_TEST_GROWTH_FACTOR : least)) {
+                    && noise.isFarExceededBy(test, isEdited(test) ? EDITED_TEST_GROWTH_FACTOR : minGrowth)) {
                 leads.apply(test).stream()
                         .filter(change -> !change.ofTests())
                         .forEach(change -> byChange.computeIfAbsent(change, key -> new ArrayList<>())
@@ -120,7 +120,7 @@ public final class CauseFinder {
 
     private void blame(Map<CodeChange, List<OwnGrowth>> byChange, Predicate<Suspect> isConfirmed) {
         List<Suspect> suspects = new ArrayList<>();
-        byChange.forEach((change, its) -> suspects.add(suspect(change, its)));
+        byChange.forEach((change, tests) -> suspects.add(suspect(change, tests)));
         suspects.removeIf(suspect -> unexplained(suspect).isEmpty());
         Set<CodeChange> confirmed =
                 suspects.stream().filter(isConfirmed).map(Suspect::change).collect(Collectors.toSet());
@@ -143,11 +143,11 @@ public final class CauseFinder {
                         .toList());
     }
 
-    private Suspect suspect(CodeChange change, List<OwnGrowth> its) {
+    private Suspect suspect(CodeChange change, List<OwnGrowth> tests) {
         Counts now = selfCosts.getOrDefault(change, Counts.ZERO);
         Optional<Counts> growth =
                 change.costBefore().filter(before -> wholeSuite).map(now::minus);
-        return new Suspect(change, its, now.instructions() > 0, growth);
+        return new Suspect(change, tests, now.instructions() > 0, growth);
     }
 
     private List<Suspect> ranked(List<Suspect> suspects, Set<CodeChange> confirmed) {

@@ -10,7 +10,7 @@ import java.util.function.ToIntFunction;
 import org.apache.commons.statistics.distribution.BinomialDistribution;
 
 /**
- * Tells growth that a change caused from growth that only coincides with it. A lazily filled cache costs whichever test
+ * Distinguishes growth that a change caused from growth that only coincides with it. A lazily filled cache costs whichever test
  * comes first, so a few tests of a large suite grow in any other order, and a popular method is run by some of them. How
  * often that happens shows in the tests that ran no changed code, and in those that became cheaper.
  *
@@ -26,17 +26,17 @@ record NoiseFilter(List<OwnGrowth> unaffected, boolean wholeSuite) {
         if (suspect.accountsFor(grown, 0.5) || (heavier && 2 * grown.size() > tests.size())) {
             return true;
         }
-        double least = !wholeSuite && grown.stream().allMatch(OwnGrowth::hasMoreOneTimeWork)
+        double minRate = !wholeSuite && grown.stream().allMatch(OwnGrowth::hasMoreOneTimeWork)
                 ? PARTIAL_SUITE_NOISE_PERCENT / 100.0
                 : 0;
-        double rate = Math.max(least, noiseRate(tests, NoiseFilter::beyondLimits));
+        double rate = Math.max(minRate, noiseRate(tests, NoiseFilter::beyondLimits));
         int rose = count(tests, NoiseFilter::slightly, 1);
         if (rate > 0 && !heavier && 2 * rose <= tests.size()) {
-            // noise clusters in the tests of one feature, so its rate alone can't convict code that looks no heavier
+            // noise clusters in the tests of one feature, so its rate alone cannot implicate code that looks no heavier
             return false;
         }
         return isSignificant(grown.size(), tests.size(), rate)
-                || isSignificant(rose, tests.size(), Math.max(least, noiseRate(tests, NoiseFilter::slightly)));
+                || isSignificant(rose, tests.size(), Math.max(minRate, noiseRate(tests, NoiseFilter::slightly)));
     }
 
     /**

@@ -53,11 +53,12 @@ final class NoiseLevel {
      */
     boolean isFarExceededBy(OwnGrowth test, double least) {
         return test.grown().stream().map(check -> check.limit().measure().id()).anyMatch(metric -> {
-            double noise = levels.computeIfAbsent(metric, key -> shed(key).max().orElse(0));
+            double noise =
+                    levels.computeIfAbsent(metric, key -> savings(key).max().orElse(0));
             return test.knows(metric)
                     && (test.growth(metric) * test.runs() > INHERITED_WORK_FACTOR * noise
                             || doesNewWork(test, metric)
-                            || lacksSource(test, metric))
+                            || lacksMatchingSaving(test, metric))
                     && test.relativeGrowth(metric) >= Math.max(least, noise > 0 ? MODERATE_GROWTH_PERCENT / 100.0 : 0);
         });
     }
@@ -75,17 +76,20 @@ final class NoiseLevel {
     }
 
     /** Without this, deleting or speeding up one huge test would excuse any regression in a small one. */
-    private boolean lacksSource(OwnGrowth test, MetricId metric) {
+    private boolean lacksMatchingSaving(OwnGrowth test, MetricId metric) {
         double growth = test.growth(metric) * test.runs();
         return test.relativeGrowth(metric) >= HUGE_GROWTH_FACTOR
                 && !test.hasMoreOneTimeWork()
-                && shed(metric)
+                && savings(metric)
                         .noneMatch(
                                 work -> growth <= INHERITED_WORK_FACTOR * work && work <= SIMILAR_WORK_FACTOR * growth);
     }
 
-    /** The work that each test has shed, in all its runs. */
-    private DoubleStream shed(MetricId metric) {
+    /**
+     * How much less each test costs than in the baseline, over all its runs. A test that did not run saves its whole
+     * cost.
+     */
+    private DoubleStream savings(MetricId metric) {
         DoubleStream falls = compared.stream()
                 // the jitter of one huge test would otherwise cover for all the others
                 .filter(test -> test.knows(metric) && test.relativeGrowth(metric) <= -SLIGHT_CHANGE_PERCENT / 100.0)
