@@ -36,19 +36,19 @@ final class BaselineRoundTripTest {
             .toList();
 
     @Property(tries = 200, edgeCases = EdgeCasesMode.NONE)
-    void whatIsWrittenIsRead(@ForAll("baselines") SortedMap<String, Recorded> entries) throws Exception {
+    void survivesARoundTrip(@ForAll("baselines") SortedMap<String, Recorded> entries) throws Exception {
         assertThat(BaselineReader.read("main.txt", BaselineWriter.text(entries)))
                 .isEqualTo(entries);
     }
 
     @Property(tries = 300, edgeCases = EdgeCasesMode.NONE)
-    void damageGivesTheOneExceptionOrAnotherBaseline(
+    void aDamagedFileParsesOrThrowsAFormatException(
             @ForAll("baselines") SortedMap<String, Recorded> entries, @ForAll int position, @ForAll byte replacement) {
         assertReadOrRefused(BaselineWriter.text(entries), position, replacement);
     }
 
     @Property(tries = 600, edgeCases = EdgeCasesMode.NONE)
-    void soDoesDamageToAnOldVersion(
+    void aDamagedOldFileParsesOrThrowsAFormatException(
             @ForAll @IntRange(min = 1, max = 3) int version, @ForAll int position, @ForAll byte replacement)
             throws IOException {
         Path file = Path.of("src/test/resources/baselines/version-" + version + ".txt");
@@ -56,7 +56,7 @@ final class BaselineRoundTripTest {
     }
 
     @Property(tries = 300)
-    void anyTextGivesTheOneException(@ForAll String text) {
+    void arbitraryTextThrowsOnlyAFormatException(@ForAll String text) {
         assertThatExceptionOfType(BaselineFormatException.class)
                 .isThrownBy(() -> BaselineReader.read("main.txt", text))
                 .withMessageStartingWith("main.txt:");

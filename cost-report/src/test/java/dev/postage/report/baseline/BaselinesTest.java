@@ -49,7 +49,7 @@ final class BaselinesTest {
     private Baselines baselines;
 
     @BeforeEach
-    void besideAConfiguration() {
+    void theFolderIsNextToTheConfiguration() {
         baselines = Baselines.nextTo(folder.resolve("postage.yaml"));
     }
 
@@ -87,7 +87,7 @@ final class BaselinesTest {
     }
 
     @Test
-    void keepsBetweenWhichValuesACostLies() throws Exception {
+    void storesTheSpread() throws Exception {
         SampleProgram more = consumer(103, 2, 48);
         RunSet runs = Samples.runs(consumer(100, 1, 16), ThreadFilter.standard(), 1, 10, 20)
                 .with(Run.withDeliveryPoint(20, more.counts(20), ThreadFilter.standard()));
@@ -101,7 +101,7 @@ final class BaselinesTest {
     }
 
     @Test
-    void aMissingFileKnowsNoScenarioAndIsNotCreated() throws Exception {
+    void aMissingFileHasNoScenariosAndIsNotCreated() throws Exception {
         assertThat(baselines.read("main").scenario("raw"))
                 .isEqualTo(new Baseline.Absent("main", Baseline.Missing.FILE));
         assertThat(folder).isEmptyDirectory();
@@ -131,14 +131,14 @@ final class BaselinesTest {
     }
 
     @Test
-    void mayBeReadByWhomeverOtherNewFilesMay() throws Exception {
+    void getsTheDefaultFilePermissions() throws Exception {
         Path file = baselines.write(BaselineFile.of("main", List.of(cost("raw", consumer(1, 1, 16)))));
         Path other = Files.createFile(folder.resolve("other"));
         assertThat(Files.getPosixFilePermissions(file)).isEqualTo(Files.getPosixFilePermissions(other));
     }
 
     @Test
-    void aFailedWriteLeavesNoPart() throws Exception {
+    void aFailedWriteLeavesNoPartialFile() throws Exception {
         Files.createDirectories(folder.resolve("baselines/main.txt/occupied"));
         assertThatExceptionOfType(IOException.class)
                 .isThrownBy(() -> baselines.write(BaselineFile.of("main", List.of(cost("raw", consumer(1, 1, 16))))));
@@ -149,13 +149,13 @@ final class BaselinesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "../main", "a/b", ".hidden", "a b", "ma\nin", "-x"})
-    void aNameThatIsNoFileNameIsRefused(String name) {
+    void rejectsAnInvalidName(String name) {
         assertThat(Baselines.isName(name)).isFalse();
         assertThatIllegalArgumentException().isThrownBy(() -> baselines.read(name));
     }
 
     @Test
-    void lineEndingsOfAnotherSystemCommentsAndOrderAreFree() throws Exception {
+    void ignoresLineEndingsCommentsAndOrder() throws Exception {
         BaselineFile written = BaselineFile.of("main", List.of(cost("raw", consumer(1, 1, 16))));
         Path file = baselines.write(written);
         List<String> lines = new java.util.ArrayList<>(Files.readAllLines(file));
@@ -209,7 +209,7 @@ final class BaselinesTest {
                         + " blocks, bytes",
                 "baseline-version 1;fingerprint raw na\\xme 1 | 2 | '\\xme' is not a valid escape",
             })
-    void damageIsNamedWithItsLine(String content, int line, String part) throws Exception {
+    void reportsDamageWithItsLineNumber(String content, int line, String part) throws Exception {
         write(content.replace("V4", "baseline-version 4;columns instructions blocks bytes")
                 .replace(';', '\n')
                 .concat("\n")
@@ -222,7 +222,7 @@ final class BaselinesTest {
     }
 
     @Test
-    void noMessagesAreRefused() throws Exception {
+    void rejectsZeroMessages() throws Exception {
         Path file = baselines.write(BaselineFile.of("main", List.of(cost("raw", consumer(1, 1, 16)))));
         Files.writeString(file, Files.readString(file).replace("messages 1000", "messages 0"));
         assertThatExceptionOfType(BaselineFormatException.class)
@@ -231,7 +231,7 @@ final class BaselinesTest {
     }
 
     @Test
-    void bytesThatAreNoTextAreNamedWithTheirLine() throws Exception {
+    void reportsInvalidEncodingWithItsLineNumber() throws Exception {
         byte[] text = lines("baseline-version 1", "# ?").getBytes(StandardCharsets.UTF_8);
         text[text.length - 2] = (byte) 0xC0;
         write(text);
@@ -246,7 +246,7 @@ final class BaselinesTest {
     }
 
     @Test
-    void keepsCallPathsOfScenariosApartWhateverTheirLetters() throws Exception {
+    void keepsCallTreesSeparateForNamesWithSpecialCharacters() throws Exception {
         Files.createDirectories(folder.resolve("baselines"));
         assertThat(baselines.treeFile("main", "raw")).isEqualTo(folder.resolve("baselines/main.raw.tree"));
         Path earlier = folder.resolve("baselines/main.__.tree");

@@ -59,7 +59,7 @@ final class CallTreeFileTest {
     }
 
     @Test
-    void namesOtherMetricsWhereTheyAreNotZero() throws IOException {
+    void writesOnlyNonZeroExtraMetrics() throws IOException {
         String named = text.replace("\n0 70", "\nmetrics calls(a.B#never) calls(com.example.Import#row)\n0 70")
                 .replace("row (I)V", "row (I)V calls(com.example.Import#row)=10");
 
@@ -107,7 +107,7 @@ final class CallTreeFileTest {
     }
 
     @Test
-    void holdsAFileOfVersion1ToAnEndThatWasAdded() throws IOException {
+    void checksAnEndLineAddedToAVersion1File() throws IOException {
         String whole = Files.readString(FIRST);
         assertThat(read(whole + "end 2", StandardCharsets.UTF_8)).isEqualTo(tree);
         assertThatExceptionOfType(BaselineFormatException.class)

@@ -55,7 +55,7 @@ final class EntryUpdateTest {
     }
 
     @Test
-    void aChangedCostChangesItsLinesAlone() throws Exception {
+    void aChangedCostRewritesOnlyItsOwnLines() throws Exception {
         assertThat(changed(file(cost("raw", program(10))), file(cost("raw", program(11)))))
                 .containsExactly(
                         "  steady 42356 102 4840",
@@ -65,7 +65,7 @@ final class EntryUpdateTest {
     }
 
     @Test
-    void whatVariesChangesWhenItHasMoved() throws Exception {
+    void rewritesAVaryingCostOnlyIfItMovedBeyondItsSpread() throws Exception {
         assertThat(changed(file(varying(100, 103)), file(varying(101, 104)))).isEmpty();
         assertThat(changed(file(varying(100, 103)), file(varying(200, 203)))).isNotEmpty();
     }

@@ -96,7 +96,7 @@ final class MetricsAndLimitsTest {
     }
 
     @Test
-    void theLimitsInTheFileDecideAndNotThoseOfToday() throws Exception {
+    void usesTheSavedLimitsRatherThanTheCurrentDefaults() throws Exception {
         Baselines baselines = savedWith("limits objects<=+50% bytes<=+0%");
 
         assertThat(verdict(baselines, 90_000, 2, 16)).isInstanceOf(Verdict.Pass.class);
@@ -109,7 +109,7 @@ final class MetricsAndLimitsTest {
     }
 
     @Test
-    void renewingOneScenarioGivesItAloneTheLimitsOfToday() throws Exception {
+    void onlyTheRenewedScenarioGetsTheCurrentDefaults() throws Exception {
         Baselines baselines = savedWith("limits instructions<=+9% objects<=+0%");
 
         Path file = baselines.write(BaselineFile.of("main", List.of(cost("other", consumer(1, 1, 16))))

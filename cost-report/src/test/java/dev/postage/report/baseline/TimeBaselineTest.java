@@ -137,7 +137,7 @@ final class TimeBaselineTest {
     }
 
     @Test
-    void anOldTreeThatWasCutOffIsNoticedBesideOneWithTime() {
+    void detectsATruncatedOldTreeWhenComparedWithATimedOne() {
         Counts counts = new Counts(5, 0, 0);
         Counts timed = counts.plus(TIME.counts(70));
         CallTree cut = new CallTree(List.of(new CallTree.Call(-1, Estimated.HANDLER, counts)));

@@ -13,7 +13,7 @@ final class CausePageTest {
 
     /** As reports print them. */
     @Test
-    void thePageSaysOfEachCauseWhatToDo() throws Exception {
+    void theManualGivesAdviceForEveryCause() throws Exception {
         String table = Stream.of(Cause.values())
                 .map(cause -> "| " + cause.label() + " | " + cause.remedy() + " |\n")
                 .collect(Collectors.joining());

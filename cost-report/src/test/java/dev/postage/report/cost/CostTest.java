@@ -36,7 +36,7 @@ final class CostTest {
     }
 
     @Test
-    void workOutsideTheWindowIsNoPartOfTheSteadyCost() throws RunException {
+    void theSteadyCostExcludesWorkOutsideTheWindow() throws RunException {
         SampleProgram program = consumer(10, 2, 48);
         List<Run> runs = new ArrayList<>();
         for (long n : new long[] {1, 10, 20}) {
@@ -72,7 +72,7 @@ final class CostTest {
     }
 
     @Test
-    void theFirstDeliveriesOfTheTwoLargerRunsAreAProofByTwoJvms() throws RunException {
+    void theTwoLargerRunsConfirmEachOthersFirstDeliveries() throws RunException {
         Cost cost = cost("raw", consumer(1, 2, 48));
         assertThat(cost.exactness())
                 .isEqualTo(new Exactness.Identical(new Exactness.Comparison(1, 2, OptionalLong.of(999))));
@@ -105,7 +105,7 @@ final class CostTest {
     }
 
     @Test
-    void theGreatestCommonMarkIsComparedWhereTheLargerRunIsNotTwiceTheSmaller() throws RunException {
+    void comparesUpToTheLastCommonSnapshotIfTheRunIsNotDoubled() throws RunException {
         RunSet runs = Samples.runs(consumer(1, 2, 48), ThreadFilter.standard(), 1, 10, 50);
         assertThat(costOf(runs).exactness().comparison().deliveries()).hasValue(1);
     }
@@ -120,7 +120,7 @@ final class CostTest {
     }
 
     @Test
-    void aMethodThatCostsMoreWhileAnotherCostsAsMuchLessIsNotExact() throws RunException {
+    void differencesThatCancelOutAreNotExact() throws RunException {
         Cost cost = costOf(Samples.runs(shaky(5, 20), shaky(9, 16)));
         Exactness.Differing differing = (Exactness.Differing) cost.exactness();
         assertThat(differing.lowest()).isEqualTo(differing.highest());
@@ -129,7 +129,7 @@ final class CostTest {
     }
 
     @Test
-    void aLastDeliveryThatEndsInItsOwnWayIsNoPartOfTheComparison() throws RunException {
+    void excludesTheLastDeliveryFromTheComparison() throws RunException {
         assertThat(costOf(RunSet.of(List.of(flushing(1), flushing(100), flushing(200))))
                         .exact())
                 .isTrue();
@@ -146,7 +146,7 @@ final class CostTest {
     }
 
     @Test
-    void whatComesInBetweenAfterTheComparedDeliveriesOfOneJvmIsNotExact() throws RunException {
+    void aDisturbanceAfterTheComparedDeliveriesIsNotExact() throws RunException {
         RunSet plain = Samples.runs(consumer(1, 2, 48), ThreadFilter.standard(), 1, 100, 200);
         Cost cost = costOf(controlled(plain.upper()));
         Exactness.Differing differing = (Exactness.Differing) cost.exactness();
@@ -159,7 +159,7 @@ final class CostTest {
     }
 
     @Test
-    void withoutADeliveryPointTheControlsOfBothRunsProve() throws RunException {
+    void controlsOfBothRunsProveExactnessWithoutADeliveryPoint() throws RunException {
         SampleProgram program = consumer(1, 2, 48);
         assertThat(costOf(wholes(program, program, program)).exactness())
                 .isEqualTo(new Exactness.Identical(
@@ -226,7 +226,7 @@ final class CostTest {
     }
 
     @Test
-    void methodsThatSteerOthersAreSuspectsWhenTheirOwnCountsAreTheSame() throws RunException {
+    void suspectsNondeterministicMethodsWhoseOwnCountsAreStable() throws RunException {
         Cost cost = cost("raw", shaky(5, 20), shaky(9, 20));
         assertThat(((Exactness.Differing) cost.exactness()).suspects())
                 .containsExactly(new Exactness.Suspect(
@@ -244,7 +244,7 @@ final class CostTest {
     }
 
     @Test
-    void theMeasurementInTheMiddleIsShownAndAllAreKept() throws RunException {
+    void reportsTheMedianMeasurementAndKeepsAll() throws RunException {
         Cost cost = cost(VARYING, consumer(3, 0, 0), consumer(1, 0, 0), consumer(9, 0, 0));
         assertThat(cost.steady(Metric.INSTRUCTIONS).difference()).isEqualTo(42_348_000);
         assertThat(cost.repeats())
@@ -253,7 +253,7 @@ final class CostTest {
     }
 
     @Test
-    void measurementsOfOtherNumbersAreRefused() throws RunException {
+    void rejectsMeasurementsWithDifferentRunSizes() throws RunException {
         SampleProgram program = consumer(1, 2, 48);
         RunSet one = Samples.runs(program);
         RunSet other = Samples.runs(program, ThreadFilter.standard(), 1, 10, 20);

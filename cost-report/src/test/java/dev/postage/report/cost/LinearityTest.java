@@ -18,7 +18,7 @@ final class LinearityTest {
     private static final MethodKey WALK = new MethodKey("a.B", "walk", "()V");
 
     @Test
-    void theFurtherRunIsNoPartOfTheCost() throws RunException {
+    void theCostExcludesTheLinearityRun() throws RunException {
         Cost cost = proved("raw", proving(with(5), with(5)), proving(with(5), with(5)));
         assertThat(cost.figures().messages()).isEqualTo(1000);
         assertThat(cost.figures()).isEqualTo(Figures.of(runs(with(5))));
@@ -27,7 +27,7 @@ final class LinearityTest {
     }
 
     @Test
-    void aMethodThatCostsLaterMessagesMoreIsNamedWithBothNumbers() throws RunException {
+    void namesAGrowingMethodWithBothCosts() throws RunException {
         Cost cost = proved("raw", proving(with(0), with(1)), proving(with(0), with(1)));
         Linearity linearity = cost.linearity().orElseThrow();
         assertThat(linearity.first()).isEqualTo(1001);
@@ -40,7 +40,7 @@ final class LinearityTest {
     }
 
     @Test
-    void equalTotalsOfOtherMethodsAreNotLinear() throws RunException {
+    void equalTotalsAreNotLinearIfMethodsDiffer() throws RunException {
         SampleProgram other = consumer(10, 1, 16).method("a.C", "run", "()V", counts(0, 0, 0), counts(5, 0, 0));
         Linearity linearity = proved("raw", proving(with(5), other)).linearity().orElseThrow();
         assertThat(linearity.linear()).isFalse();
@@ -55,7 +55,7 @@ final class LinearityTest {
     }
 
     @Test
-    void aFurtherRunThatDiffersFromJvmToJvmIsNoGrowth() throws RunException {
+    void variationBetweenJvmsIsNotReportedAsGrowth() throws RunException {
         Cost cost = proved("raw", proving(with(5), with(5)), proving(with(5), with(6)));
         Exactness.Differing differing = (Exactness.Differing) cost.exactness();
         assertThat(differing.comparison())
@@ -69,7 +69,7 @@ final class LinearityTest {
     }
 
     @Test
-    void withoutAFurtherRunNothingIsSaid() throws RunException {
+    void linearityIsUnknownWithoutTheExtraRun() throws RunException {
         assertThat(Cost.of(Scenario.of("raw", Expectation.EXACT), java.util.List.of(runs(with(5))), Owners.standard())
                         .linearity())
                 .isEmpty();

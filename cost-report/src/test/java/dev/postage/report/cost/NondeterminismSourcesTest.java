@@ -33,7 +33,7 @@ final class NondeterminismSourcesTest {
     }
 
     @Test
-    void nativeMethodsThatTheClassOfADifferingMethodCallsStandInFront() throws RunException {
+    void listsNativeCallsOfTheVaryingClassFirst() throws RunException {
         Map<String, Set<MethodKey>> called = Map.of(HANDLER, Set.of(CLOCK, IDENTITY, HARMLESS), CHANNEL, Set.of(CLOCK));
         assertThat(suspects(called, random(1, 3), random(2, 3)))
                 .containsExactly(
@@ -44,20 +44,20 @@ final class NondeterminismSourcesTest {
     }
 
     @Test
-    void whereThatClassCallsNoneAllCountedClassesAreLookedAt() throws RunException {
+    void fallsBackToNativeCallsOfAllCountedClasses() throws RunException {
         Map<String, Set<MethodKey>> called = Map.of(HANDLER, Set.of(HARMLESS), CHANNEL, Set.of(CLOCK));
         assertThat(suspects(called, consumer(1, 0, 0), consumer(2, 0, 0)))
                 .containsExactly(called(CLOCK, Cause.CLOCK, CHANNEL));
     }
 
     @Test
-    void whatIsExplainedByItsNameNeedsNoNativeMethod() throws RunException {
+    void suspectsNoNativeCallIfTheCauseIsKnown() throws RunException {
         assertThat(suspects(Map.of(CHANNEL, Set.of(CLOCK)), random(1, 3), random(1, 4)))
                 .isEmpty();
     }
 
     @Test
-    void ofEachCauseTheCostliestIsNamed() throws RunException {
+    void namesTheMostExpensiveSuspectForEachCause() throws RunException {
         assertThat(suspects(
                         Map.of(),
                         random(1, 3).method("java.util.Random", "nextInt", "()I", counts(0, 0, 0), counts(9, 0, 0)),
@@ -67,7 +67,7 @@ final class NondeterminismSourcesTest {
     }
 
     @Test
-    void referencesAreSuspectedWhereSoMuchIsAllocatedThatCollectionsClearThem() throws RunException {
+    void suspectsReferencesIfAllocationTriggersACollection() throws RunException {
         MethodKey made = new MethodKey("java.lang.ref.WeakReference", "<init>", "(Ljava/lang/Object;)V");
         assertThat(suspects(Map.of(), referring(1, 700_000), referring(2, 700_000)))
                 .containsExactly(new Exactness.Suspect(made, Cause.COLLECTION, Optional.empty()));

@@ -98,7 +98,7 @@ final class OneJvmTest {
     }
 
     @Test
-    void aDisturbedJvmHasNoPartInTheCostThatOthersAgreeOn() throws RunException {
+    void anOutlierDoesNotAffectTheCost() throws RunException {
         RunSet disturbed = RunSet.within(run(5_000), DELIVERIES);
         assertThat(OutlierFilter.agreed(disturbed)).isFalse();
         RunSet voted = OutlierFilter.of(disturbed.with(run(0)).with(run(0))).orElseThrow();

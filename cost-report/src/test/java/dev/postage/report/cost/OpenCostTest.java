@@ -34,7 +34,7 @@ final class OpenCostTest {
     }
 
     @Test
-    void isExactWhereWholeRunsAre() throws RunException {
+    void isExactIfWholeRunsAgree() throws RunException {
         Cost cost = cost(consumer(100, 1, 16), consumer(100, 1, 16));
         assertThat(cost.exact()).isTrue();
         assertThat(cost.exactness().comparison().middle()).isEmpty();
@@ -42,7 +42,7 @@ final class OpenCostTest {
     }
 
     @Test
-    void leavesTheEndOutWhereThatMakesItExact() throws RunException {
+    void excludesTheEndOfTheRunIfThatMakesTheCostExact() throws RunException {
         Cost cost = cost(consumer(100, 1, 16).tail(5), consumer(100, 1, 16).tail(999), consumer(100, 1, 16));
         assertThat(cost.exact()).isTrue();
         assertThat(cost.exactness().comparison().middle()).hasValue(1000);
@@ -50,7 +50,7 @@ final class OpenCostTest {
     }
 
     @Test
-    void isTheMiddleOneOfThoseThatVary() throws RunException {
+    void reportsTheMedianOfVaryingJvms() throws RunException {
         Cost cost = cost(consumer(103, 1, 16), consumer(100, 1, 16), consumer(101, 1, 16));
         assertThat(cost.exact()).isFalse();
         assertThat(cost.steady(Metric.INSTRUCTIONS)).isEqualTo(new Amount(1000L * (101 + 12_345 + 30_000), 1000));
@@ -70,7 +70,7 @@ final class OpenCostTest {
     }
 
     @Test
-    void whatFollowsTheNumberOfMessagesIsNotExactAndReachesFromOneToTheOther() throws RunException {
+    void aCostThatDependsOnTheMessageCountIsARangeOverBothRuns() throws RunException {
         SampleProgram many = consumer(100, 1, 16);
         SampleProgram few = consumer(300, 1, 16);
         RunSet runs = RunSet.of(List.of(run(1, few), run(1000, few), run(2000, many)))
@@ -85,14 +85,14 @@ final class OpenCostTest {
     }
 
     @Test
-    void knowsWhatIsDoneWhenTheLastMessageHasBeenHandled() throws RunException {
+    void measuresWorkAfterTheLastMessage() throws RunException {
         Cost cost = cost(consumer(100, 1, 16).later(9_000), consumer(100, 1, 16).later(9_000));
         assertThat(cost.steady(Metric.INSTRUCTIONS)).isEqualTo(new Amount(1000L * (100 + 12_345 + 30_000), 1000));
         assertThat(cost.later()).isEqualTo(new Counts(9_000_000, 0, 0));
     }
 
     @Test
-    void knowsWhatOtherThreadsDoForMessages() throws RunException {
+    void measuresWorkOnOtherThreads() throws RunException {
         Cost cost = cost(
                 consumer(100, 1, 16).helper("worker-12", 5_000),
                 consumer(100, 1, 16).helper("worker-3", 5_000));

@@ -33,7 +33,7 @@ final class OutlierFilterTest {
     }
 
     @Test
-    void leavesOutTheOneThatDiffers() throws RunException {
+    void discardsTheOutlier() throws RunException {
         for (RunSet runs : List.of(runs(0, MORE, 0, 0), runs(0, 0, MORE, 0), runs(0, 0, 0, MORE))) {
             assertThat(OutlierFilter.agreed(runs)).isFalse();
             RunSet agreed = OutlierFilter.of(runs).orElseThrow();
@@ -49,7 +49,7 @@ final class OutlierFilterTest {
     }
 
     @Test
-    void leavesOutASmallerRunThatAnotherStandsFor() throws RunException {
+    void replacesASmallerOutlierWithItsControl() throws RunException {
         RunSet alone = runs(MORE, 0, 0);
         assertThat(OutlierFilter.of(alone)).isEmpty();
         RunSet agreed =
@@ -59,14 +59,14 @@ final class OutlierFilterTest {
     }
 
     @Test
-    void needsThreeThatAgree() throws RunException {
+    void needsThreeJvmsThatAgree() throws RunException {
         assertThat(OutlierFilter.of(runs(0, 0, MORE))).isEmpty();
         assertThat(OutlierFilter.of(runs(0, MORE, 0))).isEmpty();
         assertThat(OutlierFilter.of(runs(0, 0, MORE, 2 * MORE))).isEmpty();
     }
 
     @Test
-    void withoutADeliveryPointEachNumberOfDeliveriesNeedsTwo() throws RunException {
+    void needsTwoRunsOfEachSizeWithoutADeliveryPoint() throws RunException {
         List<Run> runs = Stream.of(1L, 1000L, 2000L)
                 .map(n -> whole(n, consumer(100, 1, 16)))
                 .toList();
@@ -85,7 +85,7 @@ final class OutlierFilterTest {
     }
 
     @Test
-    void whatFollowsTheNumberOfMessagesIsNamed() throws RunException {
+    void reportsDependenceOnTheMessageCount() throws RunException {
         RunSet runs = runs(MORE, 0, 0).with(run(1000, consumer(100 + MORE, 1, 16)));
         assertThat(OutlierFilter.of(runs)).isEmpty();
         Cost cost = Cost.of(Scenario.of("raw", Expectation.EXACT), List.of(runs), Owners.standard());

@@ -21,7 +21,7 @@ final class RaceDetectorTest {
     private static final String LOOP = "com.acme.Race";
 
     @Test
-    void allOfALoopOnAReferenceIsContentionInEachFormat() throws Exception {
+    void reportsAnAtomicReferenceLoopAsContentionInEveryFormat() throws Exception {
         ReportDocument report = report(RaceDetectorTest::onReference);
         assertThat(differing(report))
                 .hasSize(10)
@@ -36,28 +36,28 @@ final class RaceDetectorTest {
     }
 
     @Test
-    void allOfALoopOnANumberIsContention() throws Exception {
+    void reportsAnAtomicLongLoopAsContention() throws Exception {
         assertThat(differing(report(RaceDetectorTest::onNumber)))
                 .extracting(MethodSpread::cause)
                 .containsExactly(Cause.CONTENTION, Cause.CONTENTION);
     }
 
     @Test
-    void chanceBesideARaceIsToldSecond() throws Exception {
+    void listsContentionBeforeRandomness() throws Exception {
         ReportDocument report = report(turns -> with(onNumber(turns), "java.util.UUID#randomUUID", 30));
         assertThat(TerminalReport.render(report, false))
                 .containsPattern("What to do:\n    contention: .*\n    random: ");
     }
 
     @Test
-    void theAttemptsOfAGeneratorOfRandomNumbersAreNoRace() throws Exception {
+    void compareAndSetInsideRandomIsNotARace() throws Exception {
         assertThat(RaceDetector.among(
                         differing(report(turns -> with(onNumber(turns), "java.util.Random#next", 28 * turns)))))
                 .isFalse();
     }
 
     @Test
-    void aFewAttemptsDoNotExplainALargeDifference() throws Exception {
+    void aFewRetriesDoNotExplainALargeDifference() throws Exception {
         ReportDocument report = report(turns -> with(onNumber(turns), "java.util.TreeMap#put", 5000 * turns));
         assertThat(differing(report).get(0).cause()).isEqualTo(Cause.UNKNOWN);
     }

@@ -31,27 +31,27 @@ final class SegmentsTest {
     }
 
     @Test
-    void needNoControlWhereEachPartCostsTheSame() throws RunException {
+    void equalSegmentsNeedNoControlRun() throws RunException {
         assertThat(agree(1000, 2000)).isTrue();
         assertThat(agree(100, 200)).isTrue();
     }
 
     @Test
-    void needOneWhereTheAgentDidNotReadItsCountersAtEqualParts() throws RunException {
+    void unevenSnapshotsNeedAControlRun() throws RunException {
         assertThat(agree(10, 20)).isFalse();
         assertThat(agree(1000, 3000)).isFalse();
         assertThat(agree(1002, 2004)).isFalse();
     }
 
     @Test
-    void mayHaveALastDeliveryOfItsOwnKindInBoth() throws RunException {
+    void allowsASpecialLastDeliveryIfBothRunsHaveIt() throws RunException {
         Run smaller = run(1000, consumer(100, 1, 16).tail(7));
         assertThat(agree(smaller, run(2000, consumer(100, 1, 16).tail(7)))).isTrue();
         assertThat(agree(smaller, run(2000, consumer(100, 1, 16)))).isFalse();
     }
 
     @Test
-    void areNotThoseOfAnotherCost() throws RunException {
+    void runsWithDifferentCostsDoNotConfirmEachOther() throws RunException {
         assertThat(agree(run(1000, consumer(100, 1, 16)), run(2000, consumer(101, 1, 16))))
                 .isFalse();
     }
@@ -59,7 +59,7 @@ final class SegmentsTest {
     /** Each is between two moments at which the agent reads its counters. */
     @ParameterizedTest
     @ValueSource(longs = {1, 600, 1100, 1700, 2000})
-    void showWhatCameInBetweenInOneJvmAlone(long delivery) throws RunException {
+    void detectsADisturbanceInAnySegment(long delivery) throws RunException {
         Run calm = run(2000, consumer(100, 1, 16));
         Tally more = run(1, consumer(7, 0, 0)).measured();
         SortedMap<Long, Tally> beginnings = new TreeMap<>(calm.beginnings());

@@ -32,7 +32,7 @@ final class SurchargeTest {
     }
 
     @Test
-    void loopsMeasuredOverOtherNumbersAreNotCompared() throws RunException {
+    void doesNotCompareLoopsWithDifferentMessageCounts() throws RunException {
         Scenario raw = new Scenario("r", Expectation.EXACT, Optional.of(new Scenario.Placement(Loop.RAW, "a")));
         Cost fewer = Cost.of(
                 raw, List.of(Samples.runs(consumer(1, 1, 1), ThreadFilter.standard(), 1, 2, 4)), Owners.standard());
@@ -48,7 +48,7 @@ final class SurchargeTest {
     }
 
     @Test
-    void amountsOverOtherNumbersAreNotSubtracted() {
+    void doesNotSubtractAmountsWithDifferentMessageCounts() {
         assertThatIllegalArgumentException().isThrownBy(() -> new Amount(1, 2).minus(new Amount(1, 3)));
     }
 

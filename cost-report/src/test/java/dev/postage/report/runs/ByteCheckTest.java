@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 
 final class ByteCheckTest {
     @Test
-    void whatTheVmSaysIsWhatWasCountedAndWhatItMadeItself() throws RunException {
+    void allocatedBytesAreCountedPlusJvmInternalBytes() throws RunException {
         Run run = run(consumer(10, 2, 48).vmBytes(728));
         assertThat(run.bytes()).isEqualTo(new ByteCheck(run.whole().total().bytes(), OptionalLong.of(728)));
         assertThat(run.bytes().allocated()).hasValue(run.whole().total().bytes() + 728);
@@ -19,7 +19,7 @@ final class ByteCheckTest {
     }
 
     @Test
-    void oneThreadOfWhichTheVmKeepsNoNumberMakesTheSumUnknown() throws RunException {
+    void oneUntrackedThreadMakesTheSumUnknown() throws RunException {
         Run run = run(consumer(10, 2, 48).otherThread("virtual", 5, ThreadCounts.VM_BYTES_UNKNOWN));
         assertThat(run.bytes().madeByVm()).isEmpty();
         assertThat(run.bytes().allocated()).isEmpty();
@@ -27,7 +27,7 @@ final class ByteCheckTest {
     }
 
     @Test
-    void threadsThatAreNotCountedHaveNoPart() throws RunException {
+    void ignoresUncountedThreads() throws RunException {
         SampleProgram program = consumer(10, 2, 48).otherThread("virtual", 5, ThreadCounts.VM_BYTES_UNKNOWN);
         Run run = Run.withDeliveryPoint(10, program.counts(10), ThreadFilter.of(List.of("AMQP *")));
         assertThat(run.bytes().madeByVm()).hasValue(728);

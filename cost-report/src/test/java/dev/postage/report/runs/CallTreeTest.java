@@ -22,20 +22,20 @@ final class CallTreeTest {
     }
 
     @Test
-    void subtractsPathByPathAndForgetsWhatIsEqual() {
+    void subtractsByPathAndDropsUnchangedPaths() {
         CallTree more = tree("a 5", "a;b 7", "a;c 1", "x;y 3").minus(tree("a 5", "a;b 4", "a;d 2", "x;y 3"));
 
         assertThat(texts(more)).containsExactly("a 0", "a;b 3", "a;c 1", "a;d -2");
     }
 
     @Test
-    void takesRecursionForTheCallItComesBackTo() {
+    void foldsRecursionIntoTheFirstCall() {
         assertThat(texts(tree("a;b 1", "a;b;c 2", "a;b;c;b 4", "a;b;c;b;d 8").withoutRecursion()))
                 .containsExactly("a 0", "a;b 5", "a;b;c 2", "a;b;d 8");
     }
 
     @Test
-    void addsWhatIsAllocatedToTheMethodThatDoes() {
+    void chargesAllocationsToTheAllocatingMethod() {
         CallTreeBuilder builder = new CallTreeBuilder();
         int caller = builder.call(-1, method("a"));
         builder.add(caller, new Counts(7, 0, 0));
@@ -50,7 +50,7 @@ final class CallTreeTest {
     }
 
     @Test
-    void walksThroughAnyDepthWithoutRecursionOfItsOwn() {
+    void handlesDeepTreesWithoutOverflowingTheStack() {
         CallTreeBuilder builder = new CallTreeBuilder();
         int call = -1;
         for (int i = 0; i < 100_000; i++) {

@@ -13,7 +13,7 @@ final class CoverageTest {
 
     /** The agent's reasons are sentences, and have to be known word by word. */
     @Test
-    void tellsClassesOfTheAgentFromThoseOfTheProgram() {
+    void distinguishesAgentClassesFromProgramClasses() {
         assertThat(excluded("dev/postage/agent/CostAgent", "java/lang/PostageThread", "sun/instrument/Any"))
                 .isZero();
         assertThat(excluded("a/B", "java/lang/VirtualThread")).isEqualTo(2);

@@ -20,7 +20,7 @@ final class FingerprintTest {
     }
 
     @Test
-    void aChangedProgramIsADifferenceButNoObstacle() {
+    void aChangedProgramDoesNotPreventComparison() {
         Fingerprint before = fingerprint(Map.of("program.classPath", "1", "jdk", "17"));
         Fingerprint now = before.with(Map.of("program.classPath", "2"));
         assertThat(before.differencesTo(now)).hasSize(1);
@@ -29,7 +29,7 @@ final class FingerprintTest {
     }
 
     @Test
-    void whatAnotherVersionOfTheAgentWritesIsNoObstacle() {
+    void ignoresEntriesOfAnotherAgentVersion() {
         Fingerprint before = fingerprint(Map.of("agent.version", "unpackaged", "jdk", "17", "given up", "1"));
         Fingerprint now = fingerprint(Map.of("agent.version", "2.0", "jdk", "17", "new", "1"));
         assertThat(before.differencesTo(now)).hasSize(3);
@@ -38,7 +38,7 @@ final class FingerprintTest {
     }
 
     @Test
-    void whatAProgramWasGivenItNeedsAgain() {
+    void requiresTheInputsThatTheBaselineRecorded() {
         Fingerprint none = fingerprint(Map.of("jdk", "17"));
         Fingerprint corner = none.with(Map.of("input.environment", "SHOP=1"));
         Fingerprint market = none.with(Map.of("input.environment", "SHOP=2"));

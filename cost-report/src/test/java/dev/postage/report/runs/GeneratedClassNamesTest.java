@@ -47,7 +47,7 @@ final class GeneratedClassNamesTest {
                 "(Ljava/lang/String;[BII)V",
                 "byte[]"
             })
-    void keepsNamesACompilerGave(String name) {
+    void keepsCompilerAssignedNames(String name) {
         assertThat(GeneratedClassNames.normalised(name)).isEqualTo(name);
     }
 }

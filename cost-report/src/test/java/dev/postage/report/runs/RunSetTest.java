@@ -54,7 +54,7 @@ final class RunSetTest {
     }
 
     @Test
-    void theFurtherRunStandsApart() throws RunException {
+    void keepsTheLinearityRunSeparate() throws RunException {
         RunSet runs = RunSet.proving(List.of(run(1, PROGRAM), run(100, PROGRAM), run(400, PROGRAM), run(700, PROGRAM)));
         assertThat(runs.upper().n()).isEqualTo(400);
         assertThat(runs.all()).extracting(Run::n).containsExactly(1L, 100L, 400L, 700L);
@@ -62,7 +62,7 @@ final class RunSetTest {
     }
 
     @Test
-    void aFurtherRunInAnotherStepIsRefused() {
+    void rejectsAnUnevenlySpacedLinearityRun() {
         assertThatExceptionOfType(RunException.class)
                 .isThrownBy(() -> RunSet.proving(List.of(run(1, PROGRAM), run(10, PROGRAM), run(20, PROGRAM))))
                 .withMessage("runs of 1, 10 and 20 deliveries are not evenly spaced: the last should have 19");
@@ -72,7 +72,7 @@ final class RunSetTest {
     }
 
     @Test
-    void theControlStandsApart() throws RunException {
+    void keepsTheControlRunSeparate() throws RunException {
         RunSet runs = RunSet.controlled(
                 List.of(run(1, PROGRAM), run(100, PROGRAM), run(400, PROGRAM)), List.of(run(400, PROGRAM)));
         assertThat(runs.messages()).isEqualTo(300);
@@ -82,7 +82,7 @@ final class RunSetTest {
     }
 
     @Test
-    void aControlOfAnotherNumberOrUnderOtherConditionsIsRefused() {
+    void rejectsAControlWithADifferentSizeOrConditions() {
         List<Run> runs = List.of(run(1, PROGRAM), run(10, PROGRAM));
         assertThatExceptionOfType(RunException.class)
                 .isThrownBy(() -> RunSet.controlled(runs, List.of(run(20, PROGRAM))))

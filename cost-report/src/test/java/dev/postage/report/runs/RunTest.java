@@ -23,7 +23,7 @@ final class RunTest {
     private static final Mark EXIT = new Mark(Mark.Kind.EXIT, 0);
 
     @Test
-    void windowIsFromFirstBeginToLastEnd() throws RunException {
+    void theWindowSpansAllDeliveries() throws RunException {
         Run run = Run.withDeliveryPoint(1000, consumer(10, 2, 48).counts(1000), ALL);
         assertThat(run.window()).map(Tally::total).contains(new Counts(42_355_000, 103_000, 4_872_000));
         assertThat(run.measured()).isEqualTo(run.window().orElseThrow());
@@ -76,7 +76,7 @@ final class RunTest {
     }
 
     @Test
-    void withoutDeliveryPointDeliveriesAreWhatWasAskedFor() throws RunException {
+    void assumesTheRequestedDeliveriesWithoutADeliveryPoint() throws RunException {
         Run run = Run.whole(7, consumer(10, 2, 48).countsWithoutDeliveryPoint(7), ALL);
         assertThat(run.deliveries()).isEqualTo(7);
         assertThat(run.window()).isEmpty();
@@ -93,7 +93,7 @@ final class RunTest {
     }
 
     @Test
-    void aDeliveryPointNeverPassedIsRefused() {
+    void rejectsADeliveryPointThatWasNeverCalled() {
         assertRefused(
                 RunException.Reason.WRONG_DELIVERIES,
                 "expected 5 deliveries but counted 0: the delivery point was never called; check its class and"
@@ -111,7 +111,7 @@ final class RunTest {
     }
 
     @Test
-    void aFilterThatChoosesNoWorkingThreadIsRefusedWithTheThreadsThereAre() {
+    void listsTheThreadsIfTheFilterMatchesNoActiveOne() {
         assertRefused(
                 RunException.Reason.ZERO_COUNTS,
                 "no instructions were counted between the start of the first delivery and the end of the last:"
@@ -140,7 +140,7 @@ final class RunTest {
     }
 
     @Test
-    void countsWithoutTheMarkOfTheEndAreRefused() {
+    void rejectsCountsWithoutAnExitSnapshot() {
         SampleProgram program = consumer(10, 2, 48);
         assertRefused(
                 RunException.Reason.INCONSISTENT,
@@ -202,7 +202,7 @@ final class RunTest {
     }
 
     @Test
-    void aRunOfNoDeliveriesIsAMistakeOfTheCaller() {
+    void zeroDeliveriesIsAnIllegalArgument() {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> Run.whole(0, consumer(1, 1, 1).countsWithoutDeliveryPoint(0), ALL));
     }

@@ -30,7 +30,7 @@ final class ThreadFilterTest {
     }
 
     @Test
-    void patternsIncludeWhatFitsOneOfThem() {
+    void includesThreadsThatMatchAnyPattern() {
         ThreadFilter filter = ThreadFilter.of(List.of("AMQP *", "main"));
         assertThat(filter.includes("AMQP Connection")).isTrue();
         assertThat(filter.includes("main")).isTrue();

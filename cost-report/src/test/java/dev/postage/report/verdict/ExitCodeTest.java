@@ -40,7 +40,7 @@ final class ExitCodeTest {
     }
 
     @Test
-    void improvementsHaveACodeOnlyWithTheRatchetAndOnlyWhenNothingElseIs() throws Exception {
+    void theImprovedCodeNeedsTheRatchetAndNoOtherFinding() throws Exception {
         assertThat(code(false, IMPROVED)).isEqualTo(0);
         assertThat(code(true, IMPROVED, PASS)).isEqualTo(5);
         assertThat(code(true, PASS)).isEqualTo(0);
@@ -48,7 +48,7 @@ final class ExitCodeTest {
     }
 
     @Test
-    void theWeightiestFindingDecides() throws Exception {
+    void theMostSevereFindingDecides() throws Exception {
         assertThat(code(false, NO_BASELINE, NOT_EXACT, BREACH, PASS)).isEqualTo(3);
         assertThat(code(false, NO_BASELINE, NOT_COMPARABLE, PASS)).isEqualTo(4);
         List<ScenarioResult> results = new ArrayList<>(results(BREACH));

@@ -99,7 +99,7 @@ final class ExtraMetricVerdictTest {
     }
 
     @Test
-    void onlyTheScenariosThatALimitFitsAreAskedToCountItsMetric() throws Exception {
+    void requestsAMetricOnlyForScenariosThatItsLimitMatches() throws Exception {
         Judge judge = judge(List.of(ScopedLimit.parse("r*:" + CALLS + "<=1"), ScopedLimit.parse("*:objects<=1")));
         assertThat(judge.requestedMetrics("raw")).containsExactly(CALLS);
         assertThat(judge.requestedMetrics("library")).isEmpty();

@@ -53,7 +53,7 @@ final class JudgeObstaclesTest {
     }
 
     @Test
-    void aLimitIsMeantForEveryInstruction() throws Exception {
+    void anAbsoluteLimitRequiresAllInstructionsToBeCounted() throws Exception {
         SampleProgram outside = consumer(1, 1, 16).fingerprint("unit", "instructions outside intrinsics");
         Judge judge = judge(List.of(), cost("raw", outside));
         Judged limited = judge.judge(cost("raw", outside), limits("blocks<=1000"));
@@ -95,14 +95,14 @@ final class JudgeObstaclesTest {
     }
 
     @Test
-    void varyingNumbersOfWhichAClassIsMissingAreNotComparableEither() throws Exception {
+    void anUncountedClassAlsoMakesVaryingCountsIncomparable() throws Exception {
         Cost partly = cost(VARYING, consumer(1, 1, 16).failed("a.B"));
         assertThat(judge(List.of()).judge(partly, limits("blocks<=999")).verdict())
                 .isInstanceOf(Verdict.NotComparable.class);
     }
 
     @Test
-    void lowerCoverageThanTheBaselinesIsNotComparableAndHigherIs() throws Exception {
+    void onlyLowerCoveragePreventsComparison() throws Exception {
         Cost less = cost("raw", consumer(1, 1, 16).excluded("a.B"));
         Cost more = cost("raw", consumer(1, 1, 16));
         assertThat(judge(List.of(), more).judge(less, List.of()).verdict())
@@ -111,7 +111,7 @@ final class JudgeObstaclesTest {
     }
 
     @Test
-    void howManyClassesTheAgentHasIsNoMatter() throws Exception {
+    void ignoresTheNumberOfAgentClasses() throws Exception {
         Cost before = cost("raw", consumer(1, 1, 16).excluded("a.B"));
         SampleProgram now = consumer(1, 1, 16)
                 .excluded("a.B")
@@ -137,7 +137,7 @@ final class JudgeObstaclesTest {
     }
 
     @Test
-    void aHiddenClassMoreThatRanUncountedIsNotComparable() throws Exception {
+    void anExtraUncountedHiddenClassPreventsComparison() throws Exception {
         Cost before = cost("raw", consumer(1, 1, 16));
         assertThat(judge(List.of(), before)
                         .judge(cost("raw", consumer(1, 1, 16).hidden(65)), List.of())
@@ -150,7 +150,7 @@ final class JudgeObstaclesTest {
     }
 
     @Test
-    void oneUncountedClassLessOfTheOneKindDoesNotMakeUpForOneMoreOfTheOther() throws Exception {
+    void checksHiddenAndExcludedClassesSeparately() throws Exception {
         Cost before = cost("raw", consumer(1, 1, 16).excluded("a.B"));
         Cost now = cost("raw", consumer(1, 1, 16).hidden(65));
         assertThat(judge(List.of(), before).judge(now, List.of()).verdict()).isInstanceOf(Verdict.NotComparable.class);
@@ -168,7 +168,7 @@ final class JudgeObstaclesTest {
     }
 
     @Test
-    void lowerNumbersOfFewerThreadsAreNotComparable() throws Exception {
+    void countingFewerThreadsPreventsComparison() throws Exception {
         Judge judge = judge(List.of(), cost("raw", consumer(9, 9, 16).fingerprint("counted.threads", "AMQP *")));
         SampleProgram fewer = consumer(1, 1, 16).fingerprint("counted.threads", "AMQP Connection 1");
         assertThat(judge.judge(cost("raw", fewer), List.of()).verdict()).isInstanceOf(Verdict.NotComparable.class);

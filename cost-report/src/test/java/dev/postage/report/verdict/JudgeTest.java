@@ -67,7 +67,7 @@ final class JudgeTest {
     }
 
     @Test
-    void oneBlockMorePerMessageBreaksTheDefaultAndNamesItsMethod() throws Exception {
+    void oneMoreObjectPerMessageBreaksTheDefaultAndNamesItsMethod() throws Exception {
         Judge judge = judge(List.of(), cost("raw", consumer(13_630, 52, 2_528)));
         Judged judged = judge.judge(cost("raw", consumer(13_632, 53, 2_560)), List.of());
         Verdict.Breach breach = (Verdict.Breach) judged.verdict();
@@ -83,7 +83,7 @@ final class JudgeTest {
     }
 
     @Test
-    void halfAPerCentMoreInstructionsBreaksALimitOfAFifthButNotTheDefault() throws Exception {
+    void smallGrowthBreaksATightLimitButNotTheDefault() throws Exception {
         Cost before = cost("raw", consumer(13_630, 52, 2_528));
         Cost now = cost("raw", consumer(13_910, 52, 2_528));
         assertThat(judge(List.of(), before).judge(now, List.of()).verdict()).isEqualTo(new Verdict.Pass());
@@ -152,7 +152,7 @@ final class JudgeTest {
     }
 
     @Test
-    void builtInLimitsApplyOnlyWhereNoOtherLimitOnGrowthDoes() throws Exception {
+    void defaultLimitsApplyUnlessTheUserLimitsGrowth() throws Exception {
         Cost cost = cost("raw", consumer(13_630, 52, 2_528));
         Judged judged = judge(List.of(), cost).judge(cost, limits("blocks<=+3%", "instructions<=99999"));
         assertThat(judged.checks())
@@ -233,7 +233,7 @@ final class JudgeTest {
     }
 
     @Test
-    void aVaryingScenarioIsHeldOnlyToTheLimitsThatAreSet() throws Exception {
+    void aVaryingScenarioIsOnlyCheckedAgainstExplicitLimits() throws Exception {
         Judge judge = judge(List.of(), cost(VARYING, consumer(13_630, 52, 2_528)));
         Cost more = cost(VARYING, consumer(20_000, 60, 3_000));
         assertThat(judge.judge(more, List.of()).verdict()).isEqualTo(new Verdict.Pass());
@@ -254,7 +254,7 @@ final class JudgeTest {
     }
 
     @Test
-    void atMostFiveMethodsAreNamedAndEachBrokenMetricNamesItsFirst() throws Exception {
+    void namesAtMostFiveMethodsIncludingTheTopOneOfEachBrokenMetric() throws Exception {
         SampleProgram before = consumer(1, 1, 16);
         SampleProgram now = consumer(1, 1, 16);
         for (int index = 0; index < 9; index++) {

@@ -39,7 +39,7 @@ final class OtherBuildTest {
     }
 
     @Test
-    void limitsHoldAndBreakWhereTheJdkCostsTheSame() throws Exception {
+    void checksLimitsNormallyIfTheJdkCostsTheSame() throws Exception {
         assertThat(verdict(update(100, 1_000))).isEqualTo(new Verdict.Pass());
         assertThat(verdict(update(2_000, 1_000))).isEqualTo(new Verdict.Pass());
         assertThat(verdict(update(3_000, 1_000))).isInstanceOf(Verdict.Breach.class);
@@ -54,7 +54,7 @@ final class OtherBuildTest {
     }
 
     @Test
-    void aWorseJdkIsNoGrowthOfTheProgram() throws Exception {
+    void doesNotBlameTheProgramForACostlierJdk() throws Exception {
         assertThat(verdict(update(100, 5_000))).isInstanceOf(Verdict.NotComparable.class);
         assertThat(verdict(update(100, 5_000), "instructions<=50000")).isEqualTo(new Verdict.Pass());
         assertThat(verdict(update(100, 5_000), "instructions<=40000")).isInstanceOf(Verdict.Breach.class);
@@ -62,7 +62,7 @@ final class OtherBuildTest {
     }
 
     @Test
-    void lessIsNoImprovementOfTheProgram() throws Exception {
+    void aLowerCostOnAnotherBuildIsNotAnImprovement() throws Exception {
         assertThat(verdict(update(100, 900))).isEqualTo(new Verdict.Pass());
     }
 

@@ -48,7 +48,7 @@ final class OutlinedBaselineTest {
     }
 
     @Test
-    void whatIsNotNamedHasNeitherComeNorGone() throws Exception {
+    void summarizedMethodsAreNotReportedAsChanged() throws Exception {
         forgetDetails();
         Judged same = judged(program(10));
         assertThat(same.verdict()).isEqualTo(new Verdict.Pass());
@@ -80,7 +80,7 @@ final class OutlinedBaselineTest {
     }
 
     @Test
-    void whereItWasSavedEachMethodIsKnown() throws Exception {
+    void localDetailsNameEveryMethod() throws Exception {
         SampleProgram more =
                 program(10).method("com.rabbitmq.client.impl.Frame", "more", "()V", counts(0, 0, 0), counts(7, 1, 24));
         assertThat(judged(more).grown())

@@ -32,7 +32,7 @@ final class RenameDetectorTest {
     }
 
     @Test
-    void takesNothingForTheSameThatMayBeAnother() {
+    void doesNotPairAmbiguousMethods() {
         MethodKey one = method("a.Timer", "stop", "(J)V");
         MethodKey two = method("a.Timer", "stop", "(I)V");
         MethodKey now = method("a.Timer", "stop", "()V");

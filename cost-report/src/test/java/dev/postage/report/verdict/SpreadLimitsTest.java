@@ -57,7 +57,7 @@ final class SpreadLimitsTest {
     }
 
     @Test
-    void areHeldByTheHighestAndBrokenByTheLowest() throws Exception {
+    void theHighestValueDecidesAPassAndTheLowestABreach() throws Exception {
         Cost cost = cost(2, 9, 5);
         assertThat(verdict(cost, "blocks<=" + (BLOCKS + 9))).isInstanceOf(Verdict.Pass.class);
         assertThat(verdict(cost, "blocks<=" + (BLOCKS + 1))).isInstanceOf(Verdict.Breach.class);
@@ -67,14 +67,14 @@ final class SpreadLimitsTest {
     }
 
     @Test
-    void onGrowthTakeWhatVariesALittleForTheSame() throws Exception {
+    void toleratesGrowthWithinANarrowSpread() throws Exception {
         Cost before = cost(1000, 1001, 1000);
         assertThat(grown(before, cost(1002, 1001, 1002), "instructions<=+50%")).isInstanceOf(Verdict.Pass.class);
         assertThat(grown(before, cost(1003, 1004, 1003), "instructions<=+50%")).isInstanceOf(Verdict.Breach.class);
     }
 
     @Test
-    void onGrowthAreUndecidedWhereMuchVaries() throws Exception {
+    void aGrowthLimitInsideAWideSpreadIsUndecided() throws Exception {
         Cost before = cost(100, 150, 120);
         assertThat(grown(before, cost(110, 140, 120), "blocks<=+0%")).isInstanceOf(Verdict.Pass.class);
         assertThat(grown(before, cost(110, 190, 120), "blocks<=+0%")).isInstanceOf(Verdict.Undecided.class);
@@ -89,14 +89,14 @@ final class SpreadLimitsTest {
     }
 
     @Test
-    void whatMayBeTheSameIsNoImprovement() throws Exception {
+    void aFallWithinTheSpreadIsNotAnImprovement() throws Exception {
         Cost before = cost(1001, 1002, 1001);
         assertThat(grown(before, cost(1000, 1001, 1000), "instructions<=+50%")).isInstanceOf(Verdict.Pass.class);
         assertThat(grown(before, cost(990, 991, 990), "instructions<=+50%")).isInstanceOf(Verdict.Improved.class);
     }
 
     @Test
-    void workThatIsPutOffIsNoPass() throws Exception {
+    void substantialDeferredWorkPreventsAPass() throws Exception {
         SampleProgram program = consumer(100, 1, 16).later(20_000);
         assertThat(verdict(cost(List.of(program, program)), "blocks<=1000"))
                 .isInstanceOfSatisfying(
@@ -110,7 +110,7 @@ final class SpreadLimitsTest {
 
     /** A handler that only hands over what it gets must not turn green. */
     @Test
-    void othersThatWorkForMessagesAreAskedFor() throws Exception {
+    void workOnOtherThreadsRequiresAThreadSelection() throws Exception {
         List<SampleProgram> programs = new ArrayList<>();
         for (int i = 0; i < 2; i++) {
             programs.add(consumer(100, 1, 16)

@@ -30,7 +30,7 @@ final class SuggestedLimitsTest {
     }
 
     @Test
-    void exactObjectsHaveNoRoomAndInstructionsSome() throws Exception {
+    void addsHeadroomToInstructionsButNotToExactObjects() throws Exception {
         Cost cost = cost("raw", consumer(10, 1, 16));
         assertThat(limits(cost)).containsExactly("blocks<=102", "bytes<=5090", "instructions<=44500");
         assertThat(verdict(cost, limits(cost))).isEqualTo(new Verdict.Pass());

@@ -29,7 +29,7 @@ final class TypeDiffTest {
     }
 
     @Test
-    void thoseThatGrewMostInTheBrokenMetricComeFirst() {
+    void ranksTypesByGrowthInTheBrokenMetric() {
         assertThat(names(Metric.BLOCKS)).containsExactly("app.Order", "app.New", "byte[]");
         assertThat(names(Metric.BYTES)).containsExactly("byte[]", "app.Order", "app.New");
         assertThat(names(Metric.BLOCKS, Metric.BYTES)).containsExactly("app.Order", "byte[]", "app.New");
@@ -41,14 +41,14 @@ final class TypeDiffTest {
     }
 
     @Test
-    void aBaselineWithoutTypesTellsNoGrowth() {
+    void reportsNoGrowthIfTheBaselineHasNoTypes() {
         assertThat(Rankings.most(TypeDiff.all(Map.of(), NOW), TypeGrowth::more, List.of(Metric.BLOCKS)))
                 .isEmpty();
     }
 
     /** Its clones would seem to be new ones. */
     @Test
-    void aBaselineThatDoesNotNameTheTypesOfClonesTellsNoGrowth() {
+    void reportsNoGrowthIfTheBaselineHasUntypedClones() {
         Map<String, Allocation> unnamed = new TreeMap<>(BEFORE);
         unnamed.put(UNNAMED, new Allocation(7, 168));
         assertThat(Rankings.most(TypeDiff.all(unnamed, NOW), TypeGrowth::more, List.of(Metric.BLOCKS)))
