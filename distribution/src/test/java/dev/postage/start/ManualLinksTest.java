@@ -28,7 +28,11 @@ class ManualLinksTest {
     void noLinkIsDead() throws IOException {
         List<String> dead = new ArrayList<>();
         List<Path> pages = pages();
-        assertThat(pages).contains(ROOT.resolve("README.md"), ROOT.resolve("docs/getting-started.md"));
+        assertThat(pages)
+                .contains(
+                        ROOT.resolve("README.md"),
+                        ROOT.resolve("docs/getting-started.md"),
+                        ROOT.resolve("codec/docs/amqp.md"));
         for (Path page : pages) {
             links(page)
                     .filter(link -> !leads(page, link))

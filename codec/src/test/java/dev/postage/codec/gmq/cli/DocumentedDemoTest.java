@@ -13,9 +13,9 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What docs/gmq-schema.md shows of old and new services is what comes out. */
+/** Checks the example of an old and a new service in codec/docs/gmq-schema.md. */
 class DocumentedDemoTest {
-    private static final Path DOCS = Path.of("..", "docs");
+    private static final Path DOCS = Path.of("docs");
 
     @TempDir
     Path folder;
