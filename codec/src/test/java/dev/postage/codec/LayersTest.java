@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Checks the table of the codecs' packages in ARCHITECTURE.md. */
+/** Checks the table of the codecs' packages in codec/README.md. */
 class LayersTest {
     private static final String ROOT = "dev.postage.codec";
     private static final String JDK = "java..";
