@@ -8,6 +8,7 @@ import com.networknt.schema.InputFormat;
 import com.networknt.schema.JsonSchema;
 import com.networknt.schema.JsonSchemaFactory;
 import com.networknt.schema.SpecVersion;
+import dev.postage.report.sample.Golden;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.DirectoryStream;
@@ -82,11 +83,14 @@ final class ResultsTest {
             all.add(Results.read(Files.readString(file)));
         }
         assertThat(all).isNotEmpty();
+        String page = ThroughputPage.render(all);
+        int figures = page.indexOf("\n## All figures\n");
+        String summary = page.substring(0, figures);
         if (Boolean.getBoolean("golden.refresh")) {
-            Files.writeString(DOCS.resolve("throughput.md"), ThroughputPage.render(all));
+            Files.writeString(DOCS.resolve("throughput.md"), summary);
         }
-        String page = Files.readString(DOCS.resolve("throughput.md"));
-        assertThat(ThroughputPage.render(all)).isEqualTo(page);
+        assertThat(summary).isEqualTo(Files.readString(DOCS.resolve("throughput.md")));
+        Golden.matches("throughput-figures.txt", page.substring(figures));
         Collections.reverse(all);
         assertThat(ThroughputPage.render(all)).as("other order of files").isEqualTo(page);
     }
