@@ -49,16 +49,11 @@ public final class ThroughputPage {
         for (ScenarioResult scenario : results.scenarios()) {
             scenario.loops().forEach(loop -> row(scenario, loop));
         }
-        out.append('\n');
-        for (ScenarioResult scenario : results.scenarios()) {
-            out.append("- **").append(scenario.name()).append(".** ");
-            out.append(BottleneckFormatter.of(scenario)).append('\n');
-        }
     }
 
     private void row(ScenarioResult scenario, LoopResult loop) {
         List<String> cells = List.of(
-                scenario.name(),
+                scenario.name() + caveat(scenario.limit()),
                 loop.name(),
                 Numbers.whole(loop.medianPerSecond()),
                 Numbers.whole(loop.worstPerSecond()),
@@ -67,6 +62,13 @@ public final class ThroughputPage {
                 Numbers.whole(loop.allocatedBytesPerMessage()),
                 verdictAgainstPrevious(scenario, loop));
         out.append("| ").append(String.join(" | ", cells)).append(" |\n");
+    }
+
+    private static String caveat(Limit limit) {
+        if (limit.feederBound()) {
+            return " (feeder-bound)";
+        }
+        return limit.brokerBound() || limit.roundTripBound() ? " (broker-bound)" : "";
     }
 
     private static String verdictAgainstPrevious(ScenarioResult scenario, LoopResult loop) {
