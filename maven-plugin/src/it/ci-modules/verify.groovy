@@ -5,7 +5,8 @@ assert new File(basedir, 'shop/baselines/main.txt').isFile()
 assert text('missing.log').contains('missing.yaml, which does not exist')
 
 assert text('pass.log') =~ /row +[\d.]+ +1\.0 +32\.0 .* pass/
-assert text('fail.log') =~ /row +[\d.]+ +2\.0 +112\.0 /
+assert text('fail.log') =~ /objects +(1\.0 +)?2\.0 /
+assert text('fail.log') =~ /bytes +(32\.0 +)?112\.0 /
 assert text('fail.log').contains('Till.add(Till.java:8) allocates byte[]: ')
 assert text('fail.log').contains('bytes<=40')
 assert text('fail.log').contains('objects<=1')

@@ -132,8 +132,9 @@ class AsciiLocaleIT {
         List<String> command = new ArrayList<>(List.of(java));
         command.addAll(List.of(words.split(" ")));
         assertThat(postage.run(1, Map.of("LC_ALL", "C"), command))
-                .contains("cannot be passed to a program, because this locale's encoding is US-ASCII, not UTF-8. Set"
-                        + " LC_ALL=C.UTF-8");
+                .containsIgnoringWhitespaces(
+                        "cannot be passed to a program, because this locale's encoding is US-ASCII, not UTF-8. Set"
+                                + " LC_ALL=C.UTF-8");
     }
 
     private static String script(Map<String, String> environment, String... words) throws Exception {

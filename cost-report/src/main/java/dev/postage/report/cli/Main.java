@@ -43,7 +43,7 @@ public final class Main {
         int code;
         try {
             Console console = Console.ofProcess();
-            console.progress().start(console.err(), console.environment());
+            console.progress().start(console);
             code = Postage.execute(console, cleanup, arguments);
             if (code == ExitCode.FAILED.code() || code == ExitCode.WRONG_USAGE.code()) {
                 LocaleCheck.damagedFolder().ifPresent(hint -> System.err.println("postage: " + hint));

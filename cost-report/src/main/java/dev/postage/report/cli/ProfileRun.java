@@ -62,20 +62,21 @@ public record ProfileRun(ProfiledEvent event, Duration time, boolean flightRecor
     private SampledProfile sample(Engine engine, ScenarioPlan plan, Optional<Long> messages, Console console)
             throws LaunchException, IOException, InterruptedException {
         try (Progress.Activity activity = console.progress().begin("preparing the profiler")) {
-            Profiler profiler = profiler(engine.uncounted(plan, time.multipliedBy(3)), plan, console);
+            Profiler profiler = profiler(engine.uncounted(plan, time.multipliedBy(3)), plan, activity);
             activity.describe("sampling " + plan.name());
             return messages.isPresent() ? profiler.of(messages.get()) : profiler.lasting(time);
         }
     }
 
-    private Profiler profiler(PlainRunner runner, ScenarioPlan plan, Console console)
+    private Profiler profiler(PlainRunner runner, ScenarioPlan plan, Progress.Activity activity)
             throws LaunchException, InterruptedException {
         Sampler sampler = flightRecorder ? new Sampler.FlightRecorder("as requested") : Sampler.choose(event, runner);
-        return new Profiler(runner, plan, event, sampler, messages -> {
-            if (console.showsProgress()) {
-                console.err().println("sampling " + plan.name() + " with n = " + messages);
-            }
-        });
+        return new Profiler(
+                runner,
+                plan,
+                event,
+                sampler,
+                messages -> activity.describe("sampling " + plan.name() + " with n = " + messages));
     }
 
     private static void write(ProfileReport report, FlameOutput output, Console console) throws IOException {

@@ -112,7 +112,7 @@ final class TestMethodCommand implements Callable<Integer> {
             OutputFile.write(asked.json().get(), document.json());
         }
         Annotations annotations = new Annotations(console);
-        console.out().print(annotations.plain(TestOutput.render(document)));
+        console.out().print(annotations.plain(TestOutput.render(document, console.isVerbose())));
         if (result.outcome().isPresent()) {
             printBaselineNotes(result.outcome().get(), document.exitCode() == 0, asked.directory());
         } else {

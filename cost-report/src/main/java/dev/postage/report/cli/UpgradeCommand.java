@@ -158,10 +158,7 @@ final class UpgradeCommand extends LaunchingCommand {
         requireFitting();
         List<String> all = spec.root().commandLine().getParseResult().expandedArgs();
         Secrets secrets = Secrets.inCommandLine(all, console.directory());
-        Invocation typed = Invocation.of(
-                console.environment(),
-                Main.class,
-                all.stream().map(secrets::hideIn).toList());
+        Invocation typed = new Invocation(all.stream().map(secrets::hideIn).toList());
         UpgradeRun run =
                 new UpgradeRun(jvmOptions.session(console, cleanup), writer, program.at(), timed.isSet(), typed);
         if (base.isPresent()) {

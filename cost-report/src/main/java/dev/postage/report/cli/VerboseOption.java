@@ -8,8 +8,9 @@ import picocli.CommandLine.Option;
 final class VerboseOption {
     @Option(
             names = "--verbose",
-            description = "Also print the self-checks that passed, and every SQL statement, retained type, lock and"
-                    + " native method.")
+            description =
+                    "Also print the details: all metrics, what changed, every SQL statement and retained type, and"
+                            + " the self-checks.")
     private boolean verbose;
 
     DocumentWriter writer(Console console) {

@@ -59,7 +59,7 @@ final class ReadBaselineTest extends ReadCommandFixture {
                 .contains("two.counts was counted with java.runtime.version '17.0.15+6' and ")
                 .contains("read them one by one");
         assertThat(read(4, "--baseline", "main", "target/postage/one.counts").out())
-                .contains("java.runtime.version was '17.0.15+6' and is '21.0.1+1'. Save it again.");
+                .containsIgnoringWhitespaces("java.runtime.version was '17.0.15+6' and is '21.0.1+1'. Save it again.");
     }
 
     @Test

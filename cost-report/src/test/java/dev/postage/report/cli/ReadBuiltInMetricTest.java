@@ -30,7 +30,16 @@ final class ReadBuiltInMetricTest extends ReadCommandFixture {
         read(0, FILE, "--save-baseline", "main");
         writeTests(List.of(test("orders", 21, 4), test("adds", 0, 0)));
 
-        String out = read(3, FILE, "--baseline", "main", "--limit", "*:sql.statements<=1", "--json", "x.json")
+        String out = read(
+                        3,
+                        FILE,
+                        "--baseline",
+                        "main",
+                        "--limit",
+                        "*:sql.statements<=1",
+                        "--verbose",
+                        "--json",
+                        "x.json")
                 .out();
 
         assertThat(out)
@@ -39,7 +48,11 @@ final class ReadBuiltInMetricTest extends ReadCommandFixture {
                 .contains("Could not count waits: the agent cannot see waits here.\n")
                 .containsOnlyOnce("shop.CartTest.adds")
                 .doesNotContain("sync");
-        assertThat(run(3, "merge", "x.json").out().replace(" (x)", "")).isEqualTo(out);
+        assertThat(run(3, "merge", "--verbose", "x.json")
+                        .out()
+                        .replace(" (x)", "")
+                        .replace("\nx: ", "\n"))
+                .isEqualTo(out);
     }
 
     @Test
@@ -56,16 +69,16 @@ final class ReadBuiltInMetricTest extends ReadCommandFixture {
                 .mapToObj(i -> test("test" + i, i == 9 ? 2 : 0, 1))
                 .toList());
 
-        assertThat(read(0, FILE).out())
+        assertThat(read(0, FILE, "--all", "--markdown", "x.md").out())
                 .containsPattern("also per run\nshop.CartTest.test9 +2 SQL statements, 1 lock taken\n")
-                .contains("\nand 2 more; ");
-        assertThat(read(0, FILE, "--all").out()).doesNotContain(" more; ");
+                .doesNotContain(" more\n");
+        assertThat(text("x.md")).contains("\nand 2 more\n");
     }
 
     @Test
     void namesTheStatementsOfAListenerAndThoseThatGrew() throws IOException {
         writeTests(List.of(listener(3, new ItemCount(0, "select a", 1))));
-        assertThat(read(0, FILE, "--save-baseline", "main").out())
+        assertThat(read(0, FILE, "--verbose", "--save-baseline", "main").out())
                 .containsPattern(
                         "per run:\n +count +test or listener +statement\n +1 +shop.Orders.on, later runs +select a\n");
         assertThat(text("baselines/main.tests")).contains("item sql.statements 1 select a\n");
@@ -77,7 +90,8 @@ final class ReadBuiltInMetricTest extends ReadCommandFixture {
                 .containsPattern(" 0 +20 +shop.Orders.on, later runs +likely N\\+1: select b\n")
                 .doesNotContain("select a");
         assertThat(text("x.json")).contains("\"laterItems\"", "\"likelyNPlusOne\"");
-        assertThat(run(3, "merge", "x.json").out().replace(" (x)", "")).isEqualTo(out);
+        assertThat(run(3, "merge", "x.json").out().replace(" (x)", "").replace("\nx: ", "\n"))
+                .isEqualTo(out);
     }
 
     private static PointCounts listener(long runs, ItemCount... perRun) {

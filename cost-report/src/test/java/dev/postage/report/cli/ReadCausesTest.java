@@ -129,7 +129,8 @@ final class ReadCausesTest extends ReadCommandFixture {
     void growthOfUnchangedCodeIsReportedAndBreaksOnlyTheUsersLimits() throws IOException {
         counts(original, TESTS, test -> 2_000, 0);
 
-        assertThat(check(0)).contains("Because none of the code that it ran has changed:", "and 35 more");
+        assertThat(check(0))
+                .contains("Grew without failing, because none of the code that it ran has changed:", "and 37 more");
         check(3, "--limit", "*:instructions<=+5%");
     }
 
@@ -152,7 +153,7 @@ final class ReadCausesTest extends ReadCommandFixture {
     void aCacheThatMovesToAnotherTestIsNotBlamedOnAHarmlessEdit() throws IOException {
         counts(reworded, TESTS, test -> test == 20 ? 1_500 : test == 21 ? 500 : 1_000, 0);
 
-        assertThat(check(0)).contains("Because it ran changed code, but its growth is within the noise of this run:");
+        assertThat(check(0)).contains("because it ran changed code, but its growth is within the noise of this run:");
     }
 
     @Test
@@ -225,7 +226,8 @@ final class ReadCausesTest extends ReadCommandFixture {
                 test -> test == 3 ? 2_100 : 1_900,
                 0);
 
-        assertThat(check(3)).contains("Batch(Cart.java) has changed, and 1 test", "does not compare resources");
+        assertThat(check(3, "--verbose"))
+                .contains("Batch(Cart.java) has changed, and 1 test", "does not compare resources");
     }
 
     @Test

@@ -56,7 +56,7 @@ final class ReadExtraMetricTest extends ReadCommandFixture {
     }
 
     @Test
-    void markdownRanksAllTestsByAnExtraMetricInOneTable() throws IOException {
+    void markdownRanksAllTestsByAnExtraMetric() throws IOException {
         int tests = ReportSections.MAX_TESTS + 5;
         // the fewer instructions a test has, the more calls it makes
         List<PointCounts> points = IntStream.rangeClosed(1, tests)
@@ -67,8 +67,10 @@ final class ReadExtraMetricTest extends ReadCommandFixture {
         read(0, "target/postage/one.counts", "--markdown", "x.md");
 
         String markdown = text("x.md");
-        assertThat(markdown).doesNotContain("cost less");
-        assertThat(markdown.substring(markdown.indexOf("lookUp")).lines().filter(line -> line.contains("CartTest")))
+
+        assertThat(markdown.substring(markdown.indexOf("lookUp"))
+                        .lines()
+                        .filter(line -> line.matches("(\\| \\d+ ){2}\\| `shop.*")))
                 .containsExactlyElementsOf(IntStream.iterate(tests, calls -> calls > 0, calls -> calls - 1)
                         .mapToObj(calls -> "| " + calls + " | 1 | `shop.CartTest.test" + calls + "` |")
                         .toList());

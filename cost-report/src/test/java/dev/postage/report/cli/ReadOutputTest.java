@@ -68,6 +68,9 @@ final class ReadOutputTest extends ReadCommandFixture {
         read(3, "--json", "bad.json", "--limit", "*.removes:objects<=9");
 
         run(0, "merge", "loops.json", "good.json");
+        assertThat(run(0, "merge", "a=good.json", "b=good.json").out())
+                .containsPattern("\na +4  no limits\nb +4  no limits\n")
+                .doesNotContain("CartTest.adds");
         String table = run(
                         3,
                         "merge",
@@ -85,9 +88,9 @@ final class ReadOutputTest extends ReadCommandFixture {
                 .out();
 
         assertThat(table)
-                .contains("What one message costs", "Broken limits, by test or listener (21)")
-                .endsWith("4 scenarios: 4 within limits; 4 tests and listeners (good): no limits;"
-                        + " 4 tests and listeners (21): 1 over a limit (exit code 3)\n");
+                .startsWith("Broken limits (21)")
+                .endsWith(
+                        "4 scenarios: 4 within limits; 8 tests and listeners in 2 suites: 1 over a limit (exit code 3)\n");
         assertThat(TerminalReport.render(ReportDocument.read(text("all.json")), false))
                 .isEqualTo(table);
         assertThat(text("all.xml")).contains("tests=\"6\" failures=\"1\" errors=\"0\"", "shop.CartTest.removes");
@@ -112,7 +115,7 @@ final class ReadOutputTest extends ReadCommandFixture {
                 .out();
 
         assertThat(table)
-                .hasLineCount(51)
+                .hasLineCount(49)
                 .contains("test2999", "and 2,963 more")
                 .doesNotContain("test0");
         assertThat(text("x.md")).contains("test2999").hasSizeLessThan(MarkdownReport.MOST_BYTES);

@@ -81,6 +81,11 @@ final class OneJvmTest {
     }
 
     @Test
+    void oneInstructionMoreInAWindowIsNotCalledNonLinear() throws Exception {
+        assertThat(label(cost(RunSet.within(run(1), DELIVERIES).with(run(1))))).isEqualTo("repeatable");
+    }
+
+    @Test
     void aCostIsComparedOverTheWindowOfItsBaseline() throws Exception {
         Cost agreed = cost(RunSet.within(run(5_000), DELIVERIES).with(run(5_000)));
         Cost differed =

@@ -8,6 +8,7 @@ import dev.postage.report.document.format.HtmlReport;
 import dev.postage.report.document.format.MarkdownReport;
 import dev.postage.report.document.format.TerminalReport;
 import dev.postage.report.document.format.TestOutput;
+import dev.postage.report.sample.Printed;
 import dev.postage.report.sample.SampleProgram;
 import dev.postage.report.sample.Samples;
 import dev.postage.report.verdict.Judge;
@@ -45,8 +46,7 @@ final class RaceDetectorTest {
     @Test
     void listsContentionBeforeRandomness() throws Exception {
         ReportDocument report = report(turns -> with(onNumber(turns), "java.util.UUID#randomUUID", 30));
-        assertThat(TerminalReport.render(report, false))
-                .containsPattern("What to do:\n    contention: .*\n    random: ");
+        assertThat(Printed.verbose(report)).containsPattern("What to do:\n    contention: .*\n    random: ");
     }
 
     @Test

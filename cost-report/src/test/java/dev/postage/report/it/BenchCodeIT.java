@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.postage.report.launch.programs.Messages;
 import dev.postage.report.launch.programs.Obedient;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -94,14 +95,16 @@ final class BenchCodeIT {
         String[] scenarios = {"bench-code", "--scenario", "good", "--scenario", "hanging"};
         CommandLineProcess run =
                 CommandLineProcess.start(folder, with(scenarios, "--json", "part.json", "--markdown", "part.md"));
-        Awaitility.await().atMost(Duration.ofMinutes(2)).until(run::err, text -> text.contains("2 of 2"));
+        Awaitility.await()
+                .atMost(Duration.ofMinutes(2))
+                .until(() -> run.jvms().stream().anyMatch(BenchCodeIT::hangs));
         run.process().destroy();
         String missing = "not measured, because the command was stopped first";
         assertThat(run.ends(128 + 15).out())
                 .containsPattern("good +[0-9.,]+ +1.0 +32.0 ")
                 .contains(missing)
                 .endsWith("1 failed (stopped)\n");
-        assertThat(run.err()).isEqualTo("scenario 1 of 2: good\nscenario 2 of 2: hanging\n");
+        assertThat(run.err()).isEmpty();
         JsonNode part = new ObjectMapper().readTree(Files.readString(folder.resolve("part.json")));
         assertThat(part.at("/scenarios/0/steady/blocks/difference").asLong()).isEqualTo(12);
         assertThat(part.at("/scenarios/1/failure").asText()).isEqualTo(missing);
@@ -146,5 +149,14 @@ final class BenchCodeIT {
                         assertThat(orders.get(1) + " 1").isEqualTo(orders.get(0).replace("fill", "delete")))
                 .endsWith("stop");
         assertThat(Files.readAllLines(folder.resolve("broker"))).containsExactly("stop");
+    }
+
+    /** {@code ProcessHandle} does not give the arguments of a long command line. */
+    private static boolean hangs(ProcessHandle jvm) {
+        try {
+            return Files.readString(Path.of("/proc/" + jvm.pid(), "cmdline")).contains("\0hang\0");
+        } catch (IOException ended) {
+            return false;
+        }
     }
 }

@@ -34,6 +34,7 @@ final class CallsMetricIT {
         CommandLineRun grown = run(
                         "bench-code",
                         "--baseline=main",
+                        "--verbose",
                         "--limit=*:calls(" + TILL + "$Prices#lookUp)<=+0%",
                         "--json=cost.json",
                         "--markdown=cost.md")
@@ -45,7 +46,8 @@ final class CallsMetricIT {
         assertThat(till.before().orElseThrow().of(metric(LOOK_UP))).isEqualTo(new Amount(24, 12));
         assertThat(till.steady().of(metric(DISCOUNT))).isEqualTo(new Amount(0, 12));
         assertThat(grown.out())
-                .containsPattern("\\A.*\nTill\\.handle\\(Till\\.java:37\\) calls Till\\$Prices\\.lookUp: \\+1 call")
+                .containsPattern(
+                        "grew most, per message:\n +Till\\.handle\\(Till\\.java:37\\) calls Till\\$Prices\\.lookUp: \\+1 call")
                 .contains(LOOK_UP + "<=2", LOOK_UP + "<=+0%", "ListPrices.lookUp", "--metric '" + LOOK_UP + "'");
         assertThat(folder.resolve("cost.md")).content().contains("Prices#lookUp)", "Prices#discount)");
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
 import dev.postage.report.cli.TestConsole;
+import dev.postage.report.sample.Printed;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,6 +18,10 @@ import java.util.Map;
  */
 record CommandLineRun(int exitCode, String out, String err) {
     private static final String TEMPORARY = "java.io.tmpdir";
+
+    CommandLineRun {
+        out = Printed.unwrapped(out);
+    }
 
     /** What runs on the console. */
     @FunctionalInterface

@@ -65,7 +65,8 @@ final class CountIT {
                         "heavier", "--at", "12,24", "--delivery", POINT, "--baseline", "main", "--json", "b.json")
                 .ends(3);
         assertThat(run.out())
-                .startsWith("Where to look, per message\n"
+                .startsWith("Broken limits\n")
+                .contains("Lines that grew most, per message:\n    "
                         + "Messages.handleMore(Messages.java:54) allocates byte[]: +1 object, +3 instructions");
         assertThat(Files.readString(folder.resolve("b.json"))).contains("\"breach\"");
     }

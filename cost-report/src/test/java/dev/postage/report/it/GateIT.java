@@ -58,7 +58,8 @@ final class GateIT {
                         "4,8", "1005", 1, "--delivery", POINT, "--baseline", "main", "--limit", "*:instructions<=+0.2%")
                 .ends(3);
         assertThat(more.out())
-                .contains("broke 1 limit", "instructions<=+0.2%", "+45.0 instructions, +0 objects")
+                .containsOnlyOnce("<=")
+                .contains("instructions<=+0.2%")
                 .containsPattern("\\+45.0 +0 +0 +" + Effort.class.getName() + ".handle\\(int, int\\)");
         JsonNode check = efforts.scenario().at("/limits/0");
         double growth = check.at("/actual/difference").asDouble()
@@ -70,7 +71,7 @@ final class GateIT {
     }
 
     @Test
-    void aPullRequestIsToldWhatGrewAndSoIsTheJob() throws Exception {
+    void theCommentAndTheJobSummarySayWhatGrew() throws Exception {
         saveBaselines();
         two.judged(folder, "--baseline", "one", "--markdown", "result.md", "--save-baseline", "grown")
                 .ends(3);
@@ -121,7 +122,7 @@ final class GateIT {
         assertThat(efforts.scenario().at("/runs").findValuesAsText("deliveries"))
                 .containsExactly("1", "10", "20");
 
-        assertThat(efforts.count("10,20", "10", 1).ends(0).out())
+        assertThat(efforts.count("10,20", "10", 1, "--verbose").ends(0).out())
                 .containsPattern(" exact +pass")
                 .contains(
                         "exact: each method's counts were identical in the runs of 10 and 20 messages, each in 2 fresh JVMs.");

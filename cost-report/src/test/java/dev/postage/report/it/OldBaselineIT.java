@@ -52,9 +52,9 @@ final class OldBaselineIT {
         recordedHere(java, baseline);
         count(java, baseline, 1).ends(0);
         assertThat(count(java, baseline, 2).ends(3).out())
+                .containsOnlyOnce("  default\n")
                 .contains(
-                        "broke 1 default limit",
-                        "Your most expensive lines:\n  Effort.handle(Effort.java:38) allocates byte[]: 2 objects, 6 instructions\n",
+                        "Your most expensive lines:\n    Effort.handle(Effort.java:38) allocates byte[]: 2 objects, 6 instructions\n",
                         "The baseline has no source lines.");
     }
 

@@ -26,7 +26,7 @@ final class PageIT {
                 """.formatted(classes, Effort.class.getName()));
         CommandLineRun run = CommandLineRun.of(folder, "report", "4", "--scenario", "steps", "-o", "page.html")
                 .ends(3);
-        assertThat(run.out()).contains("broke 1 limit");
+        assertThat(run.out()).containsOnlyOnce("  --limit\n");
         assertThat(folder.resolve("page.html"))
                 .content()
                 .contains("<h1>A message costs more than its limit</h1>", "1 scenario: 1 over a limit")

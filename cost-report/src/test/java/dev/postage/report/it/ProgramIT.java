@@ -53,7 +53,7 @@ final class ProgramIT {
     void aPageIsWrittenOfAProgramAndItsLimitsHold() throws Exception {
         List<String> options =
                 List.of("report", "--at", "12,24", "--limit", "*:blocks<=0", "--delivery", MESSAGES + "#handle");
-        assertThat(run(options, MESSAGES, "plain", "{n}").ends(3).out()).contains("broke 1 limit");
+        assertThat(run(options, MESSAGES, "plain", "{n}").ends(3).out()).containsOnlyOnce("  --limit\n");
         assertThat(folder.resolve("report.html"))
                 .content()
                 .contains("<h1>A message costs more than its limit</h1>", MESSAGES);

@@ -132,14 +132,22 @@ final class ProjectUpgradeIT {
     void comparesAnUpgradeWithTheCommitBeforeIt() throws Exception {
         write("text/pom.xml", MODULE.formatted("text", "org.yaml", "snakeyaml", "2.3"));
         CommandLineRun run = CommandLineRun.of(
-                project, "upgrade", "--base", "HEAD", "--markdown", "../comparison.md", "-o", "../comparison.html");
+                project,
+                "upgrade",
+                "--base",
+                "HEAD",
+                "--verbose",
+                "--markdown",
+                "../comparison.md",
+                "-o",
+                "../comparison.html");
         assertThat(run.ends(3).out())
-                .startsWith("Where to look, per message\nText.length(Text.java:4) calls Yaml.dump: +")
+                .contains("Lines that grew most, per message:\n    Text.length(Text.java:4) calls Yaml.dump: +")
                 .contains("\n  snakeyaml 2.2 -> 2.3\n")
                 .contains("objects<=+0%")
                 .contains("app, postage.yaml:8")
                 .containsPattern("calls\\(com.acme.Notes#write\\) +1\\.0 +1\\.0 +none")
-                .contains("Compared with baseline HEAD");
+                .containsPattern("per message +HEAD +now");
         assertThat(folder.resolve("comparison.md")).content().contains("**`snakeyaml 2.2 -> 2.3`**");
         assertThat(folder.resolve("comparison.html")).content().contains("Jars that differ");
         // the project is left as it was
@@ -162,14 +170,14 @@ final class ProjectUpgradeIT {
         git("add", ".");
         git("commit", "--quiet", "--message", "Build with Gradle");
         write("text/build.gradle", GRADLE.formatted("'org.yaml:snakeyaml:2.3'"));
-        assertThat(CommandLineRun.of(project, "upgrade", "--base", "HEAD")
+        assertThat(CommandLineRun.of(project, "upgrade", "--base", "HEAD", "--verbose")
                         .ends(3)
                         .out())
-                .startsWith("Where to look, per message\nText.length(Text.java:4) calls Yaml.dump: +")
+                .contains("Lines that grew most, per message:\n    Text.length(Text.java:4) calls Yaml.dump: +")
                 .contains("\n  snakeyaml 2.2 -> 2.3\n")
                 .contains("app, postage.yaml:8")
                 .containsPattern("calls\\(com.acme.Notes#write\\) +1\\.0 +1\\.0 +none")
-                .contains("Compared with baseline HEAD");
+                .containsPattern("per message +HEAD +now");
     }
 
     @Test

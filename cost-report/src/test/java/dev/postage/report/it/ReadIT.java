@@ -149,8 +149,8 @@ final class ReadIT {
                 .isEqualTo(2);
         assertThat(read(3, "--limit", "*.dear:blocks<=99").out())
                 .contains("Broken limits", "Shop.dear")
-                .containsPattern("<=99' +\\S+Shop.dear")
-                .doesNotContainPattern("<=99' +\\S+Shop.cheap");
+                .containsPattern("Shop.dear +objects +\\S+ +99\n")
+                .doesNotContainPattern("Shop.cheap +objects");
         assertThat(read(0, "--limit", "*.dear:blocks<=100").out()).contains("within limits (exit code 0)");
     }
 

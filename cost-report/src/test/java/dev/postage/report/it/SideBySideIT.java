@@ -38,19 +38,18 @@ final class SideBySideIT {
     }
 
     @Test
-    void ofTwoThatAreInEachOthersWayOneIsMeasuredAgainAlone() throws Exception {
+    void measuresAScenarioAgainAloneIfAnotherDisturbedIt() throws Exception {
         CommandLineRun run = bench(Jealous.class, "plain").ends(0);
         assertThat(folder.resolve("met")).exists();
         assertThat(run.out()).containsPattern("one +([0-9.,]+) +1.0 +32.0 .* exact .*\ntwo +\\1 +1.0 +32.0 .* exact ");
         assertThat(run.err())
                 .doesNotContain("the file is taken")
                 .containsOnlyOnce("again on its own")
-                .endsWith(" again on its own, because its result was not exact while other scenarios ran\nscenario 3 of"
-                        + " 3: varying\n");
+                .endsWith(" again on its own, because its result was not exact while other scenarios ran\n");
     }
 
     @Test
-    void whatFailsAloneTooIsToldOnce() throws Exception {
+    void reportsAFailureOnceIfItRecursAlone() throws Exception {
         CommandLineRun run = bench(Messages.class, "broken").ends(1);
         assertThat(run.err().lines())
                 .filteredOn(line -> line.contains("no message number 1"))

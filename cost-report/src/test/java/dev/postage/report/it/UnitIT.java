@@ -52,7 +52,7 @@ final class UnitIT {
         String[] judged = {"--baseline", "main", "--limit", "*:instructions<=1000000"};
         CommandLineRun run = count(WITH_C2, judged).ends(4);
         assertThat(run.out())
-                .startsWith("What one message costs, averaged over 4 messages (unit: " + OUTSIDE + ")\n")
+                .contains("What one message costs, averaged over 4 messages (unit: " + OUTSIDE + ")\n")
                 .contains("  Limits are in instructions, but this run counted " + OUTSIDE + ". ")
                 .contains("  Baseline main counts instructions, but this run counts " + OUTSIDE
                         + ". Run both with the same JIT flags.\n");

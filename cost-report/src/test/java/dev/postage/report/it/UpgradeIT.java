@@ -3,7 +3,9 @@ package dev.postage.report.it;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
+import dev.postage.report.cli.Main;
 import dev.postage.report.cli.releases.YamlProgram;
+import dev.postage.report.cli.session.ShellQuoting;
 import dev.postage.report.document.JarChange;
 import dev.postage.report.document.ReportDocument;
 import java.io.IOException;
@@ -56,11 +58,19 @@ final class UpgradeIT {
     @Test
     void saysWhatAMessageCostsMoreOrLess() throws Exception {
         String out = upgrade(
-                        "org.yaml:snakeyaml", "2.1", "2.2", "--markdown", "comparison.md", "--json", "comparison.json")
+                        "org.yaml:snakeyaml",
+                        "2.1",
+                        "2.2",
+                        "--verbose",
+                        "--markdown",
+                        "comparison.md",
+                        "--json",
+                        "comparison.json")
                 .ends(0)
                 .out();
         assertThat(out)
-                .startsWith("  snakeyaml 2.1 -> 2.2\n")
+                .containsPattern("\\ABefore and after, per message\n +2\\.1 +2\\.2 +change\n")
+                .contains("  snakeyaml 2.1 -> 2.2\n")
                 .contains("Per message: -2.0 instructions, +0 objects, +0 bytes.")
                 .contains("org.yaml.snakeyaml.representer.BaseRepresenter.representScalar")
                 .containsPattern("\n    instructions +[0-9,.]+ +[0-9,.]+ +-2\\.0 ")
@@ -78,6 +88,7 @@ final class UpgradeIT {
         // the limit has these calls counted, and no other metric changes as much
         String calls = "calls(java.util.regex.Pattern#matcher)";
         String reversed = upgrade(
+                        "--verbose",
                         "--limit",
                         "*:" + calls + "<=+0%",
                         "--limit",
@@ -105,7 +116,12 @@ final class UpgradeIT {
                 .lines()
                 .findFirst()
                 .orElseThrow();
-        ProcessBuilder builder = new ProcessBuilder("sh", "-c", command)
+        String postage = ShellQuoting.join(List.of(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-cp",
+                System.getProperty("java.class.path"),
+                Main.class.getName()));
+        ProcessBuilder builder = new ProcessBuilder("sh", "-c", "postage() { " + postage + " \"$@\"; }; " + command)
                 .directory(folder.toFile())
                 .redirectErrorStream(true);
         builder.environment().putAll(variables);

@@ -90,7 +90,7 @@ final class VaryingGateIT {
         efforts.count(AT, "10", 1, "--varies", "--save-baseline", "main").ends(0);
 
         // whether these few nanoseconds exceed the default limit's floor depends on the prices
-        assertThat(efforts.count(AT, "35", 5, "--varies", "--baseline", "main", "--limit", ANY_TIME)
+        assertThat(efforts.count(AT, "35", 5, "--varies", "--baseline", "main", "--limit", ANY_TIME, "--verbose")
                         .ends(3)
                         .out())
                 .contains("broke 2 default limits");
@@ -101,19 +101,21 @@ final class VaryingGateIT {
     void whatVariesIsJudgedByItsLowestAndItsHighest() throws Exception {
         String[] saving = {"--delivery", POINT, "--limit", "*:instructions<=100000", "--save-baseline", "main"};
         Measurement first = efforts.count(AT, "chance", 1, saving).ends(0);
-        assertThat(first.out())
-                .containsPattern("varies by .*% +pass \\(1 limit\\)")
+        assertThat(first.out()).containsPattern("varies by .*% +pass \\(1 limit\\)");
+        assertThat(first.judged(folder, "--verbose").out())
                 .containsPattern(
                         "varies: .* to .* instructions, 1\\.0 objects, 32\\.0 bytes per message, in messages 6 to 15"
                                 + " of");
         assertThat(efforts.scenario().at("/range/jvms").asInt()).isGreaterThanOrEqualTo(3);
         assertThat(first.judged(folder, "--limit", "*:instructions<=10").ends(3).out())
-                .contains("broke 1 limit");
+                .containsOnlyOnce("  --limit\n");
         assertThat(folder.resolve("baselines/main.txt")).content().contains("\n  lowest ", "\n  highest ");
 
         String[] judged = {"--baseline", "main", "--limit", "*:instructions<=+1000000%", "--limit", ANY_TIME};
         chance.withoutExact().judged(folder, judged).ends(0);
         Measurement heavier = efforts.count(AT, "chance", 2, "--delivery", POINT);
-        assertThat(heavier.judged(folder, judged).ends(3).out()).contains("broke 1 default limit", "objects<=+0%");
+        assertThat(heavier.judged(folder, judged).ends(3).out())
+                .containsOnlyOnce("  default\n")
+                .contains("objects<=+0%");
     }
 }

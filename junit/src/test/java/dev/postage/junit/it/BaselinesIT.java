@@ -72,13 +72,12 @@ class BaselinesIT {
                 Console.local(project).run(options, GROWTH, CALLS, "--config=frame.size=400", PARALLEL, CONCURRENT);
         assertThat(ended.exitCode()).isEqualTo(1);
         assertThat(ended.failureOf("growth"))
-                .containsPattern("Error: FrameCosts.allocate\\(FrameCosts.java:\\d+\\) allocates byte\\[]: \\+1 object")
-                .contains("2.0 objects, 832.0 bytes per message")
-                .contains("2.0 objects per message exceeds the limit of 1.0 (baseline: 1.0)")
-                .contains("Allocated types that grew most")
-                .contains("byte[]");
+                .containsPattern(
+                        "per message:\\s+FrameCosts.allocate\\(FrameCosts.java:\\d+\\) allocates byte\\[]: \\+1 object")
+                .contains("Error: 832.0 bytes per message exceeds")
+                .contains("2.0 objects per message exceeds the limit of 1.0 (the baseline)");
         assertThat(ended.failureOf("looksUp"))
-                .contains("3.0 " + PRICES + "objects) per message exceeds the limit of 1.0 (baseline: 1.0)");
+                .contains("3.0 " + PRICES + "objects) per message exceeds the limit of 1.0 (the baseline)");
     }
 
     @Test
@@ -99,7 +98,10 @@ class BaselinesIT {
         assertThat(ended.exitCode()).as(ended.out()).isEqualTo(1);
         // 80 bytes of the test, and 2,000 in a heap of two whole gigabytes with their header
         assertThat(ended.out())
-                .contains("2.0 objects, 2,096.0 bytes per message", "(baseline: 1.0)", "Audit.log()")
+                .contains(
+                        "2,096.0 bytes per message",
+                        "2.0 objects per message exceeds the limit of 1.0 (the baseline)",
+                        "Audit.log(")
                 .contains("Measured without -XX:ActiveProcessorCount=1.");
     }
 

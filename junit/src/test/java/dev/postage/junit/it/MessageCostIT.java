@@ -47,7 +47,7 @@ class MessageCostIT {
         assertThat(ended.out())
                 .contains("2.0 objects per message exceeds the limit of 1.0")
                 .contains("160.0 bytes per message exceeds the limit of 80.0")
-                .contains(SAMPLES + "FrameCosts.allocate()");
+                .contains("FrameCosts.allocate(FrameCosts.java:");
     }
 
     @Tag("ci")

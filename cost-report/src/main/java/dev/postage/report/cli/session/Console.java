@@ -1,5 +1,6 @@
 package dev.postage.report.cli.session;
 
+import dev.postage.report.document.section.Verbosity;
 import dev.postage.report.files.OutputFile;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
@@ -59,22 +60,30 @@ public record Console(
 
     /** The console of this process. It writes UTF-8 in every locale. */
     public static Console ofProcess() {
+        Progress progress = new Progress();
         return new Console(
-                stream(FileDescriptor.out),
-                stream(FileDescriptor.err),
+                stream(FileDescriptor.out, progress),
+                stream(FileDescriptor.err, progress),
                 StandardStream.OUT.isTerminal(),
                 StandardStream.ERR.isTerminal(),
                 LocaleCheck.environment(),
-                Path.of("").toAbsolutePath());
+                Path.of("").toAbsolutePath(),
+                new SummaryLine(),
+                progress);
     }
 
-    private static PrintStream stream(FileDescriptor descriptor) {
-        return new PrintStream(new FileOutputStream(descriptor), true, StandardCharsets.UTF_8);
+    private static PrintStream stream(FileDescriptor descriptor, Progress progress) {
+        return new PrintStream(progress.yieldingTo(new FileOutputStream(descriptor)), true, StandardCharsets.UTF_8);
     }
 
     /** Whether to show progress: on a terminal, but not on a build server. */
     public boolean showsProgress() {
         return errIsTerminal && BuildServer.variable(environment).isEmpty();
+    }
+
+    /** Whether the environment asks for the details of every report. */
+    public boolean isVerbose() {
+        return Boolean.parseBoolean(environment.get(Verbosity.VARIABLE));
     }
 
     /** Whether text for this stream may be coloured. */

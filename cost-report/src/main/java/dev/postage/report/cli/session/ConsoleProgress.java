@@ -1,5 +1,6 @@
 package dev.postage.report.cli.session;
 
+import dev.postage.report.document.text.PlainText;
 import dev.postage.report.measure.Listener;
 import java.util.List;
 import java.util.Optional;
@@ -8,10 +9,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import me.tongfei.progressbar.ProgressBar;
 
-/**
- * Shows on {@code err} how a measurement proceeds: each run on a terminal, each of several scenarios in a log, and in both cases
- * the last lines of a program that failed.
- */
+/** Shows on {@code err} how a measurement proceeds, and the last lines of a program that failed. */
 public final class ConsoleProgress implements Listener, AutoCloseable {
     private final Console console;
     private final boolean drawsBar;
@@ -19,6 +17,7 @@ public final class ConsoleProgress implements Listener, AutoCloseable {
     private final AtomicInteger begun = new AtomicInteger();
     private final Progress.Activity activity;
     private volatile int runs;
+    private volatile boolean severalScenarios;
     private volatile Optional<ProgressBar> bar = Optional.empty();
 
     /** @param drawsBar whether a terminal gets a bar, instead of a line for each run */
@@ -45,9 +44,7 @@ public final class ConsoleProgress implements Listener, AutoCloseable {
 
     @Override
     public void scenarioBegins(String scenario, int number, int all) {
-        if (all > 1 && !console.showsProgress()) {
-            console.err().println("scenario " + number + " of " + all + ": " + scenario);
-        }
+        severalScenarios = all > 1;
     }
 
     @Override
@@ -77,7 +74,10 @@ public final class ConsoleProgress implements Listener, AutoCloseable {
     }
 
     @Override
-    public void failed(String scenario, List<String> lastLines) {
+    public synchronized void failed(String scenario, List<String> lastLines) {
+        if (severalScenarios && !lastLines.isEmpty()) {
+            console.err().println("Last output of " + PlainText.printable(scenario) + ":");
+        }
         Console.quote(console.err(), lastLines);
     }
 

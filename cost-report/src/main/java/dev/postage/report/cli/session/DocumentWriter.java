@@ -43,13 +43,18 @@ public final class DocumentWriter {
     /** @param verbose whether the terminal also gets the details */
     public DocumentWriter(Console console, boolean verbose) {
         this.console = console;
-        this.verbose = verbose;
+        this.verbose = verbose || console.isVerbose();
     }
 
     /** Adds a file, relative to the working directory, if the user named one. JSON may also go to {@code -}, standard output. */
     public DocumentWriter to(Format format, Optional<Path> file) {
         file.ifPresent(path -> files.put(format, path));
         return this;
+    }
+
+    /** Whether the terminal gets the details. */
+    public boolean isVerbose() {
+        return verbose;
     }
 
     Console console() {

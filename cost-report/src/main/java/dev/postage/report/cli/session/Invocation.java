@@ -1,41 +1,19 @@
 package dev.postage.report.cli.session;
 
-import java.io.File;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Stream;
 
 /**
  * The user's command line, from which Postage derives follow-up commands that can be pasted into the same shell.
  *
- * @param launcher the words that start Postage
- * @param arguments the words after them
+ * @param arguments the words after {@code postage}
  */
-public record Invocation(List<String> launcher, List<String> arguments) {
-
-    /** Starts with {@code postage} if that is on the {@code PATH}, and otherwise names this JVM and its jar. */
-    public static Invocation of(Map<String, String> environment, Class<?> mainClass, List<String> arguments) {
-        boolean installed = Stream.of(environment.getOrDefault("PATH", "").split(File.pathSeparator, -1))
-                .map(folder -> Path.of(folder, "postage"))
-                .anyMatch(file -> Files.isRegularFile(file) && Files.isExecutable(file));
-        if (installed) {
-            return new Invocation(List.of("postage"), arguments);
-        }
-        String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
-        String classPath = System.getProperty("java.class.path");
-        return new Invocation(
-                classPath.contains(File.pathSeparator)
-                        ? List.of(java, "-cp", classPath, mainClass.getName())
-                        : List.of(java, "-jar", classPath),
-                arguments);
-    }
+public record Invocation(List<String> arguments) {
 
     /** Another command of Postage. */
     public Invocation running(String... words) {
-        return new Invocation(launcher, List.of(words));
+        return new Invocation(List.of(words));
     }
 
     /** With other words in place of an argument. */
@@ -46,7 +24,7 @@ public record Invocation(List<String> launcher, List<String> arguments) {
             words.remove(index);
             words.addAll(index, List.of(replacement));
         }
-        return new Invocation(launcher, words);
+        return new Invocation(words);
     }
 
     /** Without an option that takes one value. */
@@ -59,7 +37,7 @@ public record Invocation(List<String> launcher, List<String> arguments) {
                 words.remove(i);
             }
         }
-        return new Invocation(launcher, words);
+        return new Invocation(words);
     }
 
     /** With this value for an option. */
@@ -67,7 +45,7 @@ public record Invocation(List<String> launcher, List<String> arguments) {
         Invocation others = without(option);
         List<String> words = new ArrayList<>(others.arguments);
         words.addAll(others.endOfOptions(), List.of(option, value));
-        return new Invocation(launcher, words);
+        return new Invocation(words);
     }
 
     private int endOfOptions() {
@@ -77,6 +55,6 @@ public record Invocation(List<String> launcher, List<String> arguments) {
     @Override
     public String toString() {
         return ShellQuoting.join(
-                Stream.concat(launcher.stream(), arguments.stream()).toList());
+                Stream.concat(Stream.of("postage"), arguments.stream()).toList());
     }
 }

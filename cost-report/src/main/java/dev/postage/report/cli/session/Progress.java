@@ -1,25 +1,38 @@
 package dev.postage.report.cli.session;
 
+import dev.postage.report.document.text.PlainText;
+import java.io.FileDescriptor;
+import java.io.FileOutputStream;
+import java.io.FilterOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
 import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
-import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * Says now and then what a long command is doing, in plain lines that suit a log. It is silent for the first ten seconds, while
- * no {@link Activity} is open, and while a progress bar is drawn. Thread-safe.
+ * Says what a long command is doing: in one updating line in a terminal, and in a few lines in a log. It is silent for the first ten
+ * seconds, while no {@link Activity} is open, and while a progress bar is drawn. Thread-safe.
  */
 public final class Progress {
     /** How each line begins. The build plugins recognise the lines by it. */
     public static final String PREFIX = "postage: still running after ";
 
     private static final String VARIABLE = "POSTAGE_PROGRESS";
-    private static final Duration EARLY_INTERVAL = Duration.ofSeconds(10);
-    private static final Duration LATE_INTERVAL = Duration.ofSeconds(30);
+    private static final Duration SILENCE = Duration.ofSeconds(10);
+
+    /** Build servers end a job that prints nothing for ten minutes. */
+    private static final Duration LONGEST_INTERVAL = Duration.ofMinutes(5);
 
     private final List<Activity> open = new ArrayList<>();
+
+    /** Removes the updating line, if one is on the terminal. */
+    private Runnable eraser = () -> {};
 
     /** Something that may take long. Activities nest, and a line names all that are open. */
     public final class Activity implements AutoCloseable {
@@ -40,6 +53,7 @@ public final class Progress {
         public void close() {
             synchronized (Progress.this) {
                 open.remove(this);
+                erase();
             }
         }
     }
@@ -63,42 +77,82 @@ public final class Progress {
     /** Closes all activities, because the result is about to be printed. */
     public synchronized void endAll() {
         open.clear();
+        erase();
     }
 
-    /** Prints lines on a daemon thread until the process ends, unless {@code POSTAGE_PROGRESS} is {@code off}. */
-    public void start(PrintStream stream, Map<String, String> environment) {
-        if (!"off".equals(environment.get(VARIABLE))) {
-            Thread printer = new Thread(() -> printRegularly(stream), "progress");
+    /** Reports to the standard error of this process on a daemon thread, unless {@code POSTAGE_PROGRESS} is {@code off}. */
+    public void start(Console console) {
+        if (!"off".equals(console.environment().get(VARIABLE))) {
+            Thread printer = new Thread(() -> printRegularly(console), "progress");
             printer.setDaemon(true);
             printer.start();
         }
     }
 
-    private void printRegularly(PrintStream stream) {
+    private void printRegularly(Console console) {
+        // the console's own streams take their lock and then this one, so using them here could deadlock
+        PrintStream stream = new PrintStream(new FileOutputStream(FileDescriptor.err), true, StandardCharsets.UTF_8);
         long startNs = System.nanoTime();
-        Duration elapsed = Duration.ZERO;
         try {
+            Thread.sleep(SILENCE.toMillis());
+            int width = console.width();
             while (true) {
-                Thread.sleep(interval(elapsed).toMillis());
-                elapsed = Duration.ofNanos(System.nanoTime() - startNs);
-                print(stream, elapsed);
+                Duration elapsed = Duration.ofNanos(System.nanoTime() - startNs);
+                if (console.showsProgress()) {
+                    draw(stream, elapsed, width);
+                } else {
+                    print(stream, elapsed);
+                }
+                Thread.sleep(console.showsProgress() ? 1_000 : interval(elapsed).toMillis());
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
     }
 
-    /** Lines become rarer after a minute, so that they do not fill the log of a long command. */
+    /** Lines become ever rarer, so that they do not fill the log of a long command. */
     static Duration interval(Duration elapsed) {
-        return elapsed.toMinutes() == 0 ? EARLY_INTERVAL : LATE_INTERVAL;
+        return Collections.min(List.of(elapsed.multipliedBy(3), LONGEST_INTERVAL));
     }
 
     /** Holds the lock while it prints, so that no line follows the end of the last activity. */
     synchronized void print(PrintStream stream, Duration elapsed) {
-        if (!open.isEmpty() && open.stream().noneMatch(activity -> activity.hasBar)) {
-            String minutes = elapsed.toMinutes() == 0 ? "" : elapsed.toMinutes() + " min ";
-            stream.println(PREFIX + minutes + elapsed.toSecondsPart() + " s: "
-                    + open.stream().map(activity -> activity.description).collect(Collectors.joining(", ")));
+        line(elapsed).ifPresent(stream::println);
+    }
+
+    /** Replaces the updating line on a terminal of so many columns. */
+    synchronized void draw(PrintStream stream, Duration elapsed, int columns) {
+        erase();
+        line(elapsed).map(line -> PlainText.shortened(line, columns - 1)).ifPresent(line -> {
+            stream.print(line);
+            eraser = () -> stream.print("\r" + " ".repeat(PlainText.width(line)) + "\r");
+        });
+    }
+
+    /** Wraps a stream so that writing to it first removes the updating line. */
+    OutputStream yieldingTo(OutputStream stream) {
+        return new FilterOutputStream(stream) {
+            @Override
+            public void write(byte[] bytes, int offset, int length) throws IOException {
+                erase();
+                out.write(bytes, offset, length);
+            }
+        };
+    }
+
+    private synchronized void erase() {
+        eraser.run();
+        eraser = () -> {};
+    }
+
+    private Optional<String> line(Duration elapsed) {
+        if (open.isEmpty() || open.stream().anyMatch(activity -> activity.hasBar)) {
+            return Optional.empty();
         }
+        String minutes = elapsed.toMinutes() == 0 ? "" : elapsed.toMinutes() + " min ";
+        return Optional.of(PREFIX + minutes + elapsed.toSecondsPart() + " s: "
+                + open.stream()
+                        .map(activity -> PlainText.printable(activity.description))
+                        .collect(Collectors.joining(", ")));
     }
 }

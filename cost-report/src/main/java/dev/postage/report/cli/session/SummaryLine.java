@@ -18,7 +18,7 @@ public final class SummaryLine {
     /**
      * Prints a report and holds back its last line.
      *
-     * @param report ends with a blank line and the summary line
+     * @param report ends with a paragraph that has the summary line
      */
     public void printAllButLastLine(PrintStream stream, String report) {
         int start = report.lastIndexOf("\n\n") + 1;

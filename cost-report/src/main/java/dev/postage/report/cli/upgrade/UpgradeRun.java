@@ -89,7 +89,7 @@ public record UpgradeRun(Session session, DocumentWriter writer, List<Long> at, 
         }
         int exitCode =
                 write(comparison.document().withTimings(timed ? List.of(timing(releases, comparison)) : List.of()));
-        if (flame.isEmpty() && exitCode == ExitCode.LIMIT_BREACHED.code()) {
+        if (writer.isVerbose() && flame.isEmpty() && exitCode == ExitCode.LIMIT_BREACHED.code()) {
             writer.terminal().println("\nDraw a flame graph of the change with: " + withFlame(command));
         }
         return exitCode;

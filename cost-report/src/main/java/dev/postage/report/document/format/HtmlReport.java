@@ -4,7 +4,6 @@ import dev.postage.report.document.ReportDocument;
 import dev.postage.report.document.layout.Page;
 import dev.postage.report.document.layout.Text;
 import dev.postage.report.document.section.ReportSections;
-import dev.postage.report.document.section.Verbosity;
 import dev.postage.report.document.text.Resources;
 import dev.postage.report.document.text.XmlEscaper;
 import java.util.List;
@@ -29,10 +28,9 @@ public final class HtmlReport {
                 scenario -> flames.stream()
                         .filter(flame -> flame.scenario().equals(scenario))
                         .map(flame -> Text.of(new Text.Link(flame.title(), flame.address())))
-                        .toList(),
-                Verbosity.BRIEF);
+                        .toList());
         HtmlWriter writer = new HtmlWriter();
-        Html content = writer.sections(page.byProminence());
+        Html content = writer.sections(page.sections());
         Map<String, String> values = Map.of(
                 "style", Resources.text(HtmlReport.class, "report.css") + writer.tabRules(),
                 "colour", Html.cssClass(page.tone()),

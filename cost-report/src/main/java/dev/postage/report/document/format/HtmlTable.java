@@ -13,7 +13,8 @@ final class HtmlTable {
      * @param name names the table for screen readers
      * @param captioned whether the name is also shown as a caption
      */
-    static Html of(Table table, String name, boolean captioned) {
+    static Html of(Table whole, String name, boolean captioned) {
+        Table table = whole.withNamesFirst().withoutEmptyColumns();
         Html caption = captioned ? Html.text(name).in("span").inBlock("caption") : Html.EMPTY;
         Html head = header(table.groups(), "colgroup").then(header(table.header(), "col"));
         int columns = table.columns();
@@ -36,7 +37,7 @@ final class HtmlTable {
         }
         Cell first = row.cells().get(0);
         int free = columns - row.columns();
-        return cell(first, first.isNumber() ? "td" : "th scope=\"row\"")
+        return cell(first, "th scope=\"row\"")
                 .then(Html.each(row.cells().subList(1, row.cells().size()), cell -> cell(cell, "td")))
                 .then(free == 0 ? Html.EMPTY : cell(Cell.EMPTY.spanning(free), "td"))
                 .inBlock("tr");

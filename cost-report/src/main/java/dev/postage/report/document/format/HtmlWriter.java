@@ -14,11 +14,16 @@ final class HtmlWriter {
         return Html.each(sections, section -> {
             String title = section.title().plain();
             Html heading = Html.text(title).inBlock("h2");
+            Html remark = section.remark().isEmpty()
+                    ? Html.EMPTY
+                    : Html.text(section.remark()).inBlock("p class=\"remark\"");
             String tag = "section" + Html.attribute("aria-label", title);
             return switch (section.prominence().inHtml()) {
-                case OPEN -> heading.then(blocks(section.content(), title)).inBlock(tag);
+                case OPEN ->
+                    heading.then(remark).then(blocks(section.content(), title)).inBlock(tag);
                 case FOLDED ->
                     heading.in("summary")
+                            .then(remark)
                             .then(blocks(section.content(), title))
                             .in("details")
                             .inBlock(tag);

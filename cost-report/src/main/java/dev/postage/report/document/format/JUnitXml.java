@@ -83,7 +83,8 @@ public final class JUnitXml {
                 entry instanceof Measured measured
                         ? VerdictFormatter.withMovement(measured)
                         : ((Failure) entry).failure(),
-                TestOutput.ofScenario(new ReportDocument(ReportDocument.SCHEMA, 0, common, List.of(entry), List.of())));
+                TestOutput.render(
+                        new ReportDocument(ReportDocument.SCHEMA, 0, common, List.of(entry), List.of()), true));
     }
 
     private static TestCase testCase(TestSuite suite) {

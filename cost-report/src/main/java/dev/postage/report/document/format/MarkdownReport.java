@@ -11,7 +11,6 @@ import dev.postage.report.document.section.ReportSections;
 import dev.postage.report.document.text.PlainText;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 
 /** Renders reports for a pull request: the verdict, the findings, and the rest in folds. Results end with a line feed. */
@@ -29,7 +28,7 @@ public final class MarkdownReport {
      * fit are omitted, and the last line names them.
      */
     public static String render(ReportDocument report) {
-        Page page = ReportSections.page(report);
+        Page page = ReportSections.page(report, scenario -> List.of());
         String complete = write(page, new MarkdownWriter(false), Integer.MAX_VALUE);
         return bytes(complete) <= MOST_BYTES
                 ? complete
@@ -47,7 +46,7 @@ public final class MarkdownReport {
     private static String write(Page page, MarkdownWriter writer, int maxBytes) {
         StringBuilder out = new StringBuilder("### " + sign(page.tone()) + " Postage, " + page.summary() + "\n");
         List<String> omitted = new ArrayList<>();
-        for (Section section : openThenFolded(page)) {
+        for (Section section : shown(page)) {
             String text = "\n" + writer.section(section);
             if (bytes(out + text) <= maxBytes) {
                 out.append(text);
@@ -64,10 +63,9 @@ public final class MarkdownReport {
         return out.toString();
     }
 
-    private static List<Section> openThenFolded(Page page) {
-        return page.byProminence().stream()
+    private static List<Section> shown(Page page) {
+        return page.sections().stream()
                 .filter(section -> section.prominence().inMarkdown() != Display.HIDDEN)
-                .sorted(Comparator.comparing(section -> section.prominence().inMarkdown()))
                 .toList();
     }
 

@@ -2,12 +2,13 @@ package dev.postage.report.document.format;
 
 import dev.postage.report.document.layout.Block;
 import dev.postage.report.document.layout.Cell;
+import dev.postage.report.document.layout.Content;
+import dev.postage.report.document.layout.Prominence;
 import dev.postage.report.document.layout.Prominence.Display;
 import dev.postage.report.document.layout.Section;
 import dev.postage.report.document.layout.Table;
 import dev.postage.report.document.layout.Text;
 import dev.postage.report.document.layout.Tone;
-import dev.postage.report.document.text.Numbers;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -18,13 +19,22 @@ import java.util.stream.Collectors;
  * Prints sections and blocks as markdown. Each result ends with a line feed.
  *
  * @param abridged whether the end of a long table, list or section is dropped; otherwise it is folded
+ * @param visibleRows how many entries of a table or list come before that end
  */
-record MarkdownWriter(boolean abridged) {
+record MarkdownWriter(boolean abridged, int visibleRows) {
     private static final int MAX_VISIBLE = 30;
+    private static final int MAX_VISIBLE_IN_PROBLEM = 5;
+
+    MarkdownWriter(boolean abridged) {
+        this(abridged, MAX_VISIBLE);
+    }
 
     String section(Section section) {
-        String title = MarkdownEscaper.text(section.title().plain());
-        String content = capped(visible(section.content()), this::blocks);
+        String title = MarkdownEscaper.text(section.fullTitle().plain());
+        MarkdownWriter writer = section.prominence() == Prominence.PROBLEM
+                ? new MarkdownWriter(abridged, MAX_VISIBLE_IN_PROBLEM)
+                : this;
+        String content = capped(visible(section.content()), writer::blocks);
         return section.prominence().inMarkdown() == Display.FOLDED
                 ? fold(title, content)
                 : "#### " + title + "\n\n" + content;
@@ -38,7 +48,8 @@ record MarkdownWriter(boolean abridged) {
         if (block instanceof Block.Items list) {
             return capped(list.items(), items -> join(items, item -> "- " + line(item), ""));
         }
-        if (block instanceof Table table) {
+        if (block instanceof Table whole) {
+            Table table = whole.withoutEmptyColumns();
             String header = header(table);
             int columns = table.columns();
             List<Table.Row> rows =
@@ -64,12 +75,12 @@ record MarkdownWriter(boolean abridged) {
     }
 
     private <T> String capped(List<T> all, Function<List<T>, String> write) {
-        if (all.size() <= MAX_VISIBLE) {
+        if (all.size() <= visibleRows) {
             return write.apply(all);
         }
-        List<T> rest = all.subList(MAX_VISIBLE, all.size());
-        String more = "and " + Numbers.whole(rest.size()) + " more";
-        return write.apply(all.subList(0, MAX_VISIBLE)) + "\n"
+        List<T> rest = all.subList(visibleRows, all.size());
+        String more = Content.andMore(rest.size());
+        return write.apply(all.subList(0, visibleRows)) + "\n"
                 + (abridged ? more + "\n" : fold(more, write.apply(rest)));
     }
 

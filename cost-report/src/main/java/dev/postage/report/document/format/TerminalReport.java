@@ -3,12 +3,16 @@ package dev.postage.report.document.format;
 import dev.postage.report.document.ReportDocument;
 import dev.postage.report.document.layout.Content;
 import dev.postage.report.document.layout.Page;
+import dev.postage.report.document.layout.Prominence.Display;
+import dev.postage.report.document.layout.Section;
+import dev.postage.report.document.layout.Tone;
 import dev.postage.report.document.section.HistorySection;
 import dev.postage.report.document.section.RenewalSection;
 import dev.postage.report.document.section.ReportSections;
 import dev.postage.report.document.section.Verbosity;
 import dev.postage.report.verdict.BaselineUpdate;
 import java.util.List;
+import java.util.Set;
 
 /**
  * Renders reports for a terminal. Every result ends with a line feed. The parameter {@code coloured} turns on ANSI colours
@@ -17,7 +21,7 @@ import java.util.List;
 public final class TerminalReport {
     private TerminalReport() {}
 
-    /** The cost table, the findings, and a summary as the last line. */
+    /** What went wrong or else the cost table, then any caveats, and a summary as the last line. */
     public static String render(ReportDocument report, boolean coloured) {
         return render(report, coloured, Verbosity.BRIEF);
     }
@@ -25,11 +29,36 @@ public final class TerminalReport {
     /** The same, with as much detail as asked for. */
     public static String render(ReportDocument report, boolean coloured, Verbosity verbosity) {
         Page page = ReportSections.forTerminal(report, verbosity);
+        long failures = ReportSections.failures(report);
+        boolean askedForMore =
+                verbosity.verbose() || verbosity.allTests() || !report.timings().isEmpty();
+        Set<Display> shown = verbosity.verbose() ? Set.of(Display.OPEN, Display.FOLDED) : Set.of(Display.OPEN);
+        List<Section> sections = page.sections().stream()
+                .filter(section -> shown.contains(section.prominence().inTerminal()))
+                .toList();
+        return failures == 0 || askedForMore
+                ? new TerminalWriter(coloured)
+                        .write(sections)
+                        .write(ending(page, List.of()))
+                        .text()
+                : Screen.fit(
+                        failures,
+                        screen -> new TerminalWriter(coloured, screen)
+                                .write(screen.sections(sections))
+                                .write(ending(page, hint(report)))
+                                .text());
+    }
+
+    private static List<String> hint(ReportDocument report) {
+        boolean onlyAnError = report.scenarios().size() == 1
+                && report.measured().isEmpty()
+                && report.suites().isEmpty();
+        return onlyAnError ? List.of() : List.of("For details, add --verbose or set " + Verbosity.VARIABLE + "=true.");
+    }
+
+    private static Content ending(Page page, List<String> hint) {
         String summary = page.summary() + " (exit code " + page.exitCode() + ")";
-        return new TerminalWriter(coloured)
-                .write(page.sections())
-                .write(new Content().gap().items(page.tone(), List.of(summary)))
-                .text();
+        return new Content().gap().items(Tone.FAINT, hint).items(page.tone(), List.of(summary));
     }
 
     /** One row for each release of a library; the releases are the scenarios of the document. */

@@ -2,7 +2,6 @@ package dev.postage.report.document.format;
 
 import dev.postage.report.document.layout.Block;
 import dev.postage.report.document.layout.Content;
-import dev.postage.report.document.layout.Prominence.Display;
 import dev.postage.report.document.layout.Section;
 import dev.postage.report.document.layout.Table;
 import dev.postage.report.document.layout.Text;
@@ -17,19 +16,25 @@ public final class TerminalWriter {
 
     private final StringBuilder out = new StringBuilder();
     private final boolean coloured;
+    private final Screen screen;
 
     /** Creates a writer that uses ANSI colours or not; the text is the same either way. */
     public TerminalWriter(boolean coloured) {
-        this.coloured = coloured;
+        this(coloured, Screen.UNLIMITED);
     }
 
-    /** Appends the sections that are prominent enough for a terminal. */
+    TerminalWriter(boolean coloured, Screen screen) {
+        this.coloured = coloured;
+        this.screen = screen;
+    }
+
+    /** Appends the sections that have content. */
     public TerminalWriter write(List<Section> sections) {
         for (Section section : sections) {
-            if (section.prominence().inTerminal() == Display.OPEN
-                    && !section.content().isEmpty()) {
+            if (!section.content().isEmpty()) {
+                gap();
                 if (section.titledInTerminal()) {
-                    heading(section.title(), "");
+                    sentence(section.fullTitle(), "");
                 }
                 blocks(section.content(), "");
             }
@@ -49,32 +54,58 @@ public final class TerminalWriter {
     }
 
     private void blocks(List<Block> blocks, String indent) {
-        for (Block block : blocks) {
+        for (Block block : screen.blocks(blocks)) {
             if (block instanceof Block.Paragraph paragraph) {
-                line(indent + paint(paragraph.text()));
+                sentence(paragraph.text(), indent);
             } else if (block instanceof Block.Items list) {
-                list.items().forEach(item -> line(indent + paint(item)));
+                items(list.items(), indent);
             } else if (block instanceof Table table) {
-                new TextTable(table, this::paint).lines().forEach(row -> line(indent + row));
+                table(table, indent);
             } else if (block instanceof Block.Labelled labelled) {
                 if (!labelled.label().isEmpty()) {
-                    line(indent + paint(Text.of(labelled.label())));
+                    sentence(Text.of(labelled.label()), indent);
                 }
                 blocks(labelled.content(), indent + INDENT);
             } else if (block instanceof Block.Subsection subsection) {
-                heading(Text.of(subsection.name()).in(Tone.STRONG), indent);
+                gap();
+                sentence(Text.of(subsection.name()).in(Tone.STRONG), indent);
                 blocks(subsection.content(), indent + INDENT);
             } else if (block instanceof Block.Gap) {
-                line("");
+                gap();
             }
         }
     }
 
-    private void heading(Text title, String indent) {
-        if (!out.isEmpty()) {
+    private void items(List<Text> items, String indent) {
+        int shown = screen.shown(items.size());
+        items.subList(0, shown).forEach(item -> sentence(item, indent));
+        omitted(items.size() - shown, indent);
+    }
+
+    private void table(Table table, String indent) {
+        int rows = table.rows().size();
+        int shown = table.isRuled() ? rows : screen.shown(rows);
+        new TextTable(table.firstRows(shown).withoutEmptyColumns(), screen.columns() - indent.length(), this::paint)
+                .lines()
+                .forEach(row -> line(indent + row));
+        omitted(rows - shown, indent);
+    }
+
+    private void omitted(int entries, String indent) {
+        if (entries > 0) {
+            sentence(Text.of(Content.andMore(entries)).in(Tone.FAINT), indent);
+        }
+    }
+
+    private void sentence(Text text, String indent) {
+        screen.wrap(PlainText.printable(text.plain()), indent.length())
+                .forEach(part -> line(indent + paint(Text.of(part).in(text.tone()))));
+    }
+
+    private void gap() {
+        if (!out.isEmpty() && out.indexOf("\n\n", out.length() - 2) < 0) {
             line("");
         }
-        line(indent + paint(title));
     }
 
     private void line(String line) {

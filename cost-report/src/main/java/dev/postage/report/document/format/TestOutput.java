@@ -1,42 +1,20 @@
 package dev.postage.report.document.format;
 
-import dev.postage.report.cost.Amount;
 import dev.postage.report.cost.Figures;
-import dev.postage.report.cost.Measure;
-import dev.postage.report.cost.MetricId;
-import dev.postage.report.cost.Phase;
-import dev.postage.report.document.ItemCost;
 import dev.postage.report.document.Judgement.Word;
 import dev.postage.report.document.Measured;
 import dev.postage.report.document.ReportDocument;
 import dev.postage.report.document.layout.Content;
-import dev.postage.report.document.section.ItemTables;
-import dev.postage.report.document.section.LineSections;
-import dev.postage.report.document.section.MethodTables;
+import dev.postage.report.document.section.ReportSections;
+import dev.postage.report.document.section.TestSections;
 import dev.postage.report.document.section.UnjudgedSections;
-import dev.postage.report.document.text.BaselineNotes;
-import dev.postage.report.document.text.ClockNotes;
+import dev.postage.report.document.section.Verbosity;
 import dev.postage.report.document.text.Durations;
-import dev.postage.report.document.text.ExactnessFormatter;
-import dev.postage.report.document.text.FormattedLimitCheck;
-import dev.postage.report.document.text.HandoverNotes;
-import dev.postage.report.document.text.LibraryNotes;
-import dev.postage.report.document.text.MetricFormatter;
-import dev.postage.report.document.text.MetricWords;
-import dev.postage.report.document.text.Numbers;
 import dev.postage.report.document.text.PlainText;
-import dev.postage.report.document.text.TimeNotes;
-import dev.postage.report.document.text.UncheckedLimits;
-import dev.postage.report.document.text.UncountedMetrics;
-import dev.postage.report.document.text.UnitNotes;
-import dev.postage.report.document.text.VerdictFormatter;
-import dev.postage.report.verdict.LimitCheck;
-import dev.postage.report.verdict.LimitCheck.Outcome;
 import dev.postage.report.verdict.Verdict.Obstacle;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -47,47 +25,28 @@ public final class TestOutput {
 
     private TestOutput() {}
 
-    /** Each broken limit, the cost of a message, its causes, and advice for {@code @MessageCost}. Ends with a line feed. */
+    /** What broke and where, or else the cost of a message. Ends with a line feed. */
     public static String render(ReportDocument report) {
+        return render(report, false);
+    }
+
+    /** The same, with the details if {@code verbose}. */
+    public static String render(ReportDocument report, boolean verbose) {
         if (!report.failed().isEmpty()) {
             return report.failed().stream()
                     .map(failed -> failed.name() + " could not be measured: " + failed.failure() + "\n")
                     .collect(Collectors.joining());
         }
-        List<String> notes = new ArrayList<>();
-        for (Measured measured : report.measured()) {
-            notes.addAll(HandoverNotes.ofTest(report, measured));
-            notes.addAll(LibraryNotes.ofTest(report, measured));
-            ExactnessFormatter.variesIn(measured).ifPresent(notes::add);
-            ExactnessFormatter.windows(measured).ifPresent(notes::add);
-        }
-        notes.addAll(ClockNotes.dates(report));
-        notes.addAll(ClockNotes.warnings(report, measured -> "-Dpostage.cost=renew"));
-        if (any(report, Word.BREACH)) {
-            notes.add(
-                    "If this cost is intended, update the baseline with -Dpostage.cost=renew and raise any fixed limit"
-                            + " in @MessageCost.");
-        }
-        List<String> nextSteps = report.measured().stream()
-                .flatMap(measured -> measured.judgement().obstacles().stream())
-                .flatMap(TestOutput::nextStep)
-                .distinct()
-                .toList();
+        long failures = ReportSections.failures(report);
+        Content hint = new Content().paragraph("For details, set " + Verbosity.VARIABLE + "=true.");
         // the test's JVM prints this, in a charset of its own
-        return Durations.inAscii(write(report, notes)
-                .write(new Content().labelled("", nextSteps))
-                .text());
-    }
-
-    /** Like {@link #render}, for a scenario that a command measured, with advice for the command line. */
-    public static String ofScenario(ReportDocument report) {
-        List<String> notes = new ArrayList<>(HandoverNotes.notes(report));
-        notes.addAll(LibraryNotes.notes(report));
-        notes.addAll(ClockNotes.dates(report));
-        notes.addAll(ClockNotes.warnings(report));
-        ExactnessFormatter.varies(report).ifPresent(notes::add);
-        notes.addAll(BaselineNotes.afterBreach(report));
-        return write(report, notes).text();
+        return Durations.inAscii(
+                verbose || failures == 0
+                        ? write(report, verbose, Screen.UNLIMITED).text()
+                        : Screen.fit(
+                                failures,
+                                screen ->
+                                        write(report, false, screen).write(hint).text()));
     }
 
     /** A line that names the old baseline entry that a renamed test was compared with. */
@@ -126,73 +85,22 @@ public final class TestOutput {
                         + (needed ? ", because the test fails otherwise." : ", to match its baseline."));
     }
 
-    private static TerminalWriter write(ReportDocument report, List<String> notes) {
-        Content content = new Content();
-        for (Measured measured : report.measured()) {
-            // build tools repeat the first line in their summary, so it should say what is wrong
-            boolean linesFirst = measured.culprits().compared();
-            content.add(linesFirst ? LineSections.culprits(measured) : new Content());
-            // the test's own limit and a default limit may allow the same value
-            measured.judgement().limits(Outcome.BROKEN).stream()
-                    .map(TestOutput::breach)
-                    .distinct()
-                    .forEach(content::paragraph);
-            content.add(linesFirst ? new Content() : LineSections.culprits(measured));
-            content.paragraph(costLine(measured.name(), measured.metrics(), measured.steady()::of) + " ("
-                    + ExactnessFormatter.word(measured) + ")");
-            content.indented(details(measured));
+    private static TerminalWriter write(ReportDocument report, boolean verbose, Screen screen) {
+        TerminalWriter writer = new TerminalWriter(false, screen).write(TestSections.of(report, verbose));
+        List<Measured> tests =
+                report.measured().stream().filter(Measured::comesFromTest).toList();
+        if (tests.stream().anyMatch(test -> test.verdict() == Word.NO_BASELINE)) {
+            return writer.write(new Content()
+                    .paragraph(
+                            "No baseline to compare with. Run the test on your own machine and commit the file that it"
+                                    + " writes to src/test/postage, or record it here with -Dpostage.cost=record."));
         }
-        content.labelled("", TimeNotes.waivers(report))
-                .labelled("", notes)
-                .labelled("", TimeNotes.unpriced(report))
-                .labelled("", UncountedMetrics.notes(report))
-                .labelled("", UncheckedLimits.notes(report))
-                .labelled("", UnitNotes.uncountedCalls(report));
-        TerminalWriter writer = new TerminalWriter(false).write(content);
-        return any(report, Word.NO_BASELINE)
-                ? writer.write(new Content()
-                        .paragraph(
-                                "No baseline to compare with. Run the test on your own machine and commit the file that it"
-                                        + " writes to src/test/postage, or record it here with -Dpostage.cost=record."))
-                : writer.write(UnjudgedSections.of(report));
-    }
-
-    private static Content details(Measured measured) {
-        Content content = new Content();
-        String others = MetricFormatter.inWords(measured);
-        if (!others.isEmpty()) {
-            content.paragraph("Also per message: " + others + ".");
-        }
-        TimeNotes.sentence(measured).ifPresent(content::paragraph);
-        boolean breach = measured.verdict() == Word.BREACH;
-        if ((breach || VerdictFormatter.mixed(measured).isPresent())
-                && !MetricFormatter.changed(measured).isEmpty()) {
-            content.paragraph("Since the baseline: " + changes(measured) + ".");
-        }
-        List<ItemCost> repeated = measured.metricDetails().items().stream()
-                .filter(ItemCost::likelyNPlusOne)
+        List<String> nextSteps = tests.stream()
+                .flatMap(test -> test.judgement().obstacles().stream())
+                .flatMap(TestOutput::nextStep)
+                .distinct()
                 .toList();
-        List<MetricId> notBroken = new ArrayList<>(measured.metrics());
-        notBroken.removeAll(MetricFormatter.broken(measured));
-        content.add(ItemTables.BRIEF.costs(repeated, notBroken));
-        return breach ? content.add(MethodTables.explainBreach(measured)) : content;
-    }
-
-    private static String changes(Measured measured) {
-        return MetricFormatter.changed(measured).stream()
-                .map(metric -> MetricWords.change(
-                        metric,
-                        measured.before().orElseThrow().of(metric),
-                        measured.steady().of(metric)))
-                .collect(Collectors.joining(", "));
-    }
-
-    private static String breach(LimitCheck check) {
-        FormattedLimitCheck numbers = FormattedLimitCheck.of(check);
-        Measure measure = check.limit().measure();
-        return MetricWords.named(measure.id(), numbers.now())
-                + (measure.phase() == Phase.STEADY ? " per message" : " in a whole run") + " exceeds the limit of "
-                + numbers.allowed() + (check.before().isPresent() ? " (baseline: " + numbers.before() + ")" : "");
+        return writer.write(UnjudgedSections.of(report)).write(new Content().labelled("", nextSteps));
     }
 
     /** The general advice on obstacles assumes a command line, so tests get their own. */
@@ -207,15 +115,6 @@ public final class TestOutput {
     }
 
     private static String entry(String name, Figures figures) {
-        return PlainText.printable(costLine(name, figures.metrics(), figures::steady));
-    }
-
-    private static String costLine(String name, List<MetricId> metrics, Function<MetricId, Amount> cost) {
-        return name + ": " + MetricFormatter.list(MetricFormatter.primary(metrics), cost.andThen(Numbers::perMessage))
-                + " per message";
-    }
-
-    private static boolean any(ReportDocument report, Word verdict) {
-        return report.measured().stream().anyMatch(measured -> measured.verdict() == verdict);
+        return PlainText.printable(TestSections.costLine(name, figures.metrics(), figures::steady));
     }
 }

@@ -7,14 +7,17 @@ import dev.postage.report.document.layout.Tone;
 import dev.postage.report.document.text.PlainText;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Lays out a table in a monospaced font, making each column as wide as its widest cell. */
 final class TextTable {
     private static final int GAP = 2;
     private static final int MAX_NAME_WIDTH = 40;
+    private static final int MIN_TEXT_WIDTH = 12;
     private static final int MAX_WIDTH = 140;
     private static final String HANGING_INDENT = "    ";
 
@@ -22,18 +25,35 @@ final class TextTable {
     private final List<List<Cell>> rows = new ArrayList<>();
 
     private final int[] widths;
+    private final int[] minWidths;
     private final Function<Text, String> paint;
 
-    /** @param paint makes a text printable and adds its colour */
-    TextTable(Table table, Function<Text, String> paint) {
+    /**
+     * @param room the width in columns that the longest texts are shortened to fit into; numbers never are
+     * @param paint makes a text printable and adds its colour
+     */
+    TextTable(Table table, int room, Function<Text, String> paint) {
         this.paint = paint;
         widths = new int[table.columns()];
+        minWidths = new int[widths.length];
+        Arrays.fill(minWidths, MIN_TEXT_WIDTH);
         addHeader(table.groups(), Tone.FAINT);
         addHeader(table.header(), table.isRuled() ? Tone.STRONG : Tone.FAINT);
         if (table.isRuled()) {
             rows.add(List.of());
         }
         table.rows().forEach(row -> add(withNotes(row)));
+        narrow(room);
+    }
+
+    private void narrow(int room) {
+        for (int excess = width(0, widths.length) - room; excess > 0; excess--) {
+            IntStream.range(0, widths.length)
+                    .filter(column -> widths[column] > minWidths[column])
+                    .boxed()
+                    .max(Comparator.comparingInt(column -> widths[column]))
+                    .ifPresent(widest -> widths[widest]--);
+        }
     }
 
     List<String> lines() {
@@ -92,6 +112,9 @@ final class TextTable {
         for (Cell cell : row) {
             if (cell.span() == 1) {
                 widths[column] = Math.max(widths[column], PlainText.width(shown(cell)));
+                if (cell.isNumber()) {
+                    minWidths[column] = widths[column];
+                }
             }
             column += cell.span();
         }
@@ -102,7 +125,7 @@ final class TextTable {
         StringBuilder line = new StringBuilder();
         int column = 0;
         for (Cell cell : row) {
-            String shown = shown(cell);
+            String shown = cell.span() == 1 ? PlainText.shortened(shown(cell), widths[column]) : shown(cell);
             String padding = " ".repeat(Math.max(0, width(column, cell.span()) - PlainText.width(shown)));
             String painted = paint.apply(Text.of(shown).in(cell.text().tone()));
             line.append(cell.isNumber() ? padding + painted : painted + padding).append(" ".repeat(GAP));

@@ -2,6 +2,7 @@ package dev.postage.report.document.layout;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 
 /** Collects blocks. Lists and labelled content are left out if they are empty. Not thread-safe. */
 public final class Content {
@@ -54,6 +55,17 @@ public final class Content {
         return labelled(label, new Content().items(Tone.PLAIN, lines));
     }
 
+    /** Adds the first {@code most} rows of a table, and says how many more it has. */
+    public Content firstRows(Table table, int most) {
+        int more = table.rows().size() - most;
+        return more <= 0 ? add(table) : add(table.firstRows(most)).paragraph(andMore(more));
+    }
+
+    /** The line that ends a list which was cut short. */
+    public static String andMore(int omitted) {
+        return String.format(Locale.ROOT, "and %,d more", omitted);
+    }
+
     public Content indented(Content content) {
         return labelled("", content);
     }
@@ -71,11 +83,11 @@ public final class Content {
     }
 
     public Section toSection(String title, Tone tone, Prominence prominence) {
-        return new Section(Text.of(title).in(tone), true, prominence, blocks());
+        return new Section(Text.of(title).in(tone), "", true, prominence, blocks());
     }
 
-    /** A section that a terminal prints without its title, directly below the previous one. */
+    /** A section that a terminal prints without its title. */
     public Section toUntitledSection(String title, Prominence prominence) {
-        return new Section(Text.of(title), false, prominence, blocks());
+        return new Section(Text.of(title), "", false, prominence, blocks());
     }
 }

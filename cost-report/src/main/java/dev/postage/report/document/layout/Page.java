@@ -11,19 +11,13 @@ import java.util.List;
  * @param tone the tone of headline and summary
  * @param exitCode of the command that measured
  * @param conditions the main conditions of the measurement, such as the Java version
- * @param sections in the order of a terminal; empty ones are dropped
+ * @param sections sorted by prominence; empty ones are dropped
  */
 public record Page(
         String headline, String summary, Tone tone, int exitCode, List<String> conditions, List<Section> sections) {
     public Page {
         sections = sections.stream()
                 .filter(section -> !section.content().isEmpty())
-                .toList();
-    }
-
-    /** The sections, the most prominent first. */
-    public List<Section> byProminence() {
-        return sections.stream()
                 .sorted(Comparator.comparing(Section::prominence))
                 .toList();
     }

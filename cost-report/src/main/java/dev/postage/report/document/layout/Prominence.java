@@ -5,24 +5,20 @@ import static dev.postage.report.document.layout.Prominence.Display.HIDDEN;
 import static dev.postage.report.document.layout.Prominence.Display.OPEN;
 
 /**
- * How important a section is, which decides whether each format shows, folds or omits it. Markdown and HTML sort their
- * sections in the order of these constants.
+ * How important a section is, which decides whether each format shows, folds or omits it. All formats sort their
+ * sections in the order of these constants. A terminal prints a folded section only with {@code --verbose}.
  */
 public enum Prominence {
-    /** What every reader looks at first. */
-    LEAD(OPEN, OPEN, OPEN),
-    /** All the main numbers, when a comparison leads. */
-    OVERVIEW(OPEN, FOLDED, OPEN),
     /** A reason why the command failed. */
     PROBLEM(OPEN, OPEN, OPEN),
-    /** A change or a caveat that the reader should know about. */
+    /** The main table. */
+    LEAD(OPEN, OPEN, OPEN),
+    /** A caveat that the reader must know about. */
     FINDING(OPEN, OPEN, OPEN),
+    /** Further numbers, explanations and evidence. */
+    DETAIL(FOLDED, FOLDED, OPEN),
     /** A breakdown that only the HTML page has room for. */
     BREAKDOWN(HIDDEN, HIDDEN, OPEN),
-    /** Evidence that the numbers are right. */
-    EVIDENCE(OPEN, FOLDED, OPEN),
-    /** One line that stands for a {@link #REFERENCE} section in a terminal, which cannot fold. */
-    STAND_IN(OPEN, HIDDEN, HIDDEN),
     /** Material to look up when in doubt. */
     REFERENCE(HIDDEN, FOLDED, FOLDED);
 

@@ -1,6 +1,7 @@
 package dev.postage.report.document.layout;
 
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Collections;
 import java.util.List;
 import java.util.function.Function;
@@ -60,6 +61,38 @@ public final class Table implements Block {
                 .orElseThrow();
     }
 
+    /** A copy with at most this many rows. */
+    public Table firstRows(int most) {
+        return copy(rows.subList(0, Math.min(most, rows.size())), Row::cells);
+    }
+
+    /** A copy that starts with the names. If this table starts with numbers, which suits a terminal, they are in its last column. */
+    public Table withNamesFirst() {
+        if (header.isEmpty() || !header.cells.get(0).isNumber()) {
+            return this;
+        }
+        return copy(rows, row -> {
+            List<Cell> cells = new ArrayList<>(row.cells);
+            Collections.rotate(cells, 1);
+            return cells;
+        });
+    }
+
+    /** A copy without the columns in which no row has more than a hyphen. */
+    public Table withoutEmptyColumns() {
+        BitSet used = new BitSet();
+        rows.forEach(row -> row.markUsed(used));
+        return copy(rows, row -> row.inColumns(used));
+    }
+
+    private Table copy(List<Row> kept, Function<Row, List<Cell>> cells) {
+        Table copy = new Table(ruled);
+        copy.groups.cells.addAll(cells.apply(groups));
+        copy.header.cells.addAll(cells.apply(header));
+        kept.forEach(row -> copy.row().cells.addAll(cells.apply(row)));
+        return copy;
+    }
+
     /** A row of cells. Each method that appends cells returns the row. */
     public static final class Row {
         private final List<Cell> cells = new ArrayList<>();
@@ -100,6 +133,29 @@ public final class Table implements Block {
 
         public boolean isEmpty() {
             return cells.isEmpty();
+        }
+
+        private void markUsed(BitSet used) {
+            int column = 0;
+            for (Cell cell : cells) {
+                if (!cell.text().isEmpty() && !cell.text().plain().equals("-")) {
+                    used.set(column);
+                }
+                column += cell.span();
+            }
+        }
+
+        private List<Cell> inColumns(BitSet chosen) {
+            List<Cell> kept = new ArrayList<>();
+            int column = 0;
+            for (Cell cell : cells) {
+                int span = chosen.get(column, column + cell.span()).cardinality();
+                if (span > 0) {
+                    kept.add(cell.spanning(span));
+                }
+                column += cell.span();
+            }
+            return kept;
         }
     }
 }

@@ -31,17 +31,18 @@ final class ChangeSections {
                         measured.verdict() != Word.BREACH && changes(measured).isPresent())
                 .collect(Collectors.groupingBy(ChangeSections::baseline, LinkedHashMap::new, Collectors.toList()));
         return byBaseline.entrySet().stream()
-                .map(entry -> since(entry.getValue())
-                        .toSection("Changes since baseline " + entry.getKey(), Tone.STRONG, Prominence.FINDING))
+                .map(entry -> since(report, entry.getValue())
+                        .toSection("Changes since " + entry.getKey(), Tone.STRONG, Prominence.DETAIL))
                 .toList();
     }
 
-    private static Content since(List<Measured> scenarios) {
+    private static Content since(ReportDocument report, List<Measured> scenarios) {
         Content content = new Content();
         for (Measured measured : scenarios) {
             Content causes = new MethodTables(MetricFormatter.comparedInReport(measured), measured.messages())
                     .changes(changes(measured).orElseThrow())
-                    .add(ItemTables.BRIEF.changes(changedItems(measured), "changed", measured.messages()));
+                    .add(ItemTables.BRIEF.changes(
+                            changedItems(measured), "changed", measured.messages(), Sides.of(report, measured)));
             if (!causes.isEmpty()) {
                 content.subsection(measured.name(), totals(measured).add(causes));
             }

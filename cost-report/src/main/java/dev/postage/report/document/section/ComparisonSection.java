@@ -15,36 +15,40 @@ import dev.postage.report.document.layout.Tone;
 import dev.postage.report.document.text.MetricFormatter;
 import dev.postage.report.document.text.MetricWords;
 import dev.postage.report.document.text.PlainText;
-import dev.postage.report.document.text.TimeNotes;
 import dev.postage.report.document.text.VerdictFormatter;
 import dev.postage.report.verdict.Changes;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** Old and new costs side by side, which lead a report that has a baseline. */
+/** Old and new costs side by side, for a report that has a baseline. */
 final class ComparisonSection {
     private static final int MAX_NAMED = 5;
 
     private ComparisonSection() {}
 
+    /** Whether this section can replace the cost table: it covers every scenario, and has numbers to show. */
+    static boolean canLead(ReportDocument report) {
+        return report.measured().stream().allMatch(measured -> measured.before().isPresent())
+                && (report.upgrade().isPresent() || report.measured().stream().anyMatch(ComparisonSection::hasChanged));
+    }
+
     /** An upgrade shows every scenario; any other comparison shows those that changed, and names the rest. */
-    static Section of(ReportDocument report) {
+    static Section of(ReportDocument report, Prominence prominence) {
         boolean upgrade = report.upgrade().isPresent();
         Map<Boolean, List<Measured>> byShown = report.measured().stream()
                 .filter(measured -> measured.before().isPresent())
                 .collect(Collectors.partitioningBy(measured -> upgrade || hasChanged(measured)));
-        Content content = new Content().labelled("", table(byShown.get(true), !upgrade));
-        content.labelled("", TimeNotes.waivers(report));
+        Content content = new Content().labelled("", table(byShown.get(true), !upgrade, Sides.now(report)));
+
         List<Measured> unchanged = byShown.get(false);
         if (!unchanged.isEmpty()) {
             content.indented(new Content()
                     .paragraph(unchanged(unchanged, byShown.get(true).isEmpty())));
         }
-        String title = byShown.get(true).isEmpty()
-                ? "Compared with baseline " + baselines(unchanged)
-                : "Before and after, per message";
-        return content.toSection(title, Tone.STRONG, Prominence.LEAD);
+        return byShown.get(true).isEmpty()
+                ? content.toSection("Compared with baseline " + baselines(unchanged), Tone.STRONG, prominence)
+                : content.toSection("Before and after", Tone.STRONG, prominence).withRemark("per message");
     }
 
     private static boolean hasChanged(Measured measured) {
@@ -54,9 +58,9 @@ final class ComparisonSection {
                         && !MetricFormatter.changed(measured).isEmpty());
     }
 
-    private static Table table(List<Measured> scenarios, boolean withVerdicts) {
+    private static Table table(List<Measured> scenarios, boolean withVerdicts, String now) {
         Table table = Table.light();
-        table.header().text("").numbers(baselines(scenarios), "now", "change", "");
+        table.header().text("").numbers(baselines(scenarios), now, "change", "");
         for (Measured measured : scenarios) {
             boolean withVerdict =
                     withVerdicts || VerdictFormatter.mixed(measured).isPresent();

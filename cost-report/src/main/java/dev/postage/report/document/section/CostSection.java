@@ -36,22 +36,21 @@ final class CostSection {
         this.report = report;
     }
 
-    static Section of(ReportDocument report, boolean verbose) {
-        Content content =
-                new Content().gap().add(new CostSection(report).table()).add(OtherMetrics.of(report, verbose));
-        if (!report.measured().isEmpty()) {
-            content.gap().items(Tone.FAINT, ExactnessFormatter.meanings(report));
-        }
-        boolean compared = report.measured().stream()
-                .anyMatch(measured -> measured.before().isPresent());
-        return content.toSection(title(report), Tone.STRONG, compared ? Prominence.OVERVIEW : Prominence.LEAD);
+    static Section of(ReportDocument report, Prominence prominence) {
+        return new Content()
+                .gap()
+                .add(new CostSection(report).table())
+                .add(OtherMetrics.of(report))
+                .toSection("What one message costs", Tone.STRONG, prominence)
+                .withRemark(remark(report));
     }
 
-    private static String title(ReportDocument report) {
+    private static String remark(ReportDocument report) {
         List<Long> messages =
                 report.measured().stream().map(Measured::messages).distinct().toList();
-        String over = messages.size() == 1 ? ", averaged over " + PlainText.counted(messages.get(0), "message") : "";
-        return "What one message costs" + over + UnitNotes.title(report);
+        String over =
+                messages.size() == 1 ? "averaged over " + PlainText.counted(messages.get(0), "message") : "on average";
+        return messages.isEmpty() ? "" : over + UnitNotes.title(report);
     }
 
     private Table table() {

@@ -4,11 +4,14 @@ import dev.postage.report.cost.Amount;
 import dev.postage.report.cost.MetricId;
 import dev.postage.report.cost.MetricType;
 import dev.postage.report.document.ItemCost;
+import dev.postage.report.document.Measured;
+import dev.postage.report.document.MetricDetails;
 import dev.postage.report.document.layout.Cell;
 import dev.postage.report.document.layout.Content;
 import dev.postage.report.document.layout.Table;
 import dev.postage.report.document.layout.Text;
 import dev.postage.report.document.layout.Tone;
+import dev.postage.report.document.text.MetricFormatter;
 import dev.postage.report.document.text.MetricWords;
 import dev.postage.report.document.text.Numbers;
 import dev.postage.report.document.text.PlainText;
@@ -17,7 +20,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import java.util.stream.IntStream;
 
 /**
  * Tables of the named parts of metrics: SQL statements, retained types, kinds of locks and native methods.
@@ -29,7 +31,7 @@ public record ItemTables(boolean complete) {
     public static final ItemTables BRIEF = new ItemTables(false);
 
     private static final int MAX_ROWS = 5;
-    private static final int MAX_STATEMENT_WIDTH = 160;
+    private static final int MAX_STATEMENT_WIDTH = 85;
     private static final Pattern SELECTED_COLUMNS = Pattern.compile("(?is)^(select )\\S.*?( from )");
 
     /** By metric, the one that counts the same items. One table stands for both. */
@@ -51,14 +53,25 @@ public record ItemTables(boolean complete) {
         return content;
     }
 
+    /** The items that grew in the metrics of the broken limits, or else the largest ones. */
+    Content explainBreach(Measured measured, Sides sides) {
+        MetricDetails details = measured.metricDetails();
+        List<MetricId> withoutGrowth = MetricFormatter.broken(measured).stream()
+                .filter(metric -> details.grownItems().stream()
+                        .noneMatch(item -> item.metric().equals(metric)))
+                .toList();
+        return changes(details.grownItems(), "grew", measured.messages(), sides)
+                .add(costs(details.items(), withoutGrowth));
+    }
+
     /** A table for each metric, with the old and the new value of its items. */
-    Content changes(List<ItemGrowth> items, String verb, long messages) {
+    Content changes(List<ItemGrowth> items, String verb, long messages, Sides sides) {
         Content content = new Content();
         List<MetricId> metrics =
                 items.stream().map(ItemGrowth::metric).distinct().toList();
         for (MetricId metric : shown(metrics, metrics)) {
             Table table = Table.light();
-            table.header().numbers("baseline", "now").text(heading(metric));
+            table.header().numbers(sides.before(), sides.now()).text(heading(metric));
             items.stream()
                     .filter(item -> item.metric().equals(metric))
                     .forEach(item -> addChange(table, item, messages));
@@ -92,19 +105,17 @@ public record ItemTables(boolean complete) {
                         .orElse(new String[] {"count"}))
                 .text(heading(metric));
         // a likely N+1 is a finding, so none is cut off
-        List<ItemCost> rows = IntStream.range(0, own.size())
-                .filter(i -> complete || i < MAX_ROWS || own.get(i).likelyNPlusOne())
-                .mapToObj(own::get)
-                .toList();
-        for (ItemCost item : rows) {
+        int shown = complete
+                ? own.size()
+                : Math.max(
+                        MAX_ROWS,
+                        own.stream().map(ItemCost::likelyNPlusOne).toList().lastIndexOf(true) + 1);
+        for (ItemCost item : own) {
             Table.Row row = table.row();
             pair.ifPresent(both -> row.numbers(valueOf(both.count(), item.item(), all)));
             row.numbers(brief(metric, item.steady())).add(name(item));
         }
-        Content content = new Content().add(table);
-        return rows.size() == own.size()
-                ? content
-                : content.paragraph("and " + Numbers.whole(own.size() - rows.size()) + " more");
+        return new Content().firstRows(table, shown);
     }
 
     private static String valueOf(MetricType metric, String name, List<ItemCost> all) {

@@ -3,17 +3,13 @@ package dev.postage.report.document.section;
 import dev.postage.report.cost.Amount;
 import dev.postage.report.cost.MetricId;
 import dev.postage.report.cost.lines.LineCost;
-import dev.postage.report.document.Judgement;
 import dev.postage.report.document.Measured;
-import dev.postage.report.document.ReportDocument;
 import dev.postage.report.document.SourceLines;
 import dev.postage.report.document.layout.Cell;
 import dev.postage.report.document.layout.Content;
-import dev.postage.report.document.layout.Prominence;
-import dev.postage.report.document.layout.Section;
 import dev.postage.report.document.layout.Table;
 import dev.postage.report.document.layout.Text;
-import dev.postage.report.document.layout.Tone;
+import dev.postage.report.document.text.Breaches;
 import dev.postage.report.document.text.LineFormatter;
 import dev.postage.report.document.text.MetricFormatter;
 import dev.postage.report.document.text.MetricWords;
@@ -24,8 +20,7 @@ import java.util.Optional;
 /** The source lines behind broken limits, and those that cost most. */
 public final class LineSections {
     private static final String INCOMPLETE =
-            "Most of the growth cannot be attributed to a line: it is in library code that these lines do not call, for"
-                    + " example on another thread.";
+            "Most of the growth belongs to no line: it is in library code, for example on another thread.";
     private static final String NO_LINES_IN_BASELINE =
             "The baseline has no source lines. Renew it, and later failures will show the lines that grew.";
     private static final String NO_LINES =
@@ -34,43 +29,40 @@ public final class LineSections {
 
     private LineSections() {}
 
-    /** Opens the report of a failure. */
-    static Section culprits(ReportDocument report) {
-        Content content = new Content();
-        for (Measured measured : report.measured()) {
-            Content lines = culprits(measured);
-            if (report.scenarios().size() == 1) {
-                content.add(lines);
-            } else if (!lines.isEmpty()) {
-                content.subsection(measured.name(), lines);
-            }
-        }
-        boolean cold = report.measured().stream()
-                .anyMatch(measured -> measured.culprits().cold());
-        return content.toSection(cold ? "Where to look" : "Where to look, per message", Tone.BAD, Prominence.LEAD);
-    }
-
     /** The lines behind one scenario's broken limits; empty if it has none. */
     public static Content culprits(Measured measured) {
         Culprits culprits = measured.culprits();
         Content lines = new Content()
-                .items(culprits.lines().stream()
-                        .map(line -> text(measured, line))
-                        .toList());
+                .items(
+                        MethodTables.largestFirst(culprits.lines(), LineCost::counts, Breaches.leadingMetric(measured))
+                                .stream()
+                                .map(line -> text(measured, line))
+                                .toList());
+        Content content = new Content().labelled(label(measured), lines);
         if (culprits.cold()) {
-            return new Content().labelled("Your most expensive lines in the start and the first message:", lines);
+            return content;
         }
-        Content content = culprits.compared() ? lines : new Content().labelled("Your most expensive lines:", lines);
         if (culprits.incomplete()) {
             content.paragraph(INCOMPLETE);
         }
         if (!culprits.lines().isEmpty() && measured.sourceLines().orElseThrow().oldBaseline()) {
             content.paragraph(NO_LINES_IN_BASELINE);
         }
-        if (measured.verdict() == Judgement.Word.BREACH) {
-            measured.sourceLines().flatMap(LineSections::whyNone).ifPresent(content::paragraph);
-        }
+        measured.sourceLines().flatMap(LineSections::whyNone).ifPresent(content::paragraph);
         return content;
+    }
+
+    private static String label(Measured measured) {
+        if (measured.culprits().cold()) {
+            return "Your most expensive lines in the start and the first message:";
+        }
+        if (measured.culprits().compared()) {
+            return "Lines that grew most, per message:";
+        }
+        return MetricFormatter.broken(measured).stream()
+                        .allMatch(metric -> metric.type().isRetained())
+                ? "Lines that allocate the retained types:"
+                : "Your most expensive lines:";
     }
 
     private static Optional<String> whyNone(SourceLines lines) {

@@ -6,11 +6,11 @@ import dev.postage.report.cost.MetricId;
 import dev.postage.report.cost.Phase;
 import dev.postage.report.document.Causes;
 import dev.postage.report.document.Measured;
-import dev.postage.report.document.MetricDetails;
 import dev.postage.report.document.layout.Cell;
 import dev.postage.report.document.layout.Content;
 import dev.postage.report.document.layout.Table;
 import dev.postage.report.document.layout.Text;
+import dev.postage.report.document.text.Breaches;
 import dev.postage.report.document.text.MetricFormatter;
 import dev.postage.report.document.text.MetricWords;
 import dev.postage.report.runs.Counts;
@@ -36,41 +36,39 @@ public record MethodTables(List<MetricId> metrics, long messages) {
 
     private static final int MAX_COSTLIEST = 5;
 
-    /** Explains a breach with the items, methods and types that grew, or with the costliest ones if there is no baseline. */
-    public static Content explainBreach(Measured measured) {
-        MetricDetails details = measured.metricDetails();
-        List<MetricId> withoutGrowth = MetricFormatter.broken(measured).stream()
-                .filter(metric -> details.grownItems().stream()
-                        .noneMatch(item -> item.metric().equals(metric)))
-                .toList();
-        return ItemTables.BRIEF
-                .changes(details.grownItems(), "grew", measured.messages())
-                .add(TimeTables.explainBreach(measured))
-                .add(ItemTables.BRIEF.costs(details.items(), withoutGrowth))
-                .add(
-                        measured.grown().isEmpty() && measured.grownOwn().isEmpty()
-                                ? costliest(measured)
-                                : grown(measured));
+    /** The methods that grew most, or the costliest ones if there is no baseline. */
+    static Content explainBreach(Measured measured) {
+        return measured.grown().isEmpty() && measured.grownOwn().isEmpty()
+                ? costliest(measured)
+                : new Content()
+                        .labelled(
+                                "Methods that grew most, per message:",
+                                ofBreach(measured).methods(measured.grown(), Breaches.leadingMetric(measured)));
     }
 
-    private static Content grown(Measured measured) {
+    /** The program's own methods that {@link #explainBreach} does not list, and the allocated types that grew. */
+    static Content ownMethodsAndTypes(Measured measured) {
+        MethodTables tables = ofBreach(measured);
+        return new Content()
+                .labelled(
+                        "Your own methods that grew, per message, excluding callees:",
+                        tables.methods(measured.grownOwn(), Breaches.leadingMetric(measured)))
+                .labelled(
+                        "Allocated types that grew most, per message:",
+                        tables.types(measured.judgement().grownTypes()));
+    }
+
+    private static MethodTables ofBreach(Measured measured) {
         List<MetricId> broken = MetricFormatter.broken(measured);
         // if the baseline's methods have other prices, the metrics that moved have to explain the time
         boolean withoutTime = broken.contains(MetricId.time())
                 && measured.grown().stream().allMatch(growth -> MetricId.time().of(growth.more()) == 0);
-        MethodTables tables = new MethodTables(
+        return new MethodTables(
                 withoutTime
                         ? MetricFormatter.comparedInReport(measured)
-                        : MetricFormatter.primaryAnd(MetricFormatter.compared(measured), broken::contains),
+                        : MetricFormatter.primaryAnd(
+                                MetricFormatter.compared(measured), Breaches.leadingMetric(measured)::equals),
                 measured.messages());
-        return new Content()
-                .labelled("Methods that grew most, per message:", tables.methods(measured.grown()))
-                .labelled(
-                        "Your own methods that grew, per message, excluding callees:",
-                        tables.methods(measured.grownOwn()))
-                .labelled(
-                        "Allocated types that grew most, per message:",
-                        tables.types(measured.judgement().grownTypes()));
     }
 
     private static Content costliest(Measured measured) {
@@ -95,15 +93,15 @@ public record MethodTables(List<MetricId> metrics, long messages) {
 
     Content changes(Changes changes) {
         return new Content()
-                .labelled("Methods that changed most, per message:", methods(changes.methods()))
+                .labelled("Methods that changed most, per message:", methods(changes.methods(), Metric.INSTRUCTIONS))
                 .labelled("Allocated types that changed most, per message:", types(changes.types()));
     }
 
-    /** How much more or less each method costs than in the baseline. */
-    Table methods(List<MethodGrowth> methods) {
+    /** How much more or less each method costs than in the baseline, sorted by the size of its change in one metric. */
+    Table methods(List<MethodGrowth> methods, MetricId order) {
         List<MetricId> columns = columns(metrics, methods, MethodGrowth::more);
         Table table = table(columns, "method");
-        for (MethodGrowth growth : methods) {
+        for (MethodGrowth growth : largestFirst(methods, MethodGrowth::more, order)) {
             // a method may have changed only in a metric that has no column, and a renamed one in none
             if (growth.earlier().isPresent() || columns.stream().anyMatch(metric -> metric.of(growth.more()) != 0)) {
                 addRow(table, columns, growth.more(), MetricWords::signed, Cells.method(growth));
@@ -112,10 +110,18 @@ public record MethodTables(List<MetricId> metrics, long messages) {
         return table;
     }
 
+    /** Sorted by the size of a metric, whatever its sign. Equal ones keep their order. */
+    static <T> List<T> largestFirst(List<T> rows, Function<T, Counts> counts, MetricId metric) {
+        return rows.stream()
+                .sorted(Comparator.comparingLong(row -> -Math.abs(metric.of(counts.apply(row)))))
+                .toList();
+    }
+
     private Table types(List<TypeGrowth> types) {
         Table table = table(TYPE_METRICS, "type");
-        types.forEach(
-                growth -> addRow(table, TYPE_METRICS, growth.more(), MetricWords::signed, Cells.type(growth.type())));
+        largestFirst(types, TypeGrowth::more, Metric.BLOCKS)
+                .forEach(growth ->
+                        addRow(table, TYPE_METRICS, growth.more(), MetricWords::signed, Cells.type(growth.type())));
         return table;
     }
 

@@ -3,10 +3,13 @@ package dev.postage.report.document.section;
 import dev.postage.report.cost.Amount;
 import dev.postage.report.cost.MetricId;
 import dev.postage.report.cost.MetricType;
+import dev.postage.report.document.ItemCost;
 import dev.postage.report.document.Measured;
 import dev.postage.report.document.ReportDocument;
 import dev.postage.report.document.layout.Cell;
 import dev.postage.report.document.layout.Content;
+import dev.postage.report.document.layout.Prominence;
+import dev.postage.report.document.layout.Section;
 import dev.postage.report.document.layout.Table;
 import dev.postage.report.document.layout.Text;
 import dev.postage.report.document.text.MetricFormatter;
@@ -15,22 +18,22 @@ import dev.postage.report.document.text.Numbers;
 import dev.postage.report.document.text.TimeNotes;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** What follows the main table: the metrics that have no column there, and their items. */
 final class OtherMetrics {
     private OtherMetrics() {}
 
-    /** @param verbose whether every item is listed, and not only the first SQL statements and retained types */
-    static Content of(ReportDocument report, boolean verbose) {
+    static Content of(ReportDocument report) {
         Content content = new Content();
-        Stream.of(inWords(report), requested(report), items(report, verbose))
+        Stream.of(inWords(report), requested(report), repeatedStatements(report))
                 .filter(part -> !part.isEmpty())
                 .forEach(part -> content.gap().add(part));
         return content;
     }
 
-    private static Content inWords(ReportDocument report) {
+    static Content inWords(ReportDocument report) {
         if (report.scenarios().size() != 1) {
             return unlessEmpty(ofSeveral(report.measured()));
         }
@@ -90,21 +93,43 @@ final class OtherMetrics {
         });
     }
 
-    private static Content items(ReportDocument report, boolean verbose) {
+    /** The SQL statements that look like an N+1 query, which deserve attention even within the limits. */
+    static Content repeatedStatements(ReportDocument report) {
+        return ofEach(
+                report,
+                measured -> ItemTables.BRIEF.costs(
+                        measured.metricDetails().items().stream()
+                                .filter(ItemCost::likelyNPlusOne)
+                                .filter(item ->
+                                        !MetricFormatter.broken(measured).contains(item.metric()))
+                                .toList(),
+                        measured.metrics()));
+    }
+
+    /** @param verbose whether every item is listed, and not only the first SQL statements and retained types */
+    static Section items(ReportDocument report, boolean verbose) {
+        return ofEach(report, measured -> items(measured, verbose))
+                .toUntitledSection("Statements and retained types", Prominence.DETAIL);
+    }
+
+    private static Content items(Measured measured, boolean verbose) {
+        // a broken limit lists the items of its metric itself
+        List<MetricId> broken = MetricFormatter.broken(measured);
+        List<MetricId> metrics = MetricFormatter.builtIn(measured.metrics()).stream()
+                .filter(metric -> measured.steady().of(metric).difference() > 0)
+                .filter(metric -> verbose || (!MetricWords.isLowLevel(metric) && !isAmong(metric, broken)))
+                .toList();
+        return (verbose ? TimeTables.all(measured) : new Content())
+                .add(new ItemTables(verbose).costs(measured.metricDetails().items(), metrics));
+    }
+
+    private static Content ofEach(ReportDocument report, Function<Measured, Content> part) {
         Content content = new Content();
         for (Measured measured : report.measured()) {
-            // a broken limit lists the items of its metric itself
-            List<MetricId> broken = MetricFormatter.broken(measured);
-            List<MetricId> metrics = MetricFormatter.builtIn(measured.metrics()).stream()
-                    .filter(metric -> measured.steady().of(metric).difference() > 0)
-                    .filter(metric -> verbose || (!MetricWords.isLowLevel(metric) && !isAmong(metric, broken)))
-                    .toList();
-            Content tables = (verbose ? TimeTables.all(measured) : new Content())
-                    .add(new ItemTables(verbose).costs(measured.metricDetails().items(), metrics));
             if (report.scenarios().size() == 1) {
-                return tables;
+                return part.apply(measured);
             }
-            content.labelled(measured.name(), tables);
+            content.labelled(measured.name(), part.apply(measured));
         }
         return content;
     }

@@ -30,8 +30,9 @@ final class ReferenceSections {
                 .paragraph(
                         "The estimated time comes from no clock. It is the counted work, priced as on a reference machine after the"
                                 + " JIT compiler has finished. It leaves out waiting, cache misses and mispredicted branches.")
-                .paragraph("An exact number is a property of the program: with the same input and the same build of the"
-                        + " JDK, it is the same on every machine and under any load.")
+                .paragraph(
+                        "An exact steady cost is a property of the program: with the same input and the same build of the"
+                                + " JDK, it is the same on every machine and under any load.")
                 .toSection("What the numbers mean", Tone.STRONG, Prominence.REFERENCE);
     }
 

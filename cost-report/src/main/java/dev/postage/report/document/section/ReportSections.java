@@ -1,9 +1,12 @@
 package dev.postage.report.document.section;
 
+import dev.postage.report.document.Judgement.Word;
 import dev.postage.report.document.ReportDocument;
 import dev.postage.report.document.layout.Page;
+import dev.postage.report.document.layout.Prominence;
 import dev.postage.report.document.layout.Section;
 import dev.postage.report.document.layout.Text;
+import dev.postage.report.verdict.ExitCode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
@@ -15,14 +18,9 @@ public final class ReportSections {
 
     private ReportSections() {}
 
-    /** The report without links to flame graphs, and with all tests of a suite in one table. */
-    public static Page page(ReportDocument report) {
-        return page(report, scenario -> List.of(), new Verbosity(false, true));
-    }
-
-    /** The report with links to flame graphs, which {@code flameLinks} looks up by scenario name. */
-    public static Page page(ReportDocument report, Function<String, List<Text>> flameLinks, Verbosity verbosity) {
-        return page(report, flameLinks, verbosity, true);
+    /** The whole report, with the links to flame graphs that {@code flameLinks} looks up by scenario name. */
+    public static Page page(ReportDocument report, Function<String, List<Text>> flameLinks) {
+        return page(report, flameLinks, Verbosity.BRIEF, true);
     }
 
     /** The report without the tests that a terminal has no room for. */
@@ -32,10 +30,19 @@ public final class ReportSections {
 
     private static Page page(
             ReportDocument report, Function<String, List<Text>> flameLinks, Verbosity verbosity, boolean withRest) {
-        List<Section> sections = report.hasOnlySuites()
-                ? new ArrayList<>(List.of(UpgradeSections.jars(report), UpgradeSections.warnings(report)))
-                : scenarios(report, flameLinks, verbosity.verbose());
-        report.suites().forEach(suite -> sections.addAll(new SuiteSections(suite).sections(verbosity, withRest)));
+        List<Section> sections =
+                new ArrayList<>(List.of(Notes.warnings(report).toUntitledSection("Notes", Prominence.FINDING)));
+        if (!report.hasOnlySuites()) {
+            sections.addAll(scenarios(report, flameLinks, verbosity.verbose()));
+        }
+        boolean passed = failures(report) == 0;
+        sections.add(SuiteSummary.table(report.suites(), leadIf(passed)));
+        Prominence costs =
+                leadIf(verbosity.allTests() || (passed && report.suites().size() == 1));
+        report.suites()
+                .forEach(suite -> sections.addAll(
+                        new SuiteSections(suite, report.upgrade().isPresent()).sections(costs, verbosity, withRest)));
+        sections.add(UpgradeSections.jars(report));
         return new Page(
                 ReportSummary.headline(report),
                 ReportSummary.verdictCounts(report),
@@ -47,21 +54,21 @@ public final class ReportSections {
 
     private static List<Section> scenarios(
             ReportDocument report, Function<String, List<Text>> flameLinks, boolean verbose) {
-        List<Section> sections = new ArrayList<>(List.of(
-                LineSections.culprits(report),
-                UpgradeSections.jars(report),
-                ComparisonSection.of(report),
-                CostSection.of(report, verbose),
-                SelfCheckSections.oneLine(report, verbose),
-                NotesSection.of(report),
-                SelfCheckSections.of(report, verbose)));
-        sections.addAll(ChangeSections.sinceBaseline(report));
-        sections.add(LimitSections.broken(report));
+        boolean tableLeads = !hasBreach(report) && !report.measured().isEmpty();
+        boolean comparisonLeads = failures(report) == 0 && ComparisonSection.canLead(report);
+        List<Section> sections = new ArrayList<>(List.of(FailureSection.of(report, verbose)));
         sections.addAll(UnjudgedSections.of(report));
         sections.addAll(List.of(
-                UpgradeSections.shrunk(report),
+                ComparisonSection.of(report, leadIf(comparisonLeads)),
+                CostSection.of(report, leadIf(tableLeads && !comparisonLeads)),
                 TimingSection.of(report),
-                UpgradeSections.warnings(report),
+                FailureSection.details(report)));
+        sections.addAll(ChangeSections.sinceBaseline(report));
+        sections.addAll(List.of(
+                UpgradeSections.shrunk(report),
+                OtherMetrics.items(report, verbose),
+                Notes.background(report).toUntitledSection("How it was measured", Prominence.DETAIL),
+                SelfCheckSections.of(report, verbose),
                 OwnerSection.of(report),
                 BreakdownSection.of(report, flameLinks),
                 ReferenceSections.glossary(),
@@ -69,5 +76,26 @@ public final class ReportSections {
                 SelfCheckSections.coverage(report),
                 ReferenceSections.fingerprint(report)));
         return sections;
+    }
+
+    /** How many scenarios, suites and changes in the code fail the report. */
+    public static long failures(ReportDocument report) {
+        return report.failed().size()
+                + report.measured().stream()
+                        .filter(measured -> measured.verdict().exitCode() != ExitCode.WITHIN_LIMITS)
+                        .count()
+                + report.suites().stream()
+                        .filter(suite -> suite.outcome() != ExitCode.WITHIN_LIMITS)
+                        .mapToLong(suite -> Math.max(1, suite.causes().size()))
+                        .sum();
+    }
+
+    private static boolean hasBreach(ReportDocument report) {
+        return report.measured().stream().anyMatch(measured -> measured.verdict() == Word.BREACH)
+                || report.suites().stream().anyMatch(suite -> suite.outcome() == ExitCode.LIMIT_BREACHED);
+    }
+
+    private static Prominence leadIf(boolean condition) {
+        return condition ? Prominence.LEAD : Prominence.DETAIL;
     }
 }

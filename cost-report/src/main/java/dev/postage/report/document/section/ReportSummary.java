@@ -21,7 +21,6 @@ final class ReportSummary {
     private static final String NOT_CHECKED = "not checked";
     private static final String UNDECIDED = "undecided";
     private static final String FAILED = "failed";
-    private static final int MAX_MIXED = 2;
 
     /** The order in which the summary counts scenarios. */
     private static final List<String> CATEGORIES = List.of(
@@ -62,13 +61,17 @@ final class ReportSummary {
 
     private static boolean anyUnchecked(ReportDocument report) {
         return UncheckedLimits.any(report)
-                || report.suites().stream().anyMatch(suite -> SuiteSections.unchecked(suite) > 0);
+                || report.suites().stream().anyMatch(suite -> SuiteSummary.unchecked(suite) > 0);
     }
 
     /** For example {@code 3 scenarios: 2 within limits, 1 failed; 80 tests and listeners: within limits}. */
     static String verdictCounts(ReportDocument report) {
         Stream<String> scenarios = report.hasOnlySuites() ? Stream.empty() : Stream.of(scenarioCounts(report));
-        return Stream.concat(scenarios, report.suites().stream().map(SuiteSections::summary))
+        return Stream.concat(
+                        scenarios,
+                        Stream.of(report.suites())
+                                .filter(suites -> !suites.isEmpty())
+                                .map(SuiteSummary::of))
                 .collect(Collectors.joining("; "));
     }
 
@@ -80,21 +83,7 @@ final class ReportSummary {
                 .map(category -> Numbers.whole(counts.get(category)) + " " + category)
                 .collect(Collectors.joining(", "));
         return PlainText.counted(report.scenarios().size(), "scenario") + ": "
-                + (parts.isEmpty() ? "nothing measured" : parts) + mixed(report);
-    }
-
-    /** Names both directions wherever one metric fell and another grew. */
-    private static String mixed(ReportDocument report) {
-        boolean alone = report.scenarios().size() == 1;
-        List<String> all = report.measured().stream()
-                .flatMap(measured ->
-                        VerdictFormatter.mixed(measured)
-                                .map(both -> alone ? both : "in " + measured.name() + ", " + both)
-                                .stream())
-                .toList();
-        int more = all.size() - MAX_MIXED;
-        return all.stream().limit(MAX_MIXED).map(both -> "; " + both).collect(Collectors.joining())
-                + (more > 0 ? "; mixed changes in " + PlainText.counted(more, "more scenario") : "");
+                + (parts.isEmpty() ? "nothing measured" : parts);
     }
 
     /** What a reader wants to know before any number. */

@@ -34,28 +34,22 @@ final class SelfCheckSections {
 
     private SelfCheckSections() {}
 
-    /** The table of checks, which a terminal shows only on request or if a check fails. */
+    /** The table of checks, which a terminal shows only on request. */
     static Section of(ReportDocument report, boolean verbose) {
         Content content = new Content();
         if (!report.measured().isEmpty()) {
             content.gap().add(checks(report)).gap().items(Tone.FAINT, coverageTotals(report));
         }
-        Prominence prominence =
-                !hold(report) ? Prominence.FINDING : verbose ? Prominence.EVIDENCE : Prominence.REFERENCE;
-        return content.toSection("Self-checks of the largest runs", Tone.STRONG, prominence);
+        Prominence prominence = verbose || !hold(report) ? Prominence.DETAIL : Prominence.REFERENCE;
+        return content.toSection("Self-checks", Tone.STRONG, prominence).withRemark("in the largest runs");
     }
 
-    /** The line that a terminal shows in place of the table. */
-    static Section oneLine(ReportDocument report, boolean verbose) {
-        boolean shown = !verbose && !report.measured().isEmpty() && hold(report);
-        return new Content()
-                .items(Tone.FAINT, shown ? List.of("Self-checks succeeded; --verbose shows them.") : List.of())
-                .toUntitledSection("Self-checks", Prominence.STAND_IN);
-    }
-
-    /** What the counts leave out or include although the checks hold. */
+    /** The checks that failed, and what else the counts leave out or include. */
     static List<String> notes(ReportDocument report) {
         List<String> notes = new ArrayList<>();
+        report.measured()
+                .forEach(measured -> failure(measured)
+                        .ifPresent(reason -> notes.add(measured.name() + " failed a self-check: " + reason + ".")));
         report.measured().forEach(measured -> madeByVmNote(measured).ifPresent(notes::add));
         String excluded = exclusionReasons(
                 report.measured().stream().map(Measured::coverage).toList(), EXCLUDED_BY_USER);
@@ -66,11 +60,18 @@ final class SelfCheckSections {
         return notes;
     }
 
-    /** A run with too many or too few deliveries has failed, so only the classes and the bytes are left to check. */
     private static boolean hold(ReportDocument report) {
-        return report.measured().stream()
-                .allMatch(measured -> measured.coverage().failed().isEmpty()
-                        && measured.compared().get(1).madeByVmBytes().orElse(0) >= 0);
+        return report.measured().stream().allMatch(measured -> failure(measured).isEmpty());
+    }
+
+    /** A run with too many or too few deliveries has failed, so only the classes and the bytes are left to check. */
+    private static Optional<String> failure(Measured measured) {
+        if (!measured.coverage().failed().isEmpty()) {
+            return Optional.of("some classes could not be counted");
+        }
+        return measured.compared().get(1).madeByVmBytes().orElse(0) < 0
+                ? Optional.of("Postage counted more bytes than the JVM allocated")
+                : Optional.empty();
     }
 
     private static Optional<String> madeByVmNote(Measured measured) {

@@ -14,7 +14,6 @@ import dev.postage.report.document.layout.Table;
 import dev.postage.report.document.layout.Text;
 import dev.postage.report.document.text.MetricFormatter;
 import dev.postage.report.document.text.MetricWords;
-import dev.postage.report.document.text.Numbers;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -60,9 +59,7 @@ final class SuiteMetrics {
         tests.stream().limit(all ? tests.size() : MAX_TESTS).forEach(test -> addRow(table, test));
         Content content = new Content().gap().add(table);
         int more = tests.size() - table.rows().size();
-        return more == 0
-                ? content
-                : content.paragraph("and " + Numbers.whole(more) + " more; 'postage read --all' lists them here");
+        return more == 0 ? content : content.paragraph(Content.andMore(more));
     }
 
     /** What a test is sorted by, worked out once for each of thousands. */

@@ -8,18 +8,14 @@ import dev.postage.report.document.layout.Prominence;
 import dev.postage.report.document.layout.Section;
 import dev.postage.report.document.layout.Tone;
 import dev.postage.report.document.text.MetricFormatter;
-import dev.postage.report.document.text.Numbers;
 import dev.postage.report.document.text.PlainText;
 import dev.postage.report.document.text.UncountedMetrics;
 import dev.postage.report.runs.Fingerprint;
 import dev.postage.report.runs.Unit;
-import dev.postage.report.verdict.ExitCode;
 import dev.postage.report.verdict.LimitCheck.Outcome;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -29,53 +25,66 @@ final class SuiteSections {
     private static final int MAX_NAMED = 3;
 
     private final TestSuite suite;
+    private final boolean upgrade;
     private final SuiteTables tables;
 
-    SuiteSections(TestSuite suite) {
+    /** @param upgrade whether the suite is compared with another commit, and so has no baseline to save */
+    SuiteSections(TestSuite suite, boolean upgrade) {
         this.suite = suite;
+        this.upgrade = upgrade;
         this.tables = new SuiteTables(suite);
     }
 
-    /** @param withRest whether the tests that a cost table has no room for get a section, which takes long for thousands */
-    List<Section> sections(Verbosity verbosity, boolean withRest) {
+    /**
+     * @param costs the prominence of the cost table
+     * @param withRest whether the tests that it has no room for get a section, which takes long for thousands
+     */
+    List<Section> sections(Prominence costs, Verbosity verbosity, boolean withRest) {
         int maxTests = verbosity.allTests() ? Integer.MAX_VALUE : ReportSections.MAX_TESTS;
         Content top = new Content();
         Optional<Content> rest = Optional.of(new Content()).filter(any -> withRest);
         addCosts(MetricId.standard(), maxTests, top, rest);
+        MetricFormatter.primary(suite.extraMetrics()).forEach(metric -> addCosts(List.of(metric), maxTests, top, rest));
         boolean complete = verbosity.allTests() || verbosity.verbose();
         SuiteStatements statements = new SuiteStatements(suite, tables, complete);
-        top.add(new SuiteMetrics(suite, tables).table(complete)).add(statements.mostFrequent());
-        MetricFormatter.primary(suite.extraMetrics()).forEach(metric -> addCosts(List.of(metric), maxTests, top, rest));
-        SuiteCauses causes = new SuiteCauses(suite, tables, complete);
-        String title = suite.withLabel("What each test or listener costs per run") + ", measured in "
-                + PlainText.counted(suite.jvms(), "JVM") + " (unit: "
-                + suite.unit().label() + ")";
-        boolean passed = suite.outcome() == ExitCode.WITHIN_LIMITS;
+        SuiteCauses causes = new SuiteCauses(suite, tables);
+        Prominence details = verbosity.allTests() ? Prominence.LEAD : Prominence.DETAIL;
         return List.of(
-                top.toSection(title, Tone.STRONG, passed ? Prominence.LEAD : Prominence.OVERVIEW),
+                withAdvice(causes.broken().add(statements.ofBreaches()))
+                        .toSection(suite.withLabel("Broken limits"), Tone.BAD, Prominence.PROBLEM),
+                top.toSection(suite.withLabel("Tests and listeners"), Tone.STRONG, costs)
+                        .withRemark("per run, measured in " + PlainText.counted(suite.jvms(), "JVM") + " (unit: "
+                                + suite.unit().label() + ")"),
+                new SuiteMetrics(suite, tables)
+                        .table(complete)
+                        .add(statements.mostFrequent())
+                        .toUntitledSection(suite.withLabel("Other metrics"), details),
+                causes.waived().toSection(suite.withLabel("Growth that does not fail"), Tone.WARNING, details),
                 new Content()
-                        .gap()
                         .items(Tone.FAINT, explanations())
-                        .toUntitledSection(suite.withLabel("How tests and listeners are counted"), Prominence.EVIDENCE),
-                new Content()
-                        .items(Tone.WARNING, countingWarnings())
-                        .items(
-                                Tone.WARNING,
-                                suite.baseline().map(this::baselineWarnings).orElse(List.of()))
-                        .toUntitledSection(suite.withLabel("Notes on tests and listeners"), Prominence.FINDING),
-                causes.waived()
-                        .toSection(
-                                suite.withLabel("Growth that does not fail the default limits"),
-                                Tone.WARNING,
-                                Prominence.OVERVIEW),
-                causes.broken()
-                        .add(statements.ofBreaches())
-                        .toSection(suite.withLabel("Broken limits, by test or listener"), Tone.BAD, Prominence.FINDING),
+                        .toUntitledSection(suite.withLabel("How tests are counted"), Prominence.DETAIL),
                 rest.orElseGet(Content::new)
-                        .toSection(
-                                suite.withLabel("Tests and listeners that cost less"),
-                                Tone.STRONG,
-                                Prominence.REFERENCE));
+                        .toSection(suite.withLabel("Cheaper tests"), Tone.STRONG, Prominence.REFERENCE));
+    }
+
+    /** What was left out, not checked, or waived. */
+    List<String> warnings() {
+        List<String> notes =
+                new ArrayList<>(suite.baseline().map(this::baselineWarnings).orElse(List.of()));
+        notes.addAll(countingWarnings());
+        new SuiteCauses(suite, tables)
+                .waivedByReason()
+                .forEach((reason, checks) -> addList(
+                        notes,
+                        "Grew without failing, because " + reason + ": %s.",
+                        checks.stream().map(TestSuite.Check::name).distinct().toList()));
+        return notes.stream()
+                .map(note -> suite.label().map(label -> label + ": ").orElse("") + note)
+                .toList();
+    }
+
+    private Content withAdvice(Content failures) {
+        return failures.isEmpty() ? failures : failures.gap().paragraph(Advice.toAccept(suite, upgrade));
     }
 
     private void addCosts(List<MetricId> metrics, int maxTests, Content top, Optional<Content> rest) {
@@ -86,8 +95,8 @@ final class SuiteSections {
         }
         top.gap().add(tables.costs(tests.subList(0, Math.min(maxTests, tests.size())), metrics));
         if (tests.size() > maxTests) {
-            top.paragraph("and " + Numbers.whole(tests.size() - maxTests)
-                    + " more that cost less; 'postage read --all' lists them here");
+            top.paragraph(Content.andMore(tests.size() - maxTests) + " that cost less"
+                    + (upgrade ? "" : "; 'postage read --all' lists them here"));
             rest.ifPresent(content -> content.add(tables.costs(tests.subList(maxTests, tests.size()), metrics)));
         }
     }
@@ -151,7 +160,7 @@ final class SuiteSections {
                                     each.getKey() + " was '" + each.getValue().before() + "' and is '"
                                             + each.getValue().now() + "'")
                             .collect(Collectors.joining(", "))
-                    + ". Save it again.");
+                    + (upgrade ? "." : ". Save it again."));
         }
         List<String> notes = new ArrayList<>();
         addList(
@@ -179,44 +188,5 @@ final class SuiteSections {
         if (!items.isEmpty()) {
             notes.add(note.replace("%s", PlainText.abridged(items, "; ", MAX_NAMED)));
         }
-    }
-
-    /** For example {@code 5 tests and listeners: 1 over a limit}. */
-    static String summary(TestSuite suite) {
-        int tests = suite.tests().size();
-        String verdict = switch (suite.outcome()) {
-            case LIMIT_BREACHED -> Numbers.whole(tests(suite, Outcome.BROKEN).size()) + " over a limit";
-            case WITHIN_LIMITS -> suite.limits().isEmpty() ? "no limits" : passed(suite);
-            default -> "not comparable";
-        };
-        return suite.withLabel(tests == 1 ? "1 test or listener" : Numbers.whole(tests) + " tests and listeners") + ": "
-                + verdict
-                + (suite.leftOut().isEmpty()
-                        ? ""
-                        : ", " + Numbers.whole(suite.leftOut().size()) + " more left out");
-    }
-
-    private static String passed(TestSuite suite) {
-        int unchecked = unchecked(suite);
-        if (unchecked == 0) {
-            return "within limits";
-        }
-        int held = tests(suite, Outcome.HELD).size();
-        return (held == 0 ? "" : Numbers.whole(held) + " within limits, ") + Numbers.whole(unchecked) + " not checked";
-    }
-
-    /** How many tests have limits of which none could be checked. */
-    static int unchecked(TestSuite suite) {
-        Set<String> unchecked = tests(suite, Outcome.UNCHECKED);
-        if (!unchecked.isEmpty()) {
-            unchecked.removeAll(tests(suite, Outcome.HELD));
-        }
-        return unchecked.size();
-    }
-
-    private static Set<String> tests(TestSuite suite, Outcome outcome) {
-        return suite.limits(outcome).stream()
-                .map(check -> check.name() + check.descriptor())
-                .collect(Collectors.toCollection(HashSet::new));
     }
 }

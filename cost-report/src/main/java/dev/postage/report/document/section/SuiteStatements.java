@@ -38,13 +38,11 @@ record SuiteStatements(TestSuite suite, SuiteTables tables, boolean complete) {
         if (rows.isEmpty()) {
             return new Content();
         }
-        List<Row> shown = complete ? rows : rows.subList(0, Math.min(MAX_ROWS, rows.size()));
-        Content content = new Content().add(table(shown));
-        if (shown.size() < rows.size()) {
-            content.paragraph(
-                    "and " + Numbers.whole(rows.size() - shown.size()) + " more; 'postage read --all' lists them here");
-        }
-        return new Content().gap().labelled("SQL statements, per run:", content);
+        return new Content()
+                .gap()
+                .labelled(
+                        "SQL statements, per run:",
+                        new Content().firstRows(table(rows), complete ? rows.size() : MAX_ROWS));
     }
 
     /** For each broken limit on statements, those that grew, or else the most frequent ones. */

@@ -10,7 +10,9 @@ import dev.postage.report.document.TestSuite.Test;
 import dev.postage.report.document.layout.Cell;
 import dev.postage.report.document.layout.Table;
 import dev.postage.report.document.layout.Text;
+import dev.postage.report.document.text.Breaches;
 import dev.postage.report.document.text.FormattedLimitCheck;
+import dev.postage.report.document.text.LimitFormatter;
 import dev.postage.report.document.text.Numbers;
 import java.util.Comparator;
 import java.util.List;
@@ -21,6 +23,12 @@ import java.util.stream.Collectors;
 
 /** The tables of a suite of tests and listeners. */
 final class SuiteTables {
+    /** Without a baseline, the largest value comes first. */
+    static final Comparator<TestSuite.Check> LARGEST_CHANGE_FIRST = Comparator.comparing(
+                    (TestSuite.Check check) -> Breaches.factor(check.actual(), check.baseline()))
+            .thenComparing(TestSuite.Check::actual, Amount::compareTo)
+            .reversed();
+
     private static final String NAME = "test or listener";
 
     private final TestSuite suite;
@@ -122,12 +130,15 @@ final class SuiteTables {
     /** A row for each checked limit. */
     Table checks(List<TestSuite.Check> checks) {
         Table table = Table.light();
-        LimitSections.addHeadings(table.header()).text(NAME);
-        for (TestSuite.Check check : checks) {
+        table.header().text(NAME, "per run").numbers(comparedWith.orElse("baseline"), "now", "change", "limit");
+        for (TestSuite.Check check :
+                checks.stream().sorted(LARGEST_CHANGE_FIRST).toList()) {
             FormattedLimitCheck numbers =
                     FormattedLimitCheck.of(check.measure(), check.actual(), check.baseline(), check.allowed());
-            LimitSections.addCheck(table.row(), check.measure(), check.outcome(), numbers, check.limit())
-                    .add(Cell.text(name(check.name(), check.descriptor())));
+            Table.Row row = table.row().add(Cell.text(name(check.name(), check.descriptor())));
+            // the results of earlier releases have only the allowed value
+            LimitSections.addValues(row, check.measure(), check.outcome(), numbers)
+                    .numbers(check.limit().map(LimitFormatter::bound).orElse(numbers.allowed()));
         }
         return table;
     }

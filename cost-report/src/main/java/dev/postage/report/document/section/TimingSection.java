@@ -28,7 +28,7 @@ import java.util.function.Function;
 /** The second opinion: measured time and really allocated bytes beside the counts. Empty without {@code --timed}. */
 final class TimingSection {
     /** Elapsed and processor time must differ by this factor for both to be shown. */
-    private static final BigDecimal CLEARLY = new BigDecimal("1.1");
+    private static final BigDecimal NOTABLE_RATIO = new BigDecimal("1.1");
 
     private final Measured measured;
     private final Side now;
@@ -45,17 +45,19 @@ final class TimingSection {
         Content content = new Content();
         for (Timing timing : report.timings()) {
             report.measured(timing.scenario())
-                    .ifPresent(measured -> content.subsection(measured.name(), scenario(measured, timing)));
+                    .ifPresent(measured -> content.subsection(
+                            measured.name(), scenario(measured, timing, Sides.of(report, measured))));
         }
         if (report.timings().stream().anyMatch(timing -> timing.now().isPresent())) {
             content.gap().paragraph(scope(report.timings()));
         }
-        return content.toSection("Second opinion: timed with the full JIT", Tone.STRONG, Prominence.FINDING);
+        return content.toSection("Second opinion", Tone.STRONG, Prominence.FINDING)
+                .withRemark("timed with the full JIT");
     }
 
-    private static Content scenario(Measured measured, Timing timing) {
+    private static Content scenario(Measured measured, Timing timing, Sides sides) {
         Content content = new Content();
-        timing.now().ifPresent(now -> content.add(new TimingSection(measured, now, timing.comparison()).table()));
+        timing.now().ifPresent(now -> content.add(new TimingSection(measured, now, timing.comparison()).table(sides)));
         List<String> warnings = new ArrayList<>(timing.notes());
         timing.now().ifPresent(now -> warnings.addAll(now.caveats()));
         timing.comparison().stream()
@@ -82,10 +84,10 @@ final class TimingSection {
                 + (inside ? ", not only the --inside methods" : "") + ". They never decide a verdict.";
     }
 
-    private Table table() {
+    private Table table(Sides sides) {
         table.header().text("per message");
         if (comparison.isPresent()) {
-            table.header().numbers(measured.judgement().baselineName(), "now", "ratio");
+            table.header().numbers(measured.judgement().baselineName(), sides.now(), "ratio");
         } else {
             table.header().numbers("now");
         }
@@ -139,7 +141,7 @@ final class TimingSection {
     }
 
     private static boolean exceeds(Range one, Range other) {
-        return one.mean().compareTo(other.mean().multiply(CLEARLY)) > 0
+        return one.mean().compareTo(other.mean().multiply(NOTABLE_RATIO)) > 0
                 && one.low().compareTo(other.high()) > 0;
     }
 }

@@ -11,7 +11,6 @@ import dev.postage.report.document.layout.Tone;
 import dev.postage.report.document.text.BaselineNotes;
 import dev.postage.report.document.text.IncomparabilityFormatter;
 import dev.postage.report.document.text.IncomparabilityFormatter.Reason;
-import dev.postage.report.document.text.Numbers;
 import dev.postage.report.document.text.SpreadFormatter;
 import dev.postage.report.document.text.VerdictFormatter;
 import dev.postage.report.verdict.LimitCheck;
@@ -19,11 +18,9 @@ import dev.postage.report.verdict.Verdict;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 /** Explains why scenarios got neither a pass nor a breach, with one section for each kind of reason. */
 public final class UnjudgedSections {
-    private static final int MAX_DETAILS = 10;
 
     private UnjudgedSections() {}
 
@@ -85,18 +82,10 @@ public final class UnjudgedSections {
                 if (reason.details().isEmpty()) {
                     content.paragraph(reason.sentence());
                 } else {
-                    content.labelled(reason.sentence(), capped(reason.details()));
+                    content.labelled(reason.sentence(), reason.details());
                 }
             }
         }
         return content;
-    }
-
-    private static List<String> capped(List<String> details) {
-        int more = details.size() - MAX_DETAILS;
-        return more <= 0
-                ? details
-                : Stream.concat(details.stream().limit(MAX_DETAILS), Stream.of("and " + Numbers.whole(more) + " more"))
-                        .toList();
     }
 }

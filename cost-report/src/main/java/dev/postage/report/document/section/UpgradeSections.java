@@ -1,5 +1,7 @@
 package dev.postage.report.document.section;
 
+import dev.postage.report.cost.Metric;
+import dev.postage.report.document.JarChange;
 import dev.postage.report.document.Judgement.Word;
 import dev.postage.report.document.Measured;
 import dev.postage.report.document.ReportDocument;
@@ -11,12 +13,15 @@ import dev.postage.report.document.layout.Table;
 import dev.postage.report.document.layout.Text;
 import dev.postage.report.document.layout.Tone;
 import dev.postage.report.document.text.MetricFormatter;
+import dev.postage.report.document.text.PlainText;
 import dev.postage.report.verdict.MethodGrowth;
+import java.util.ArrayList;
 import java.util.List;
 
 /** The sections that only a comparison of library versions has. They are empty for other reports. */
 final class UpgradeSections {
     private static final int MAX_METHODS = 5;
+    private static final int MAX_JARS = 3;
 
     private UpgradeSections() {}
 
@@ -25,11 +30,9 @@ final class UpgradeSections {
         List<Text> jars = report.upgrade().map(Upgrade::jars).orElse(List.of()).stream()
                 .map(jar -> Text.code(jar.toString()).in(jar.named() ? Tone.STRONG : Tone.PLAIN))
                 .toList();
-        Content content = new Content().indented(new Content().items(jars));
-        // at the very top of a terminal, the list speaks for itself
-        return LineSections.culprits(report).content().isEmpty()
-                ? content.toUntitledSection("Jars that differ", Prominence.LEAD)
-                : content.toSection("Jars that differ", Tone.PLAIN, Prominence.LEAD);
+        return new Content()
+                .indented(new Content().items(jars))
+                .toSection("Jars that differ", Tone.STRONG, Prominence.DETAIL);
     }
 
     /** The methods that became cheaper, because a broken limit names only those that grew. */
@@ -43,21 +46,25 @@ final class UpgradeSections {
             if (report.upgrade().isPresent() && measured.verdict() == Word.BREACH && !cheaper.isEmpty()) {
                 Table table = new MethodTables(
                                 MetricFormatter.primary(MetricFormatter.compared(measured)), measured.messages())
-                        .methods(cheaper);
+                        .methods(cheaper, Metric.INSTRUCTIONS);
                 content.subsection(
                         measured.name(),
                         new Content()
                                 .labelled("Methods that became cheaper or are no longer called, per message:", table));
             }
         }
-        return content.toUntitledSection("What became cheaper", Prominence.FINDING);
+        return content.toUntitledSection("What became cheaper", Prominence.DETAIL);
     }
 
-    /** Reasons why the two versions may not have done the same work. */
-    static Section warnings(ReportDocument report) {
-        List<String> warnings = report.upgrade().map(Upgrade::notes).orElse(List.of());
-        return new Content()
-                .indented(new Content().items(Tone.WARNING, warnings))
-                .toSection("Caveats", Tone.STRONG, Prominence.FINDING);
+    /** Reasons why the two sides may not have done the same work. Between commits, the user may not know which jars changed. */
+    static List<String> warnings(ReportDocument report) {
+        Upgrade upgrade = report.upgrade().orElse(new Upgrade(List.of(), List.of()));
+        List<String> warnings = new ArrayList<>(upgrade.notes());
+        if (Sides.release(report).isEmpty() && !upgrade.jars().isEmpty()) {
+            warnings.add("Jars that differ: "
+                    + PlainText.abridged(
+                            upgrade.jars().stream().map(JarChange::toString).toList(), ", ", MAX_JARS) + ".");
+        }
+        return warnings;
     }
 }

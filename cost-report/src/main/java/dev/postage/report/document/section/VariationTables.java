@@ -14,7 +14,6 @@ import dev.postage.report.document.layout.Table;
 import dev.postage.report.document.text.ExactnessFormatter;
 import dev.postage.report.document.text.MetricFormatter;
 import dev.postage.report.document.text.Numbers;
-import dev.postage.report.document.text.PlainText;
 import dev.postage.report.document.text.SpreadFormatter;
 import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.MethodKey;
@@ -114,20 +113,17 @@ final class VariationTables {
     private void addTable(String heading, List<Difference> methods, BiFunction<Long, Long, String> format) {
         List<MetricId> columns = MethodTables.columns(
                 MetricFormatter.primary(measured.metrics()),
-                shown(methods),
+                methods,
                 row -> row.second().minus(row.first()));
         Table table = Table.light();
         table.header().numbers(columns, MetricId::displayName).text("likely cause", heading);
-        for (Difference row : shown(methods)) {
+        for (Difference row : methods) {
             table.row()
                     .numbers(columns, metric -> format.apply(metric.of(row.first()), metric.of(row.second())))
                     .text(row.cause().label())
                     .add(Cell.text(Cells.method(row.method())));
         }
         content.add(table);
-        if (methods.size() > MAX_METHODS) {
-            content.paragraph("and " + PlainText.counted(methods.size() - MAX_METHODS, "more method"));
-        }
     }
 
     private static <T> List<T> shown(List<T> methods) {

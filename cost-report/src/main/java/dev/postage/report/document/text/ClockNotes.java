@@ -33,18 +33,8 @@ public final class ClockNotes {
                                 : "the real date" + date.replaceFirst(Observations.REAL, "") + "."));
     }
 
-    /** The warnings, with advice for the command line; empty if there are none. */
+    /** The warnings; empty if there are none. */
     public static List<String> warnings(ReportDocument report) {
-        return warnings(
-                report, measured -> "--save-baseline " + measured.judgement().baselineName());
-    }
-
-    /**
-     * The same with other advice.
-     *
-     * @param renewal the option that renews a scenario's baseline
-     */
-    public static List<String> warnings(ReportDocument report, Function<Measured, String> renewal) {
         List<String> lines = new ArrayList<>(grouped(
                 report,
                 measured -> report.condition(measured, Fingerprint.CLOCK)
@@ -60,13 +50,19 @@ public final class ClockNotes {
         lines.addAll(grouped(
                 report,
                 measured ->
-                        Optional.of(measured).filter(ClockNotes::movedByDate).map(renewal),
+                        Optional.of(measured).filter(ClockNotes::movedByDate).map(ClockNotes::renewal),
                 (names, option) -> names
                         + ": the baseline was recorded when Postage gave every program a fixed date. Its counts may"
                         + " differ with the real date, so whole runs are not compared. If the code is unchanged, renew"
                         + " the baseline with "
                         + option + "."));
         return lines;
+    }
+
+    private static String renewal(Measured measured) {
+        return measured.comesFromTest()
+                ? "-Dpostage.cost=renew"
+                : "--save-baseline " + measured.judgement().baselineName();
     }
 
     private static boolean movedByDate(Measured measured) {

@@ -27,7 +27,11 @@ public final class ExactnessFormatter {
     private static final String PROVED = "proved";
     private static final String NOT_LINEAR = "not linear";
 
+    private static final String REPEATABLE = "repeatable";
     private static final String IDENTICAL = "each method's counts were identical in ";
+
+    /** Windows of a run that differ by less than one part in this many are not worth a warning. */
+    private static final long NEGLIGIBLE = 10_000;
 
     private ExactnessFormatter() {}
 
@@ -45,7 +49,7 @@ public final class ExactnessFormatter {
             return ONE_JVM;
         }
         if (proof.windows().isPresent()) {
-            return NOT_LINEAR;
+            return differNotably(proof.windows().get()) ? NOT_LINEAR : REPEATABLE;
         }
         boolean repeatable = proof.repeated().equals(Optional.of(Sameness.IDENTICAL));
         return repeatable && grows(measured).isPresent() ? NOT_LINEAR : VARIES;
@@ -57,18 +61,27 @@ public final class ExactnessFormatter {
                 && measured.causes().differingMethods().isEmpty();
     }
 
-    /** A line with the cost of two windows of the run; empty if they cost the same. */
+    /** A line with the cost of two windows of the run; empty if they cost about the same. */
     public static Optional<String> windows(Measured measured) {
         long messages = measured.messages();
         return measured.certainty()
                 .proof()
                 .windows()
+                .filter(ExactnessFormatter::differNotably)
                 .map(windows -> NOT_LINEAR + (isFromOneJvm(measured) ? ": " : ": the JVMs agree, but ")
                         + messages(messages / 2 + 1, messages) + " cost "
                         + each(windows.middle(), windows, measured) + " each, and " + messages(messages + 1, messages)
                         + " cost "
                         + each(windows.secondHalf(), windows, measured)
                         + ". Measuring more messages usually gets past a warm-up.");
+    }
+
+    private static boolean differNotably(Windows windows) {
+        return windows.secondHalf()
+                .minus(windows.middle())
+                .map(Math::abs)
+                .minus(windows.middle().map(total -> total / NEGLIGIBLE))
+                .any(excess -> excess > 0);
     }
 
     private static String each(Counts total, Windows windows, Measured measured) {
@@ -108,6 +121,9 @@ public final class ExactnessFormatter {
         if (any(report, NOT_LINEAR)) {
             lines.add(NOT_LINEAR + ": repeatable, but the cost of later messages differs from that of earlier ones.");
         }
+        if (any(report, REPEATABLE)) {
+            lines.add(REPEATABLE + ": the JVMs agree, and later messages differ from earlier ones by at most 0.01 %.");
+        }
         if (any(report, ONCE)) {
             lines.add("once: measured only once; use --repeat 2 to check that the counts are repeatable.");
         }
@@ -115,14 +131,15 @@ public final class ExactnessFormatter {
     }
 
     /** Explains the word {@code varies} and how to get the causes; empty if nothing varies. */
-    public static Optional<String> varies(ReportDocument report) {
+    private static Optional<String> varies(ReportDocument report) {
         if (!any(report, VARIES)) {
             return Optional.empty();
         }
         boolean named = report.measured().stream()
                 .filter(measured -> word(measured).equals(VARIES))
                 .allMatch(measured -> measured.verdict() == Word.NOT_EXACT);
-        if (!named && report.upgrade().isPresent()) {
+        if (!named
+                && (report.upgrade().isPresent() || report.measured().stream().allMatch(Measured::comesFromTest))) {
             // there is no command that would measure the same again
             return report.measured().stream()
                     .flatMap(measured -> variesIn(measured).stream())
@@ -134,7 +151,7 @@ public final class ExactnessFormatter {
     }
 
     /** Explains {@code varies} with the method that differs most and its cause, for a test, which cannot ask for them. */
-    public static Optional<String> variesIn(Measured measured) {
+    private static Optional<String> variesIn(Measured measured) {
         String method = measured.causes()
                 .differingMethods()
                 .flatMap(methods -> methods.stream().findFirst())

@@ -24,11 +24,6 @@ public final class HandoverNotes {
                 .toList();
     }
 
-    /** The same without the name, for the output of a test with {@code @MessageCost}. */
-    public static List<String> ofTest(ReportDocument report, Measured measured) {
-        return lines(report, measured, IN_A_TEST);
-    }
-
     private static List<String> lines(ReportDocument report, Measured measured, String remedy) {
         Costs.HandedOver handedOver = measured.costs().handedOver().orElse(new Costs.HandedOver(0, 0));
         List<String> lines = new ArrayList<>();

@@ -13,9 +13,14 @@ public final class LimitFormatter {
     private LimitFormatter() {}
 
     public static String limit(Limit limit) {
+        return limit.measure().displayName() + "<=" + bound(limit);
+    }
+
+    /** The right-hand side of a limit, such as {@code +5%}. */
+    public static String bound(Limit limit) {
         Function<BigDecimal, String> number =
                 limit.measure().id().type().isTime() ? Durations::inLimit : BigDecimal::toPlainString;
-        return limit.measure().displayName() + "<=" + bound(limit.bound(), number);
+        return bound(limit.bound(), number);
     }
 
     public static String origin(Origin origin) {

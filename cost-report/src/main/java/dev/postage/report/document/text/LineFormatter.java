@@ -17,6 +17,8 @@ public final class LineFormatter {
     private static final List<MetricType> LAST =
             List.of(MetricType.OBJECTS, MetricType.BYTES, MetricType.INSTRUCTIONS, MetricType.TIME);
 
+    private static final int MAX_METRICS = 3;
+
     private LineFormatter() {}
 
     /** One of a scenario's culprits, in one line. The result must be escaped before it is printed. */
@@ -37,10 +39,16 @@ public final class LineFormatter {
     private static String amounts(Measured measured, LineCost line) {
         boolean signed = measured.culprits().compared();
         long messages = measured.culprits().cold() ? 1 : measured.messages();
-        return Stream.concat(MetricFormatter.broken(measured).stream(), Stream.of(Metric.BLOCKS, Metric.INSTRUCTIONS))
+        MetricId leading = Breaches.leadingMetric(measured);
+        return Stream.concat(
+                        MetricFormatter.broken(measured).stream(),
+                        Stream.of(leading, Metric.BLOCKS, Metric.INSTRUCTIONS))
                 .distinct()
                 .filter(metric -> metric.of(line.counts()) != 0)
-                .sorted(Comparator.comparingInt(metric -> LAST.indexOf(metric.type())))
+                .sorted(Comparator.comparing((MetricId metric) -> !metric.equals(leading))
+                        .thenComparingInt(metric -> LAST.indexOf(metric.type())))
+                .filter(metric -> !metric.type().isTime() || metric.equals(leading))
+                .limit(signed || MetricFormatter.broken(measured).contains(leading) ? MAX_METRICS : 1)
                 .map(metric -> amount(metric, new Amount(metric.of(line.counts()), messages), signed))
                 .collect(Collectors.joining(", "));
     }

@@ -67,7 +67,7 @@ public final class SpreadFormatter {
     /** Notes on the range of the numbers and on JVMs that were left out as outliers. */
     public static List<String> notes(Measured measured) {
         List<String> notes = new ArrayList<>();
-        unknown(measured).ifPresent(notes::add);
+
         measured.certainty()
                 .range()
                 .filter(SpreadFormatter::showsInTable)
@@ -96,16 +96,17 @@ public final class SpreadFormatter {
         return List.of("Cold starts of " + measured.name() + " are not exact: " + ranges + ".");
     }
 
-    private static Optional<String> unknown(Measured measured) {
+    /** A note if the noise exceeds the cost; else empty. */
+    public static List<String> unknown(Measured measured) {
         String metrics = MetricFormatter.primary(measured.metrics()).stream()
                 .filter(metric -> measured.steady().of(metric).difference() < 0)
                 .map(MetricId::displayName)
                 .collect(Collectors.joining(" and "));
         return metrics.isEmpty()
-                ? Optional.empty()
-                : Optional.of(measured.name() + ": " + metrics
-                        + " vary by more than the cost of a message. Measure more messages, or name the handler"
-                        + " with --delivery or --inside.");
+                ? List.of()
+                : List.of(measured.name() + ": " + metrics
+                        + " vary by more than the cost of a message. Measure more messages"
+                        + (measured.comesFromTest() ? "." : ", or name the handler with --delivery or --inside."));
     }
 
     private static String ranges(Range range) {

@@ -56,6 +56,8 @@ public final class TimeNotes {
                 .filter(calls -> calls.getValue().compareTo(REGULAR) >= 0)
                 .sorted(Map.Entry.<String, Amount>comparingByValue().reversed())
                 .map(Map.Entry::getKey)
+                // the agent's catch-all for indirect calls names nothing that the reader could look at
+                .filter(method -> !method.startsWith("("))
                 .toList();
         return methods.isEmpty()
                 ? Optional.empty()

@@ -29,7 +29,7 @@ public final class UnitNotes {
     }
 
     /** A line for each scenario that calls JDK methods whose bytecode never runs. */
-    public static List<String> uncountedCalls(ReportDocument report) {
+    private static List<String> uncountedCalls(ReportDocument report) {
         return report.measured().stream()
                 .filter(measured -> !measured.causes().uncountedCalls().isEmpty())
                 .map(measured -> measured.name() + " has calls to "

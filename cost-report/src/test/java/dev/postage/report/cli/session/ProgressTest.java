@@ -37,9 +37,26 @@ class ProgressTest {
     }
 
     @Test
-    void waitsTenSecondsAtFirstAndLongerAfterAMinute() {
-        assertThat(Progress.interval(Duration.ZERO)).hasSeconds(10);
-        assertThat(Progress.interval(Duration.ofSeconds(60))).hasSeconds(30);
+    void logsEverLessOftenButAtLeastEveryFiveMinutes() {
+        assertThat(Progress.interval(Duration.ofSeconds(10))).hasSeconds(30);
+        assertThat(Progress.interval(Duration.ofSeconds(40))).hasSeconds(120);
+        assertThat(Progress.interval(Duration.ofHours(1))).hasMinutes(5);
+    }
+
+    @Test
+    void updatesOneLineInATerminalAndErasesItBeforeOtherOutput() {
+        ByteArrayOutputStream screen = new ByteArrayOutputStream();
+        PrintStream terminal = new PrintStream(screen, true, StandardCharsets.UTF_8);
+        progress.begin("building");
+
+        progress.draw(terminal, Duration.ofSeconds(10), 80);
+        progress.draw(terminal, Duration.ofSeconds(11), 80);
+        new PrintStream(progress.yieldingTo(screen), true, StandardCharsets.UTF_8).print("done");
+
+        String erased = "\r" + " ".repeat(43) + "\r";
+        assertThat(screen.toString(StandardCharsets.UTF_8))
+                .isEqualTo("postage: still running after 10 s: building" + erased
+                        + "postage: still running after 11 s: building" + erased + "done");
     }
 
     private String lineAfter(int seconds) {

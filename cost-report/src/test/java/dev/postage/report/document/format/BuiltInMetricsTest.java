@@ -16,6 +16,7 @@ import dev.postage.report.document.section.Verbosity;
 import dev.postage.report.runs.RunSet;
 import dev.postage.report.runs.ThreadFilter;
 import dev.postage.report.sample.Golden;
+import dev.postage.report.sample.Printed;
 import dev.postage.report.sample.SampleProgram;
 import dev.postage.report.sample.SampleReports;
 import dev.postage.report.sample.Samples;
@@ -35,7 +36,8 @@ final class BuiltInMetricsTest {
     private static final String HOSTILE = "select `a` | <script>x</script> @me ]]> \u001b[31m\n\uffff from t";
 
     @Test
-    void theTerminalPutsThemIntoWordsAndLeadsWithTheComparison() throws Exception {
+    void theTerminalLeadsWithWhatBrokeAndListsTheRestOnRequest() throws Exception {
+        Golden.matches("table-built-in-verbose.txt", Printed.verbose(report()));
         Golden.matches("table-built-in.txt", TerminalReport.render(report(), false));
     }
 
@@ -51,19 +53,16 @@ final class BuiltInMetricsTest {
 
     @Test
     void verboseAddsTheSelfChecksAndTheLowLevelItems() throws Exception {
-        assertThat(TerminalReport.render(report(), false))
-                .contains("\nSelf-checks succeeded;")
-                .doesNotContain("ThreadMXBean", "java.lang.System.nanoTime");
+        assertThat(TerminalReport.render(report(), false)).doesNotContain("ThreadMXBean", "java.lang.System.nanoTime");
+
         assertThat(TerminalReport.render(report(), false, new Verbosity(true, false)))
-                .contains("ThreadMXBean", "java.lang.System.nanoTime")
-                .doesNotContain("Self-checks succeeded");
+                .contains("ThreadMXBean", "java.lang.System.nanoTime");
     }
 
     @Test
     void aSelfCheckThatFailsAndClassesThatTheUserExcludedStayVisible() throws Exception {
         assertThat(TerminalReport.render(alone(consumer(1, 1, 16).vmBytes(-64)), false))
-                .contains("ThreadMXBean")
-                .doesNotContain("Self-checks succeeded");
+                .contains("orders failed a self-check: Postage counted more bytes than the JVM allocated.");
         assertThat(TerminalReport.render(alone(consumer(1, 1, 16).excluded("a.B", "excluded by option a.*")), false))
                 .contains("Some classes were not counted (1: excluded by option a.*).");
     }
@@ -137,8 +136,8 @@ final class BuiltInMetricsTest {
         ReportDocument report =
                 alone(consumer(1, 1, 16).metric("sql.statements", 1).item(query, 1));
 
-        assertThat(TerminalReport.render(report, false))
-                .contains("Also per message: 1 SQL statement.", " 1  select ... from line l where l.order_id=?\n")
+        assertThat(MarkdownReport.render(report))
+                .contains("Also per message: 1 SQL statement.", "`select ... from line l where l.order_id=?`")
                 .doesNotContain("N+1");
         assertThat(TerminalReport.render(report, false, new Verbosity(true, false)))
                 .contains(query);
@@ -151,7 +150,7 @@ final class BuiltInMetricsTest {
                 .item("(other statements)", 4)
                 .item("(unknown statements)", 3));
 
-        assertThat(TerminalReport.render(report, false))
+        assertThat(Printed.verbose(report))
                 .contains("4  (other statements)", "3  (unknown statements)")
                 .doesNotContain("N+1");
     }
@@ -162,11 +161,11 @@ final class BuiltInMetricsTest {
         Judged judged = new Judge(Optional.of(baseline), List.of()).judge(cost("orders", sleeping(2)), List.of());
         ReportDocument report = ReportDocument.of(new Report(List.of(judged), false));
 
-        assertThat(TerminalReport.render(report, false))
-                .contains("waits  ms of waiting  method", "Waits that grew most, ms per message:")
+        assertThat(Printed.verbose(report))
+                .contains("ms of waiting  method", "Waits that grew most, ms per message:")
                 .containsOnlyOnce("Waits that grew most")
                 .containsPattern("ms of waiting +0 +5\\.0 +\\+5\\.0 +new")
-                .containsPattern("\\+2\\.0 +\\+5\\.0  com.acme.Orders.pause")
+                .containsPattern("\\+5\\.0  com.acme.Orders.pause")
                 .doesNotContainIgnoringCase("microseconds");
         assertThat(HtmlReport.render(report, List.of()))
                 .contains("Waits, per message", "Methods with the most ms of waiting")

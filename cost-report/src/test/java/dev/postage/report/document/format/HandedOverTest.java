@@ -35,7 +35,9 @@ final class HandedOverTest {
         assertThat(formats(report))
                 .allSatisfy(text -> assertThat(text)
                         .contains("2.0 tasks per message", "1.0 coroutines per message", "add --follow"));
-        assertThat(TestOutput.render(report)).contains("follow = true").doesNotContain("--follow");
+        assertThat(TestOutput.render(ReportDocument.read(report.json().replace("\"till\"", "\"TillTest#adds\""))))
+                .contains("follow = true")
+                .doesNotContain("--follow");
     }
 
     @Test

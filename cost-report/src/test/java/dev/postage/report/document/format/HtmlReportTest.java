@@ -36,7 +36,7 @@ final class HtmlReportTest {
     void saysWhyNumbersAreNotJudged() throws Exception {
         assertThat(page(SampleReports.doubts()))
                 .contains("the broker at 127.0.0.1:5672 refused the connection")
-                .containsPattern("<td>hash order</td><td><code>.*HashMap\\.<wbr>hash\\(Object\\)")
+                .containsPattern("<th scope=\"row\"><code>.*HashMap\\.<wbr>hash\\(Object\\).*<td>hash order</td>")
                 .contains("Baseline main was recorded with Java 17.0.15+6, but this run used Java 25.0.3+9")
                 .contains("save one with --save-baseline");
         assertThat(page(SampleReports.proofs())).contains("not linear: repeatable, but the cost of later messages");

@@ -62,7 +62,7 @@ final class MarkdownReportTest {
         List<ScenarioResult> results = new ArrayList<>();
         for (int i = 0; i < 400; i++) {
             results.add(judge.judge(cost("|".repeat(300) + i, consumer(i, 1, 16)), List.of()));
-            results.add(new Failed("failed-" + i, "<".repeat(2_000)));
+            results.add(new Failed("failed-" + i, "<".repeat(4_000)));
         }
         String text = MarkdownReport.render(ReportDocument.of(new Report(results, false)));
         assertThat(text.getBytes(StandardCharsets.UTF_8)).hasSizeLessThanOrEqualTo(MarkdownReport.MOST_BYTES);

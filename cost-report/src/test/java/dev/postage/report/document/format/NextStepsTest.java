@@ -8,8 +8,10 @@ import dev.postage.report.cost.Cost;
 import dev.postage.report.cost.Expectation;
 import dev.postage.report.cost.Scenario;
 import dev.postage.report.document.ReportDocument;
+import dev.postage.report.document.Upgrade;
 import dev.postage.report.document.text.VerdictFormatter;
 import dev.postage.report.runs.Fingerprint;
+import dev.postage.report.sample.Printed;
 import dev.postage.report.sample.SampleProgram;
 import dev.postage.report.sample.Samples;
 import dev.postage.report.verdict.Judge;
@@ -31,7 +33,7 @@ final class NextStepsTest {
                 .extracting(growth -> growth.method().className())
                 .containsExactly("com.acme.Import");
         assertThat(formats(report)).allSatisfy(text -> assertThat(text).contains("Your own methods that grew"));
-        assertThat(TestOutput.render(report)).containsPattern("\\+3\\.0 +0 +0  com.acme.Import.order\\(\\)");
+        assertThat(TestOutput.render(report, true)).containsPattern("\\+3\\.0 +0 +0  com.acme.Import.order\\(\\)");
     }
 
     @Test
@@ -47,7 +49,8 @@ final class NextStepsTest {
         assertThat(verdict(gate(0, three))).isEqualTo("pass (3 limits and 3 default limits)");
         assertThat(verdict(gate(1, "instructions<=+900%"))).isEqualTo("broke 1 default limit");
         assertThat(verdict(gate(1, "instructions<=+1%", "blocks<=+1%"))).isEqualTo("broke 2 limits");
-        assertThat(formats(gate(1, three))).allSatisfy(text -> assertThat(text).contains(" apply by default"));
+        assertThat(formats(gate(1, three)))
+                .allSatisfy(text -> assertThat(text).contains("save baseline main again and raise the fixed limit"));
     }
 
     @Test
@@ -55,7 +58,8 @@ final class NextStepsTest {
         ReportDocument report = varying(Expectation.VARIES);
         assertThat(formats(report))
                 .allSatisfy(text -> assertThat(text).contains("gave different counts; postage count --exact"));
-        assertThat(TestOutput.render(report)).contains("gave different counts, mostly in java.lang.String.concat()");
+        assertThat(TestOutput.render(report.of(new Upgrade(List.of(), List.of())), true))
+                .contains("gave different counts, mostly in java.lang.String.concat()");
         assertThat(formats(varying(Expectation.EXACT)))
                 .allSatisfy(text -> assertThat(text).contains("; this report names the methods and causes."));
     }
@@ -63,7 +67,7 @@ final class NextStepsTest {
     private static List<String> formats(ReportDocument report) {
 
         return List.of(
-                TerminalReport.render(report, false),
+                Printed.verbose(report),
                 MarkdownReport.render(report),
                 HtmlReport.render(report, List.of()),
                 JUnitXml.render(report));

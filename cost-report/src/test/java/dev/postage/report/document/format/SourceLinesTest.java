@@ -22,12 +22,12 @@ final class SourceLinesTest {
     private final SampleLines regex = tariff().line(42, "java.lang.String#matches", 2_400, 15);
 
     @Test
-    void theLineThatGrewComesFirst() throws Exception {
+    void theLineThatGrewFollowsTheBrokenLimit() throws Exception {
         ReportDocument report = report(regex.after(tariff().cost(), LIMIT));
 
-        assertThat(TestOutput.render(report)).startsWith(POSITION + GROWTH + "\n");
-        assertThat(TerminalReport.render(report, false)).containsSubsequence(POSITION + GROWTH, "Broken limits");
-        assertThat(MarkdownReport.render(report)).containsSubsequence("`" + POSITION + "`" + GROWTH, "Broken limits");
+        assertThat(TestOutput.render(report)).containsSubsequence("exceeds the limit", POSITION + GROWTH + "\n");
+        assertThat(TerminalReport.render(report, false)).containsSubsequence("Broken limits", POSITION + GROWTH);
+        assertThat(MarkdownReport.render(report)).containsSubsequence("Broken limits", "`" + POSITION + "`" + GROWTH);
     }
 
     @Test
@@ -48,7 +48,7 @@ final class SourceLinesTest {
         Judged failed = elsewhere.withLines(LineCosts.failed("the port is in use"));
         Judged noLineNumbers = new SampleLines().elsewhere(10, 5).alone("objects<=1");
 
-        assertThat(TestOutput.render(report(elsewhere))).contains("Most of the growth cannot be attributed to a line");
+        assertThat(TestOutput.render(report(elsewhere))).contains("Most of the growth belongs to no line");
         assertThat(TestOutput.render(report(failed))).contains("source lines failed: the port is in use");
         assertThat(TestOutput.render(report(noLineNumbers))).contains("compiled without line numbers");
     }

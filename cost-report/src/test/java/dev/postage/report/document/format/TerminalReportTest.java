@@ -12,6 +12,7 @@ import dev.postage.report.runs.Run;
 import dev.postage.report.runs.RunSet;
 import dev.postage.report.runs.ThreadFilter;
 import dev.postage.report.sample.Golden;
+import dev.postage.report.sample.Printed;
 import dev.postage.report.sample.SampleProgram;
 import dev.postage.report.sample.SampleReports;
 import dev.postage.report.verdict.Judge;
@@ -29,6 +30,7 @@ final class TerminalReportTest {
 
     @Test
     void showsBrokenLimitsWithOldAndNewNumbersAndMethods() throws Exception {
+        Golden.matches("table-breach-verbose.txt", Printed.verbose(ReportDocument.of(SampleReports.breaches())));
         Golden.matches("table-breach.txt", TerminalReport.render(ReportDocument.of(SampleReports.breaches()), false));
     }
 
@@ -39,12 +41,12 @@ final class TerminalReportTest {
 
     @Test
     void showsWhatProofsFound() throws Exception {
-        Golden.matches("table-proofs.txt", TerminalReport.render(ReportDocument.of(SampleReports.proofs()), false));
+        Golden.matches("table-proofs.txt", Printed.verbose(ReportDocument.of(SampleReports.proofs())));
     }
 
     @Test
     void showsHowFarNumbersAreApartAndWhatToDo() throws Exception {
-        Golden.matches("table-open.txt", TerminalReport.render(ReportDocument.of(SampleReports.open()), false));
+        Golden.matches("table-open.txt", Printed.verbose(ReportDocument.of(SampleReports.open())));
     }
 
     /** The larger of two runs may have less to do by chance. */

@@ -14,6 +14,7 @@ import dev.postage.report.document.section.Verbosity;
 import dev.postage.report.runs.CallTree;
 import dev.postage.report.runs.time.Work;
 import dev.postage.report.sample.Estimated;
+import dev.postage.report.sample.Printed;
 import dev.postage.report.verdict.Judge;
 import dev.postage.report.verdict.Judged;
 import dev.postage.report.verdict.Report;
@@ -37,7 +38,7 @@ final class TimeReportTest {
                         "\nAlso per message: 1 wait (5 ms).\n",
                         "\nEstimated time: about 86 µs per message, not including 5.0 ms of waiting.\n")
                 .doesNotContain("bytes copied", "of estimated time");
-        assertThat(TestOutput.render(report)).contains("  Estimated time: about 86 us per message");
+        assertThat(TestOutput.render(report, true)).contains("Estimated time: about 86 us per message");
         assertThat(BenchmarkJson.render(report)).contains("\"raw time\"", "\"estimated ns/message\"");
     }
 
@@ -49,8 +50,7 @@ final class TimeReportTest {
                 judge.judge(copying(2_000).orLonger(500).cost("large"), List.of()));
 
         assertThat(TerminalReport.render(report, false))
-                .containsPattern(
-                        "scenario +estimated time +also per message\nsmall +about 320 ns\nlarge +about 2.0 µs to 2.5 µs\n");
+                .containsPattern("scenario +estimated time\nsmall +about 320 ns\nlarge +about 2.0 µs to 2.5 µs\n");
         assertThat(TerminalReport.history("a:b", report, false)).contains("estimated time", " 320 ns ");
         assertThat(MarkdownReport.history("a:b", report))
                 .endsWith(" |\n\nAlso per message with large: estimated time about 2.0 µs to 2.5 µs.\n");
@@ -77,14 +77,14 @@ final class TimeReportTest {
     void aBreachShowsTheMechanismsAndMethodsThatGrew() throws Exception {
         ReportDocument report = report(copying(2_900).after(copying(300)));
 
-        assertThat(TerminalReport.render(report, false))
+        assertThat(Printed.verbose(report))
                 .containsPattern("estimated time +300 ns +2.9 µs +\\+2.6 µs +\\+870 %")
-                .containsPattern("estimated time +300 ns +2.9 µs +\\+870 % +3[78]0 ns +time<=\\+25%\\+5ns")
+                .containsPattern("estimated time +300 ns +2.9 µs +\\+870 % +time<=\\+25%\\+5ns")
                 .containsPattern("\\+2.6 µs +[0-9,.]+ +[0-9,.]+  bytes copied")
                 .contains("+2.6 µs  com.acme.Orders.handle()", "--metric 'time'");
         assertThat(TestOutput.render(report))
                 .startsWith("2.9 us of estimated time per message exceeds the limit of 3")
-                .contains("estimated time 300 ns -> 2.9 us", "bytes copied");
+                .contains("(baseline: 300 ns)", "bytes copied");
     }
 
     @Test
@@ -92,7 +92,7 @@ final class TimeReportTest {
         Judge judge = new Judge(Optional.empty(), List.of(ScopedLimit.parse("*:time<=2000")));
 
         assertThat(TerminalReport.render(report(judge.judge(copying(2_013).cost(), List.of())), false))
-                .containsPattern("2.01 µs +- +2.00 µs +time<=2us")
+                .containsPattern("2.01 µs +time<=2us")
                 .contains("Estimated time by kind of work", "2.0 µs  com.acme.Orders.handle()");
     }
 
@@ -110,7 +110,8 @@ final class TimeReportTest {
                         .containsOnlyOnce("Instructions grew by 170.0 %, but their default limit is waived because the"
                                 + " estimated time clearly fell, from about 100 ns to 40 ns."));
         assertThat(TerminalReport.render(report, false))
-                .endsWith("1 within limits; instructions grew, estimated time fell (exit code 0)\n");
+                .containsOnlyOnce("; instructions grew, estimated time fell")
+                .endsWith("1 within limits (exit code 0)\n");
         assertThat(report.json()).contains("is waived, because the estimated time fell by 10 % or more.");
         assertThat(ReportDocument.read(report.json()).measured().get(0).metricDetails())
                 .isEqualTo(report.measured().get(0).metricDetails());

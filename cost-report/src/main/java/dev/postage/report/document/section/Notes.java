@@ -3,13 +3,11 @@ package dev.postage.report.document.section;
 import dev.postage.report.document.Measured;
 import dev.postage.report.document.ReportDocument;
 import dev.postage.report.document.layout.Content;
-import dev.postage.report.document.layout.Prominence;
-import dev.postage.report.document.layout.Section;
 import dev.postage.report.document.layout.Tone;
 import dev.postage.report.document.text.BaselineNotes;
 import dev.postage.report.document.text.ClockNotes;
+import dev.postage.report.document.text.ExactnessFormatter;
 import dev.postage.report.document.text.HandoverNotes;
-import dev.postage.report.document.text.LibraryNotes;
 import dev.postage.report.document.text.LimitFormatter;
 import dev.postage.report.document.text.SpreadFormatter;
 import dev.postage.report.document.text.TimeNotes;
@@ -17,33 +15,60 @@ import dev.postage.report.document.text.UncheckedLimits;
 import dev.postage.report.document.text.UncountedMetrics;
 import dev.postage.report.document.text.UnitNotes;
 import dev.postage.report.runs.Fingerprint;
+import dev.postage.report.runs.Observations;
+import dev.postage.report.verdict.ExitCode;
 import dev.postage.report.verdict.ReplacedLimit;
+import java.util.Comparator;
 import java.util.List;
 import java.util.function.Function;
 
-/** The caveats below the cost table: numbers that vary, work that was not counted, and limits that did not apply. */
-final class NotesSection {
-    private NotesSection() {}
+/** The notes on scenarios and tests, for every format. */
+final class Notes {
+    private Notes() {}
 
-    static Section of(ReportDocument report) {
+    /** What changes the meaning of the result: work that was not counted, and limits that did not apply. */
+    static Content warnings(ReportDocument report) {
         return new Content()
-                .items(Tone.WARNING, ofEach(report, SpreadFormatter::notes))
+                .items(Tone.WARNING, ofEach(report, SpreadFormatter::unknown))
                 .items(Tone.WARNING, UncountedMetrics.notes(report))
-                .items(Tone.WARNING, TimeNotes.unpriced(report))
                 .items(Tone.WARNING, HandoverNotes.notes(report))
-                .items(Tone.WARNING, LibraryNotes.notes(report))
+                .items(Tone.WARNING, ofEach(report, measured -> unsupportedLibraries(report, measured)))
                 .items(Tone.WARNING, SelfCheckSections.notes(report))
-                .items(Tone.FAINT, sharedJvms(report))
-                .items(Tone.FAINT, ClockNotes.dates(report))
                 .items(Tone.WARNING, ClockNotes.warnings(report))
-                .items(Tone.WARNING, ofEach(report, SpreadFormatter::coldStarts))
                 .items(Tone.WARNING, UnitNotes.notes(report))
                 .items(Tone.WARNING, ofEach(report, BaselineNotes::otherEnvironment))
                 .items(Tone.WARNING, ofEach(report, BaselineNotes::otherJavaBuild))
                 .items(Tone.WARNING, UncheckedLimits.notes(report))
                 .items(Tone.WARNING, UncheckedLimits.others(report))
-                .items(Tone.WARNING, ofEach(report, NotesSection::loosenedLimits))
-                .toUntitledSection("Notes", Prominence.FINDING);
+                .items(Tone.WARNING, ofEach(report, Notes::loosenedLimits))
+                .items(Tone.WARNING, ofSuites(report))
+                .items(Tone.WARNING, UpgradeSections.warnings(report))
+                .items(Tone.WARNING, TimeNotes.unpriced(report))
+                .items(Tone.PLAIN, TimeNotes.waivers(report))
+                .items(Tone.FAINT, ClockNotes.dates(report));
+    }
+
+    /** What was compared, and how far the JVMs were apart. */
+    static Content background(ReportDocument report) {
+        return new Content()
+                .items(Tone.FAINT, ExactnessFormatter.meanings(report))
+                .items(Tone.FAINT, ofEach(report, SpreadFormatter::notes))
+                .items(Tone.FAINT, ofEach(report, SpreadFormatter::coldStarts))
+                .items(Tone.FAINT, sharedJvms(report));
+    }
+
+    /** Those of failed suites come first, because they may be the reason. */
+    private static List<String> ofSuites(ReportDocument report) {
+        return report.suites().stream()
+                .sorted(Comparator.comparing(suite -> suite.outcome() == ExitCode.WITHIN_LIMITS))
+                .flatMap(suite -> new SuiteSections(suite, report.upgrade().isPresent()).warnings().stream())
+                .toList();
+    }
+
+    private static List<String> unsupportedLibraries(ReportDocument report, Measured measured) {
+        return report.condition(measured, Observations.LIBRARY_WARNINGS).stream()
+                .map(warning -> measured.name() + ": " + warning)
+                .toList();
     }
 
     private static List<String> ofEach(ReportDocument report, Function<Measured, List<String>> notes) {

@@ -1,0 +1,82 @@
+package dev.postage.report.document.section;
+
+import dev.postage.report.cost.MetricId;
+import dev.postage.report.document.Measured;
+import dev.postage.report.document.ReportDocument;
+import dev.postage.report.document.TestSuite;
+import dev.postage.report.document.text.MetricFormatter;
+import dev.postage.report.verdict.Limit;
+import dev.postage.report.verdict.LimitCheck;
+import dev.postage.report.verdict.LimitCheck.Outcome;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** What to do after a breach, in the terms of the command or test that found it. */
+final class Advice {
+    private Advice() {}
+
+    /** How to accept the cost of a scenario that broke a limit. */
+    static String toAccept(ReportDocument report, Measured measured) {
+        List<Limit> broken = measured.judgement().limits(Outcome.BROKEN).stream()
+                .map(LimitCheck::limit)
+                .toList();
+        String renewal = measured.comesFromTest()
+                ? "update the baseline with -Dpostage.cost=renew"
+                : "save baseline " + measured.judgement().baselineName() + " again";
+        return toAccept(
+                broken, report.upgrade().isPresent(), renewal, measured.comesFromTest() ? " in @MessageCost" : "");
+    }
+
+    /** The same for a suite of tests. */
+    static String toAccept(TestSuite suite, boolean upgrade) {
+        List<Limit> broken = suite.limits(Outcome.BROKEN).stream()
+                .flatMap(check -> check.limit().stream())
+                .toList();
+        return toAccept(broken, upgrade, "save the baseline again", "");
+    }
+
+    private static String toAccept(List<Limit> broken, boolean upgrade, String renewal, String place) {
+        List<String> steps = new ArrayList<>();
+        broken.stream()
+                .filter(Limit::needsBaseline)
+                .findFirst()
+                .map(limit -> upgrade
+                        ? "let each metric grow by some amount N, as in --limit '*:"
+                                + limit.measure().displayName() + "<=+0%+N'"
+                        : renewal)
+                .ifPresent(steps::add);
+        if (steps.isEmpty() || !broken.stream().allMatch(Limit::needsBaseline)) {
+            steps.add((steps.isEmpty() ? "raise the limit" : "raise the fixed limit") + place);
+        }
+        return "If this cost is intended, " + String.join(" and ", steps) + ".";
+    }
+
+    /** How to get a flame graph; empty for a test or an upgrade, which {@code postage flame} cannot measure again. */
+    static Optional<String> toSeeCallers(ReportDocument report, Measured measured) {
+        return report.upgrade().isPresent() || measured.comesFromTest()
+                ? Optional.empty()
+                : Optional.of(flameCommand(measured));
+    }
+
+    private static String flameCommand(Measured measured) {
+        List<MetricId> broken = MetricFormatter.broken(measured);
+        if (broken.stream().allMatch(id -> id.type().isRetained())) {
+            return "To see where the retained objects are allocated, run postage flame --metric objects with the same"
+                    + " scenario or program.";
+        }
+        // time follows the counts, so it is only worth drawing if no count broke its limit
+        String metric = broken.stream()
+                .filter(id -> !MetricId.standard().contains(id) && !id.type().isRetained())
+                .filter(id -> !id.type().isTime() || broken.size() == 1)
+                .findFirst()
+                .map(id -> " --metric '" + id.label() + "'")
+                .orElse("");
+        if (measured.before().isEmpty()) {
+            return "To see the call paths, run postage flame" + metric + " with the same scenario or program.";
+        }
+        String baseline = measured.judgement().baselineName();
+        return "To see the call paths that grew, run postage flame ..." + metric + " --save-baseline " + baseline
+                + " on the old code, then postage flame ..." + metric + " --baseline " + baseline + " on the new code.";
+    }
+}

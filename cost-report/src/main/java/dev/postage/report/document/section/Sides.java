@@ -1,0 +1,43 @@
+package dev.postage.report.document.section;
+
+import dev.postage.report.document.JarChange;
+import dev.postage.report.document.Measured;
+import dev.postage.report.document.ReportDocument;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The column headings for the two sides of a comparison.
+ *
+ * @param before the name of the baseline, the commit or the old release
+ * @param now the version of the new release, or else {@code now}
+ */
+record Sides(String before, String now) {
+    /** For a table that covers several baselines. */
+    static final Sides UNNAMED = new Sides("baseline", "now");
+
+    static Sides of(ReportDocument report, Measured measured) {
+        return report.upgrade().isPresent() ? new Sides(measured.judgement().baselineName(), now(report)) : UNNAMED;
+    }
+
+    static String now(ReportDocument report) {
+        return release(report).orElse(UNNAMED.now);
+    }
+
+    /** The new version of the library; empty unless the report compares two releases, whose baseline is named after the old one. */
+    static Optional<String> release(ReportDocument report) {
+        List<JarChange> named = report.upgrade().stream()
+                .flatMap(upgrade -> upgrade.jars().stream())
+                .filter(JarChange::named)
+                .toList();
+        List<String> old = named.stream().flatMap(jar -> jar.before().stream()).toList();
+        return report.measured().size() == 1
+                        && old.contains(report.measured()
+                                .get(0)
+                                .judgement()
+                                .baselineName()
+                                .replaceFirst(".*:", ""))
+                ? named.stream().flatMap(jar -> jar.after().stream()).findFirst()
+                : Optional.empty();
+    }
+}

@@ -1,0 +1,85 @@
+package dev.postage.report.document.section;
+
+import dev.postage.report.cost.Amount;
+import dev.postage.report.cost.Measure;
+import dev.postage.report.cost.MetricId;
+import dev.postage.report.cost.Phase;
+import dev.postage.report.document.Judgement.Word;
+import dev.postage.report.document.Measured;
+import dev.postage.report.document.ReportDocument;
+import dev.postage.report.document.layout.Content;
+import dev.postage.report.document.layout.Prominence;
+import dev.postage.report.document.layout.Section;
+import dev.postage.report.document.layout.Tone;
+import dev.postage.report.document.text.Breaches;
+import dev.postage.report.document.text.ExactnessFormatter;
+import dev.postage.report.document.text.FormattedLimitCheck;
+import dev.postage.report.document.text.MetricFormatter;
+import dev.postage.report.document.text.MetricWords;
+import dev.postage.report.document.text.Numbers;
+import dev.postage.report.verdict.LimitCheck;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Function;
+
+/** The report on a single test, which has sentences in place of the main tables. */
+public final class TestSections {
+    private TestSections() {}
+
+    /**
+     * The broken limits and their causes, or else the cost of a message, followed by any caveats.
+     *
+     * @param verbose whether the details follow
+     */
+    public static List<Section> of(ReportDocument report, boolean verbose) {
+        Content content = new Content();
+        report.measured().forEach(measured -> content.add(result(report, measured, verbose)));
+        content.indented(OtherMetrics.repeatedStatements(report).add(Notes.warnings(report)));
+        List<Section> sections = new ArrayList<>(List.of(content.toUntitledSection("Result", Prominence.LEAD)));
+        if (verbose) {
+            sections.addAll(List.of(
+                    OtherMetrics.inWords(report)
+                            .add(Notes.background(report))
+                            .toUntitledSection("Other metrics", Prominence.DETAIL),
+                    ComparisonSection.of(report, Prominence.DETAIL),
+                    FailureSection.details(report),
+                    OtherMetrics.items(report, true)));
+        }
+        return sections;
+    }
+
+    /** For example {@code TillTest#adds: 19.0 instructions, 1.0 objects, 80.0 bytes per message}. */
+    public static String costLine(String name, List<MetricId> metrics, Function<MetricId, Amount> cost) {
+        return name + ": " + MetricFormatter.list(MetricFormatter.primary(metrics), cost.andThen(Numbers::perMessage))
+                + " per message";
+    }
+
+    private static Content result(ReportDocument report, Measured measured, boolean verbose) {
+        List<LimitCheck> strictest = Breaches.strictest(Breaches.ranked(measured));
+        // build tools repeat the first line in their summary, so it should say what is wrong
+        Content content = new Content()
+                .items(Tone.PLAIN, strictest.stream().map(TestSections::breach).toList());
+        Breaches.widened(strictest).ifPresent(content::paragraph);
+        boolean breach = measured.verdict() == Word.BREACH;
+        if (breach) {
+            content.add(FailureSection.where(report, measured, verbose)).paragraph(Advice.toAccept(report, measured));
+        }
+        if (!breach || verbose) {
+            content.paragraph(costLine(measured.name(), measured.metrics(), measured.steady()::of) + " ("
+                            + ExactnessFormatter.word(measured) + ")")
+                    .labelled("", ExactnessFormatter.windows(measured).stream().toList());
+        }
+        return content;
+    }
+
+    private static String breach(LimitCheck check) {
+        FormattedLimitCheck numbers = FormattedLimitCheck.of(check);
+        Measure measure = check.limit().measure();
+        String baseline = numbers.before().equals(numbers.allowed())
+                ? " (the baseline)"
+                : " (baseline: " + numbers.before() + ")";
+        return MetricWords.named(measure.id(), numbers.now())
+                + (measure.phase() == Phase.STEADY ? " per message" : " in a whole run") + " exceeds the limit of "
+                + numbers.allowed() + (check.before().isPresent() ? baseline : "");
+    }
+}
