@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  * @param metric what the widths show
  * @param byOwner whether frames are coloured by who pays for them
  */
-public record CallTreeGraph(Console console, FlameOutput output, MetricId metric, boolean byOwner) {
+record CallTreeGraph(Console console, FlameOutput output, MetricId metric, boolean byOwner) {
 
     /** @throws UsageException if the metric has no place in the code */
     public CallTreeGraph {

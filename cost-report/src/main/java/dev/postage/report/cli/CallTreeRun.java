@@ -27,7 +27,7 @@ import java.util.Optional;
  *
  * @param sideBySide whether the runs of N and 2N are made at the same time
  */
-public record CallTreeRun(Session session, GraphSubject subject, TreeShape shape, boolean sideBySide) {
+record CallTreeRun(Session session, GraphSubject subject, TreeShape shape, boolean sideBySide) {
 
     /**
      * Measures and draws the tree.

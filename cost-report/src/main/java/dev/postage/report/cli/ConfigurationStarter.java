@@ -22,7 +22,7 @@ import java.time.Duration;
 import java.util.List;
 
 /** Measures a program, prints the result, and writes a configuration whose limits the program meets. */
-public final class ConfigurationStarter {
+final class ConfigurationStarter {
     private static final String FILE = "postage.yaml";
 
     /** Where one run took longer, the usual limit of a minute may be too short on a busier machine. */

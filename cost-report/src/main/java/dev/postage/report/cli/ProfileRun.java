@@ -28,7 +28,7 @@ import java.util.Optional;
  * @param flightRecorder whether to use the Flight Recorder even if async-profiler works
  * @param countsToo whether allocations are also counted exactly, which shows what the JIT removed
  */
-public record ProfileRun(ProfiledEvent event, Duration time, boolean flightRecorder, boolean countsToo) {
+record ProfileRun(ProfiledEvent event, Duration time, boolean flightRecorder, boolean countsToo) {
     /** The file name extension of the recording itself. */
     public static final String RECORDING = ".jfr";
 

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Suggests a correction when the JVM could not find the main class. */
-public final class MainClassHint {
+final class MainClassHint {
     private static final String NOT_FOUND = "Error: Could not find or load main class ";
 
     private MainClassHint() {}

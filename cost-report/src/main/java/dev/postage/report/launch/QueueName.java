@@ -8,7 +8,7 @@ import java.util.random.RandomGenerator;
  * <p>A client compares, decodes and hashes the name for each delivery. If it were longer in one run, or fell into
  * another bucket of a hash table, the difference would be counted as a cost of the message.
  */
-public final class QueueName {
+final class QueueName {
     /** With any pairs after it, this prefix gives the hash code that existing baselines were measured with. */
     private static final String HEAD = "postage-agmnrtof";
 

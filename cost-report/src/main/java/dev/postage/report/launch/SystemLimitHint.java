@@ -6,7 +6,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Recognises in a process's output that it hit a limit of the operating system, and says which limit to raise. */
-public enum SystemLimitHint {
+enum SystemLimitHint {
     FILES("error=24\\b|Too many open files", "more open files", "ulimit -n"),
     THREADS(
             "error=11\\b|unable to create native thread|pthread_create failed",

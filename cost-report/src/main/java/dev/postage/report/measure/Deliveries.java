@@ -9,7 +9,7 @@ import java.util.List;
  * @param counts two or more, ascending; usually 1, N and 2N
  * @param oneJvm whether the smaller runs are read from the beginning of the largest, and have no JVM of their own
  */
-public record Deliveries(List<Long> counts, boolean oneJvm) {
+record Deliveries(List<Long> counts, boolean oneJvm) {
 
     long largest() {
         return counts.get(counts.size() - 1);

@@ -11,7 +11,7 @@ import java.util.stream.IntStream;
  *
  * @param proving whether a run of 3N follows those of N and 2N, to show whether the cost is linear
  */
-public record EachOnce(Deliveries deliveries, boolean proving) implements RunStrategy {
+record EachOnce(Deliveries deliveries, boolean proving) implements RunStrategy {
 
     @Override
     public Step next(List<Run> made) throws RunException {

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
  * Adds the JVMs that finished measurements need to have retained memory. One JVM cannot give a difference of two heaps, and a series
  * of two runs measures no heap, because its first run is the cold one. The counts of the added JVMs are not used.
  */
-public record MissingLiveMemory(List<RunSet> measurements) implements RunStrategy {
+record MissingLiveMemory(List<RunSet> measurements) implements RunStrategy {
 
     /**
      * Whether the verdict may depend on the retained memory that a cost lacks. With a baseline, that is only so if the counts have

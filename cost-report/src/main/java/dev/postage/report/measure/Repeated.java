@@ -11,7 +11,7 @@ import java.util.List;
  *
  * @param times at least 1
  */
-public record Repeated(RunStrategy measurement, int times) implements RunStrategy {
+record Repeated(RunStrategy measurement, int times) implements RunStrategy {
 
     @Override
     public Step next(List<Run> made) throws RunException {

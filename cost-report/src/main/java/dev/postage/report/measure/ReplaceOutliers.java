@@ -13,7 +13,7 @@ import java.util.stream.IntStream;
  *
  * @param measurements yields measurements with runs of the same sizes
  */
-public record ReplaceOutliers(RunStrategy measurements, Deliveries deliveries) implements RunStrategy {
+record ReplaceOutliers(RunStrategy measurements, Deliveries deliveries) implements RunStrategy {
 
     @Override
     public Step next(List<Run> made) throws RunException {

@@ -19,7 +19,7 @@ import java.util.function.Function;
  * @param mayVary whether the scenario is allowed to have numbers that are not exact
  * @param judge checks a measurement against the scenario's limits
  */
-public record RetryUntilDecided(
+record RetryUntilDecided(
         RunStrategy measurement, Deliveries deliveries, boolean mayVary, Function<RunSet, Judged> judge)
         implements RunStrategy {
     /** The lowest and the highest of fewer JVMs say little about the spread. */

@@ -10,7 +10,7 @@ import java.util.List;
  *
  * @param confirmed whether a second JVM repeats the run, as a baseline requires
  */
-public record SingleJvm(Deliveries deliveries, boolean confirmed) implements RunStrategy {
+record SingleJvm(Deliveries deliveries, boolean confirmed) implements RunStrategy {
 
     @Override
     public Step next(List<Run> made) throws RunException {

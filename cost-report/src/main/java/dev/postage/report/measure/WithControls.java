@@ -14,7 +14,7 @@ import java.util.stream.IntStream;
  * run of 2N confirms the run of N, and its second half needs no control either if it costs what the first did. Without one, three runs
  * confirm each other if their counts are proportional.
  */
-public record WithControls(Deliveries deliveries, boolean hasDeliveryPoint) implements RunStrategy {
+record WithControls(Deliveries deliveries, boolean hasDeliveryPoint) implements RunStrategy {
 
     @Override
     public Step next(List<Run> made) throws RunException {

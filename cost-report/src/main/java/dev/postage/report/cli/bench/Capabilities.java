@@ -13,7 +13,7 @@ import java.util.List;
  * @param mostBacklog how many messages the broker can safely hold
  * @param scenarios in the order they are measured in
  */
-public record Capabilities(
+record Capabilities(
         String product,
         String version,
         String client,

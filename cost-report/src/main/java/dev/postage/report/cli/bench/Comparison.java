@@ -13,7 +13,7 @@ import java.util.Optional;
  * @param time how much more time a message takes, as a fraction: 0.05 is 5 % more
  * @param verdict whether the difference is significant
  */
-public record Comparison(String loop, String over, int rounds, Interval time, Finding verdict) {
+record Comparison(String loop, String over, int rounds, Interval time, Finding verdict) {
 
     /** Compares each loop with the previous one, and the last with the first. Each comparison needs two rounds. */
     static List<Comparison> of(List<LoopResult> loops) {

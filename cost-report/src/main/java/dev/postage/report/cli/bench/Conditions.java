@@ -14,7 +14,7 @@ package dev.postage.report.cli.bench;
  * @param prefetch how many unacknowledged messages the consumer may have
  * @param runSeconds the minimum duration of a run
  */
-public record Conditions(
+record Conditions(
         String date,
         Machine machine,
         String jdk,

@@ -10,4 +10,4 @@ package dev.postage.report.cli.bench;
  * @param p999Ns the 99.9th percentile
  * @param maxNs the maximum
  */
-public record Delay(long messagesPerSecond, long messages, long p50Ns, long p99Ns, long p999Ns, long maxNs) {}
+record Delay(long messagesPerSecond, long messages, long p50Ns, long p99Ns, long p999Ns, long maxNs) {}

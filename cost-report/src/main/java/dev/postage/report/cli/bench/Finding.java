@@ -4,7 +4,7 @@ import com.fasterxml.jackson.annotation.JsonValue;
 import java.util.Locale;
 
 /** The outcome of comparing two loops. */
-public enum Finding {
+enum Finding {
     /** The confidence interval is entirely above zero. */
     SLOWER,
     /** The confidence interval is entirely below zero. */

@@ -11,7 +11,7 @@ import java.util.List;
  * @param high the upper end, minus 1
  * @param detectable the smallest difference from 1 that samples with this variance detect with 80 % power
  */
-public record Interval(double middle, double low, double high, double detectable) {
+record Interval(double middle, double low, double high, double detectable) {
     private static final double POWER = 0.8;
 
     /** @param logarithms two or more */

@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Collects measurements as they arrive, so that partial results can be reported. Thread-safe. */
-public final class Ledger {
+final class Ledger {
     private final Conditions conditions;
     private final Map<String, Entry> scenarios = new LinkedHashMap<>();
     private boolean complete;

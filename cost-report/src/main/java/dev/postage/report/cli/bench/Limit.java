@@ -13,7 +13,7 @@ import java.util.List;
  * @param brokerBound whether it waited for half of the time or more, and not for the feeder
  * @param feederBound whether the queue was empty for a tenth of the time or more
  */
-public record Limit(
+record Limit(
         double idleShare,
         double emptyShare,
         long roundTripNsPerMessage,

@@ -17,7 +17,7 @@ import java.util.Optional;
  * @param delay the latency in a separate run at a low rate; empty if the command was stopped first
  * @param samples every run, in order
  */
-public record LoopResult(
+record LoopResult(
         String name,
         long bestPerSecond,
         long medianPerSecond,

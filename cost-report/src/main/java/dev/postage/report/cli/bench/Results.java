@@ -19,7 +19,7 @@ import java.util.Optional;
  * @param conditions what the results depend on
  * @param scenarios in the order they were measured in, at least one
  */
-public record Results(int schema, boolean complete, Conditions conditions, List<ScenarioResult> scenarios) {
+record Results(int schema, boolean complete, Conditions conditions, List<ScenarioResult> scenarios) {
     /** The only schema version so far. */
     public static final int SCHEMA = 1;
 

@@ -15,7 +15,7 @@ package dev.postage.report.cli.bench;
  * @param lowestBacklog the shortest queue length seen before the feeder finished
  * @param emptyNs how long the queue was empty before the feeder finished
  */
-public record Sample(
+record Sample(
         int round,
         long messages,
         long windowNs,

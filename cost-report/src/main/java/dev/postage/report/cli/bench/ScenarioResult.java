@@ -12,7 +12,7 @@ import java.util.List;
  * @param comparisons of the loops
  * @param loops starting with the loop that uses the bare client library
  */
-public record ScenarioResult(
+record ScenarioResult(
         String name, String queue, int bodyBytes, Limit limit, List<Comparison> comparisons, List<LoopResult> loops) {
 
     public ScenarioResult {

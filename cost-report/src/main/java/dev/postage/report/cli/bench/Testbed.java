@@ -12,7 +12,7 @@ import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 
 /** Makes single throughput runs with a running broker, feeder and consumer. Not thread-safe. */
-public final class Testbed {
+final class Testbed {
     /** The programs give up much earlier if they make no progress. */
     private static final Duration RUN_LIMIT = Duration.ofMinutes(20);
 

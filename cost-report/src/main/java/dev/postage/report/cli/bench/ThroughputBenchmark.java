@@ -10,7 +10,7 @@ import java.util.Set;
  * Measures throughput in three phases: trial runs that calibrate the run length, the rounds, and runs at a low fixed
  * rate that measure latency.
  */
-public final class ThroughputBenchmark {
+final class ThroughputBenchmark {
     private static final long DELAY_SECONDS = 3;
 
     /** Messages per second in a latency run, unless that is more than a fifth of the slowest loop's rate. */

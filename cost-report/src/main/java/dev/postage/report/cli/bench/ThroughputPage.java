@@ -5,7 +5,7 @@ import java.util.Comparator;
 import java.util.List;
 
 /** Renders throughput runs as a Markdown page: a summary of each run, and then all figures. */
-public final class ThroughputPage {
+final class ThroughputPage {
     private static final int LONGEST_BAR = 60;
     private static final int NAME_WIDTH = 17;
 

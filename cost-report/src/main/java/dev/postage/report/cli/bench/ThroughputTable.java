@@ -8,7 +8,7 @@ import dev.postage.report.document.text.Numbers;
 import java.util.stream.LongStream;
 
 /** Renders the results of a throughput run for a terminal. */
-public final class ThroughputTable {
+final class ThroughputTable {
     private ThroughputTable() {}
 
     /** The conditions, then the rates and comparisons of each scenario. Ends with a line feed. */

@@ -14,7 +14,7 @@ import java.util.Optional;
  *
  * @param baseline empty if nothing is compared
  */
-public record BaselineConditions(Optional<BaselineFile> baseline) {
+record BaselineConditions(Optional<BaselineFile> baseline) {
 
     /**
      * The plan adapted to the baseline.

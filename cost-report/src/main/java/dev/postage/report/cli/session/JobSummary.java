@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
 /** Appends reports to the job summary of GitHub Actions, a file that the variable {@code GITHUB_STEP_SUMMARY} names. */
-public final class JobSummary {
+final class JobSummary {
     /** GitHub shows nothing of a step's summary that is longer. */
     static final long MOST_BYTES = 1024 * 1024;
 

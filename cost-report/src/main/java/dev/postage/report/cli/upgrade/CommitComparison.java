@@ -30,7 +30,7 @@ import java.util.stream.Stream;
  * Compares what a project's messages cost now with what they cost at one of its commits. Both are built and measured in
  * the same folder, one after the other, so that not even its name differs; the user's own files are left alone.
  */
-public final class CommitComparison {
+final class CommitComparison {
     private static final String NOW = "the working tree";
 
     private final WorkingCopy repository;

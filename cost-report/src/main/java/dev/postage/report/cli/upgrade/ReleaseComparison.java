@@ -22,7 +22,7 @@ import java.util.Optional;
  * @param after the later one
  * @param document the later cost, with the earlier one as its baseline
  */
-public record ReleaseComparison(MeasuredRelease before, MeasuredRelease after, ReportDocument document) {
+record ReleaseComparison(MeasuredRelease before, MeasuredRelease after, ReportDocument document) {
 
     /**
      * Measures both.

@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Measures several releases of a library, and compares each with the one before. */
-public final class ReleaseHistory {
+final class ReleaseHistory {
     private ReleaseHistory() {}
 
     /**

@@ -26,7 +26,7 @@ import java.util.regex.Pattern;
  *
  * @param complete whether the tables have every item, and every statement in full
  */
-public record ItemTables(boolean complete) {
+record ItemTables(boolean complete) {
     /** Tables of the first few items, with long statements shortened. */
     public static final ItemTables BRIEF = new ItemTables(false);
 

@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** The source lines behind broken limits, and those that cost most. */
-public final class LineSections {
+final class LineSections {
     private static final String INCOMPLETE =
             "Most of the growth belongs to no line: it is in library code, for example on another thread.";
     private static final String NO_LINES_IN_BASELINE =

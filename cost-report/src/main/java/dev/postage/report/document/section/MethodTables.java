@@ -30,7 +30,7 @@ import java.util.stream.Stream;
  * @param metrics the metrics to show; one beyond the standard three gets a column only if a row has a value for it
  * @param messages how many messages the counts cover, at least 1
  */
-public record MethodTables(List<MetricId> metrics, long messages) {
+record MethodTables(List<MetricId> metrics, long messages) {
     /** The metrics that are counted by allocated type. */
     static final List<MetricId> TYPE_METRICS = List.of(Metric.BLOCKS, Metric.BYTES);
 

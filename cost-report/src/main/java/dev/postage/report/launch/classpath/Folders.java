@@ -14,7 +14,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /** Lists what folders contain. A folder that is missing or unreadable is empty. */
-public final class Folders {
+final class Folders {
     private static final String CLASS = ".class";
 
     /** A class path entry may be a whole home directory, or have a link to itself. */

@@ -19,7 +19,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Finds the inputs of the tests of one run. It reads each class path only once. Not thread-safe. */
-public final class InputReader {
+final class InputReader {
     /** Starts the properties that hold JUnit's configuration parameters. */
     private static final String PARAMETER = "dev.postage.junit.parameter.";
 

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  *
  * @param entries in the order in which they happened
  */
-public record ContactLog(List<Entry> entries) {
+record ContactLog(List<Entry> entries) {
     /** Contacts through which something that the program computes can end up being stored. */
     private static final Set<String> OUTGOING = Set.of("connect", "listen", "process", "write", "native");
 

@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  * Decides which scenarios get the real date, and remembers that for their later runs. A scenario has the fixed date until its
  * input or one of its runs shows that it deals with the outside world. Thread-safe.
  */
-public final class DatePolicy {
+final class DatePolicy {
     /** The scenarios that need the real date, each with the reason as a phrase that can follow "it". */
     private final Map<ScenarioPlan, String> reasons = new ConcurrentHashMap<>();
 

@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Completes a run's fingerprint with the conditions that only the launching side knows. */
-public final class RunConditions {
+final class RunConditions {
     /** The agent's entry for the JVM's flags. */
     private static final String FLAGS = "jvm.flags";
 
