@@ -46,13 +46,17 @@ public final class MarkdownReport {
     private static String write(Page page, MarkdownWriter writer, int maxBytes) {
         StringBuilder out = new StringBuilder("### " + sign(page.tone()) + " Postage, " + page.summary() + "\n");
         List<String> omitted = new ArrayList<>();
+        StringBuilder details = new StringBuilder();
         for (Section section : shown(page)) {
             String text = "\n" + writer.section(section);
-            if (bytes(out + text) <= maxBytes) {
-                out.append(text);
+            if (bytes(out + text + details) <= maxBytes) {
+                (section.prominence().inMarkdown() == Display.FOLDED ? details : out).append(text);
             } else {
                 omitted.add(MarkdownEscaper.text(section.title().plain()));
             }
+        }
+        if (!details.isEmpty()) {
+            out.append('\n').append(MarkdownWriter.fold("Details", details.substring(1)));
         }
         out.append("\n<sub>Exit code ").append(page.exitCode()).append("</sub>\n");
         if (!omitted.isEmpty()) {

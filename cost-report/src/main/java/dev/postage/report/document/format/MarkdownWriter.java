@@ -84,7 +84,7 @@ record MarkdownWriter(boolean abridged, int visibleRows) {
                 + (abridged ? more + "\n" : fold(more, write.apply(rest)));
     }
 
-    private static String fold(String title, String content) {
+    static String fold(String title, String content) {
         return "<details><summary>" + title + "</summary>\n\n" + content + "\n</details>\n";
     }
 
