@@ -49,7 +49,7 @@ final class MergeCommand implements Callable<Integer> {
             description = "Write the report as an HTML page.")
     private Optional<Path> page = Optional.empty();
 
-    @Option(names = "--json", paramLabel = "FILE", description = "Write the report as JSON.")
+    @Option(names = "--json", paramLabel = "FILE|-", description = "Write the report as JSON.")
     private Optional<Path> json = Optional.empty();
 
     @Option(names = "--markdown", paramLabel = "FILE", description = "Write the report as Markdown.")

@@ -109,7 +109,7 @@ final class UpgradeCommand extends LaunchingCommand {
     @Option(names = "--flame", paramLabel = "FILE", description = "Write a flame graph of what has changed.")
     private Optional<Path> flame = Optional.empty();
 
-    @Option(names = "--json", paramLabel = "FILE", description = "Write the result as JSON.")
+    @Option(names = "--json", paramLabel = "FILE|-", description = "Write the result as JSON.")
     private Optional<Path> json = Optional.empty();
 
     @Option(names = "--markdown", paramLabel = "FILE", description = "Write the result as Markdown for a pull request.")

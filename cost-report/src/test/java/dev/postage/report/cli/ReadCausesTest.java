@@ -126,6 +126,21 @@ final class ReadCausesTest extends ReadCommandFixture {
     }
 
     @Test
+    void oneCauseInManyModulesFitsOnOneScreen() throws IOException {
+        counts(reworded, TESTS, test -> 3_000, 0);
+        check(3, "--json", "x.json");
+
+        String out = run(3, "merge", "a=x.json", "b=x.json", "c=x.json", "d=x.json", "e=x.json")
+                .out();
+
+        assertThat(out)
+                .containsOnlyOnce("has changed, and")
+                .containsOnlyOnce("If this cost is intended")
+                .contains("in 5 suites");
+        assertThat(out.lines()).hasSizeLessThanOrEqualTo(25);
+    }
+
+    @Test
     void growthOfUnchangedCodeIsReportedAndBreaksOnlyTheUsersLimits() throws IOException {
         counts(original, TESTS, test -> 2_000, 0);
 

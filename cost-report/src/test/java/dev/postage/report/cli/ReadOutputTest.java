@@ -88,7 +88,8 @@ final class ReadOutputTest extends ReadCommandFixture {
                 .out();
 
         assertThat(table)
-                .startsWith("Broken limits (21)")
+                .startsWith("Broken limits in tests")
+                .contains("CartTest.removes (21)")
                 .endsWith(
                         "4 scenarios: 4 within limits; 8 tests and listeners in 2 suites: 1 over a limit (exit code 3)\n");
         assertThat(TerminalReport.render(ReportDocument.read(text("all.json")), false))

@@ -112,7 +112,7 @@ final class GateIT {
 
     @Test
     void oneMeasurementShowsThatJvmsCountTheSame() throws Exception {
-        assertThat(one.judged(folder, "--json", JSON).ends(0).out())
+        assertThat(one.judged(folder, "--json", JSON, "--verbose").ends(0).out())
                 .containsPattern(" exact +pass")
                 .contains(
                         "exact: each method's counts were identical in the first 9 messages of 3 fresh JVMs and in all 20"

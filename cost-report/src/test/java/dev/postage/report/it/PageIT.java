@@ -26,7 +26,7 @@ final class PageIT {
                 """.formatted(classes, Effort.class.getName()));
         CommandLineRun run = CommandLineRun.of(folder, "report", "4", "--scenario", "steps", "-o", "page.html")
                 .ends(3);
-        assertThat(run.out()).containsOnlyOnce("  --limit\n");
+        assertThat(run.out()).containsOnlyOnce("postage.yaml:4\n");
         assertThat(folder.resolve("page.html"))
                 .content()
                 .contains("<h1>A message costs more than its limit</h1>", "1 scenario: 1 over a limit")

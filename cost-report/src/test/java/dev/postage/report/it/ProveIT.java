@@ -77,6 +77,7 @@ final class ProveIT {
         CommandLineRun run = count(
                         "chain",
                         "--prove",
+                        "--verbose",
                         "--delivery",
                         point,
                         "--no-lines",
@@ -101,8 +102,8 @@ final class ProveIT {
 
     @Test
     void anArrayAndAHashTableThatGrowNowAndThenAreNamed() throws Exception {
-        CommandLineRun run =
-                count("keep", "--prove", "--delivery", PROGRAM + "#keep").ends(4);
+        CommandLineRun run = count("keep", "--prove", "--verbose", "--delivery", PROGRAM + "#keep")
+                .ends(4);
         assertThat(run.out())
                 .contains("array growth       java.util.ArrayList.grow(int)")
                 .contains("hash table growth  java.util.HashMap.resize()");
@@ -114,7 +115,7 @@ final class ProveIT {
 
     @Test
     void whatTheClockSteersDiffersFromJvmToJvmAndIsNamed() throws Exception {
-        CommandLineRun run = count("clock", "--prove", "--clock", "real", "--delivery", PROGRAM + "#clock")
+        CommandLineRun run = count("clock", "--prove", "--verbose", "--clock", "real", "--delivery", PROGRAM + "#clock")
                 .ends(4);
         assertThat(run.out())
                 .containsPattern(" varies x2 +not exact\n")

@@ -67,7 +67,7 @@ final class UnfixedIT {
     private CommandLineRun count(Path java) throws Exception {
         List<String> words = new ArrayList<>(List.of("count", "--at", "1,3,6", "--json", "result.json"));
         words.addAll(List.of("--java", java.toString(), "--delivery", PROGRAM + "#unit", "--exact", "--threads", "*"));
-        words.addAll(List.of("--clock", "real"));
+        words.addAll(List.of("--clock", "real", "--verbose"));
         words.addAll(List.of("--", "-Xverify:all", "-cp", CLASSES, PROGRAM, "all", "{n}"));
         return CommandLineRun.of(folder, words.toArray(String[]::new));
     }

@@ -49,7 +49,7 @@ final class UnitIT {
                         .out())
                 .startsWith("What one message costs, averaged over 4 messages (unit: instructions)\n");
         assertRanWith("fast", "instructions");
-        String[] judged = {"--baseline", "main", "--limit", "*:instructions<=1000000"};
+        String[] judged = {"--baseline", "main", "--limit", "*:instructions<=1000000", "--verbose"};
         CommandLineRun run = count(WITH_C2, judged).ends(4);
         assertThat(run.out())
                 .contains("What one message costs, averaged over 4 messages (unit: " + OUTSIDE + ")\n")

@@ -21,11 +21,11 @@ record Screen(int columns, int rows) {
     private static final int COLUMNS = 120;
     private static final int LINES = 25;
     private static final int LINES_PER_FURTHER_FAILURE = 12;
-    private static final int MAX_ROWS = 4;
+    private static final int USUAL_ROWS = 4;
     private static final String HANGING_INDENT = "    ";
 
-    /** A space, unless it is before a unit or inside short parentheses. */
-    private static final Pattern BREAK = Pattern.compile(" (?!%|[nµm]s\\b|[^()]{0,16}\\))");
+    /** A space, unless it is between a number and its unit, or inside short parentheses. */
+    private static final Pattern BREAK = Pattern.compile("(?<![0-9]) (?![^()]{0,16}\\))");
 
     /**
      * Renders a failure with the longest lists that fit on one screen.
@@ -34,7 +34,8 @@ record Screen(int columns, int rows) {
      */
     static String fit(long failures, Function<Screen, String> render) {
         long lines = LINES + LINES_PER_FURTHER_FAILURE * Math.max(0, failures - 1);
-        for (int rows = MAX_ROWS; ; rows--) {
+        // a list may have an entry for each failure
+        for (int rows = (int) Math.max(USUAL_ROWS, Math.min(failures, LINES)); ; rows--) {
             String text = render.apply(new Screen(COLUMNS, rows));
             if (rows == 1 || text.lines().count() <= lines) {
                 return text;
@@ -67,7 +68,7 @@ record Screen(int columns, int rows) {
         return entries - 1 <= rows ? entries : rows;
     }
 
-    /** Breaks printable text into lines that fit after an indent of so many columns. A word that is too long is shortened. */
+    /** Breaks printable text into lines that fit after an indent of so many columns. A longer word, such as a path, stays whole. */
     List<String> wrap(String text, int indent) {
         int room = columns - indent;
         if (PlainText.width(text) <= room) {
@@ -79,7 +80,7 @@ record Screen(int columns, int rows) {
             if (last >= 0 && PlainText.width(lines.get(last) + " " + word) <= room) {
                 lines.set(last, lines.get(last) + " " + word);
             } else {
-                lines.add(PlainText.shortened((last < 0 ? "" : HANGING_INDENT) + word, room));
+                lines.add((last < 0 ? "" : HANGING_INDENT) + word);
             }
         }
         return lines;

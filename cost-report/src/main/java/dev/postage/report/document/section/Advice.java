@@ -3,7 +3,6 @@ package dev.postage.report.document.section;
 import dev.postage.report.cost.MetricId;
 import dev.postage.report.document.Measured;
 import dev.postage.report.document.ReportDocument;
-import dev.postage.report.document.TestSuite;
 import dev.postage.report.document.text.MetricFormatter;
 import dev.postage.report.verdict.Limit;
 import dev.postage.report.verdict.LimitCheck;
@@ -28,12 +27,13 @@ final class Advice {
                 broken, report.upgrade().isPresent(), renewal, measured.comesFromTest() ? " in @MessageCost" : "");
     }
 
-    /** The same for a suite of tests. */
-    static String toAccept(TestSuite suite, boolean upgrade) {
-        List<Limit> broken = suite.limits(Outcome.BROKEN).stream()
+    /** The same for the suites of a report. */
+    static String toAcceptSuites(ReportDocument report) {
+        List<Limit> broken = report.suites().stream()
+                .flatMap(suite -> suite.limits(Outcome.BROKEN).stream())
                 .flatMap(check -> check.limit().stream())
                 .toList();
-        return toAccept(broken, upgrade, "save the baseline again", "");
+        return toAccept(broken, report.upgrade().isPresent(), "save the baseline again", "");
     }
 
     private static String toAccept(List<Limit> broken, boolean upgrade, String renewal, String place) {

@@ -12,9 +12,11 @@ import dev.postage.report.document.layout.Section;
 import dev.postage.report.document.layout.Table;
 import dev.postage.report.document.layout.Text;
 import dev.postage.report.document.layout.Tone;
+import dev.postage.report.document.text.ExactnessFormatter;
 import dev.postage.report.document.text.MetricFormatter;
 import dev.postage.report.document.text.MetricWords;
 import dev.postage.report.document.text.PlainText;
+import dev.postage.report.document.text.SpreadFormatter;
 import dev.postage.report.document.text.VerdictFormatter;
 import dev.postage.report.verdict.Changes;
 import java.util.List;
@@ -60,12 +62,17 @@ final class ComparisonSection {
 
     private static Table table(List<Measured> scenarios, boolean withVerdicts, String now) {
         Table table = Table.light();
-        table.header().text("").numbers(baselines(scenarios), now, "change", "");
+        table.header().text("metric").numbers(baselines(scenarios), now, "change", "relative");
         for (Measured measured : scenarios) {
             boolean withVerdict =
                     withVerdicts || VerdictFormatter.mixed(measured).isPresent();
-            Text name =
-                    Text.code(measured.name()).then(withVerdict ? ": " + VerdictFormatter.withMovement(measured) : "");
+            Text name = Text.code(measured.name())
+                    .then(
+                            measured.certainty().exact()
+                                    ? ""
+                                    : " (" + ExactnessFormatter.word(measured) + SpreadFormatter.byHowMuch(measured)
+                                            + ")")
+                    .then(withVerdict ? ": " + VerdictFormatter.withMovement(measured) : "");
             table.row().add(Cell.text(name).spanning(table.header().columns()));
             List<MetricId> notable = MetricFormatter.comparedInReport(measured);
             MetricFormatter.primaryAnd(

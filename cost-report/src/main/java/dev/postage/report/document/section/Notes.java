@@ -28,7 +28,10 @@ final class Notes {
 
     /** What changes the meaning of the result: work that was not counted, and limits that did not apply. */
     static Content warnings(ReportDocument report) {
+        // a failure may have room for only the first few
         return new Content()
+                .items(Tone.WARNING, ofSuites(report))
+                .items(Tone.WARNING, UncheckedLimits.notes(report))
                 .items(Tone.WARNING, ofEach(report, SpreadFormatter::unknown))
                 .items(Tone.WARNING, UncountedMetrics.notes(report))
                 .items(Tone.WARNING, HandoverNotes.notes(report))
@@ -38,10 +41,8 @@ final class Notes {
                 .items(Tone.WARNING, UnitNotes.notes(report))
                 .items(Tone.WARNING, ofEach(report, BaselineNotes::otherEnvironment))
                 .items(Tone.WARNING, ofEach(report, BaselineNotes::otherJavaBuild))
-                .items(Tone.WARNING, UncheckedLimits.notes(report))
                 .items(Tone.WARNING, UncheckedLimits.others(report))
                 .items(Tone.WARNING, ofEach(report, Notes::loosenedLimits))
-                .items(Tone.WARNING, ofSuites(report))
                 .items(Tone.WARNING, UpgradeSections.warnings(report))
                 .items(Tone.WARNING, TimeNotes.unpriced(report))
                 .items(Tone.PLAIN, TimeNotes.waivers(report))

@@ -27,7 +27,7 @@ final class OtherMetrics {
 
     static Content of(ReportDocument report) {
         Content content = new Content();
-        Stream.of(inWords(report), requested(report), repeatedStatements(report))
+        Stream.of(inWords(report), requested(report))
                 .filter(part -> !part.isEmpty())
                 .forEach(part -> content.gap().add(part));
         return content;

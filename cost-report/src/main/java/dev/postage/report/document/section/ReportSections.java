@@ -36,6 +36,7 @@ public final class ReportSections {
             sections.addAll(scenarios(report, flameLinks, verbosity.verbose()));
         }
         boolean passed = failures(report) == 0;
+        sections.add(SuiteFailures.of(report, verbosity));
         sections.add(SuiteSummary.table(report.suites(), leadIf(passed)));
         Prominence costs =
                 leadIf(verbosity.allTests() || (passed && report.suites().size() == 1));
@@ -61,6 +62,8 @@ public final class ReportSections {
         sections.addAll(List.of(
                 ComparisonSection.of(report, leadIf(comparisonLeads)),
                 CostSection.of(report, leadIf(tableLeads && !comparisonLeads)),
+                OtherMetrics.repeatedStatements(report)
+                        .toUntitledSection("Repeated SQL statements", Prominence.FINDING),
                 TimingSection.of(report),
                 FailureSection.details(report)));
         sections.addAll(ChangeSections.sinceBaseline(report));
@@ -84,10 +87,7 @@ public final class ReportSections {
                 + report.measured().stream()
                         .filter(measured -> measured.verdict().exitCode() != ExitCode.WITHIN_LIMITS)
                         .count()
-                + report.suites().stream()
-                        .filter(suite -> suite.outcome() != ExitCode.WITHIN_LIMITS)
-                        .mapToLong(suite -> Math.max(1, suite.causes().size()))
-                        .sum();
+                + SuiteFailures.count(report);
     }
 
     private static boolean hasBreach(ReportDocument report) {

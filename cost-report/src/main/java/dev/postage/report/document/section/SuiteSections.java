@@ -14,7 +14,9 @@ import dev.postage.report.runs.Fingerprint;
 import dev.postage.report.runs.Unit;
 import dev.postage.report.verdict.LimitCheck.Outcome;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
@@ -47,11 +49,9 @@ final class SuiteSections {
         MetricFormatter.primary(suite.extraMetrics()).forEach(metric -> addCosts(List.of(metric), maxTests, top, rest));
         boolean complete = verbosity.allTests() || verbosity.verbose();
         SuiteStatements statements = new SuiteStatements(suite, tables, complete);
-        SuiteCauses causes = new SuiteCauses(suite, tables);
+
         Prominence details = verbosity.allTests() ? Prominence.LEAD : Prominence.DETAIL;
         return List.of(
-                withAdvice(causes.broken().add(statements.ofBreaches()))
-                        .toSection(suite.withLabel("Broken limits"), Tone.BAD, Prominence.PROBLEM),
                 top.toSection(suite.withLabel("Tests and listeners"), Tone.STRONG, costs)
                         .withRemark("per run, measured in " + PlainText.counted(suite.jvms(), "JVM") + " (unit: "
                                 + suite.unit().label() + ")"),
@@ -59,7 +59,7 @@ final class SuiteSections {
                         .table(complete)
                         .add(statements.mostFrequent())
                         .toUntitledSection(suite.withLabel("Other metrics"), details),
-                causes.waived().toSection(suite.withLabel("Growth that does not fail"), Tone.WARNING, details),
+                waived().toSection(suite.withLabel("Growth that does not fail"), Tone.WARNING, details),
                 new Content()
                         .items(Tone.FAINT, explanations())
                         .toUntitledSection(suite.withLabel("How tests are counted"), Prominence.DETAIL),
@@ -72,8 +72,7 @@ final class SuiteSections {
         List<String> notes =
                 new ArrayList<>(suite.baseline().map(this::baselineWarnings).orElse(List.of()));
         notes.addAll(countingWarnings());
-        new SuiteCauses(suite, tables)
-                .waivedByReason()
+        waivedByReason()
                 .forEach((reason, checks) -> addList(
                         notes,
                         "Grew without failing, because " + reason + ": %s.",
@@ -83,8 +82,28 @@ final class SuiteSections {
                 .toList();
     }
 
-    private Content withAdvice(Content failures) {
-        return failures.isEmpty() ? failures : failures.gap().paragraph(Advice.toAccept(suite, upgrade));
+    /** The tests whose default limits are waived, by reason. */
+    private Content waived() {
+        Content content = new Content();
+        waivedByReason()
+                .forEach((reason, checks) -> content.labelled(
+                        "Because " + reason + ":",
+                        SuiteTables.checks(checks.stream()
+                                .map(check -> tables.row(check, ""))
+                                .toList())));
+        return content.isEmpty()
+                ? content
+                : content.paragraph(
+                        "Postage does not compare resources, settings or test data. To fail on growth whatever its"
+                                + " cause, set a limit such as '*:instructions<=+50%'.");
+    }
+
+    private Map<String, List<TestSuite.Check>> waivedByReason() {
+        return suite.limits().stream()
+                .filter(check -> check.waiver().isPresent())
+                .sorted(SuiteTables.LARGEST_CHANGE_FIRST)
+                .collect(Collectors.groupingBy(
+                        check -> check.waiver().orElseThrow(), LinkedHashMap::new, Collectors.toList()));
     }
 
     private void addCosts(List<MetricId> metrics, int maxTests, Content top, Optional<Content> rest) {

@@ -127,15 +127,24 @@ final class SuiteTables {
         }
     }
 
-    /** A row for each checked limit. */
-    Table checks(List<TestSuite.Check> checks) {
+    /** A checked limit, with the name of its test as a table shows it. */
+    record CheckRow(Text test, TestSuite.Check check) {}
+
+    CheckRow row(TestSuite.Check check, String afterName) {
+        return new CheckRow(name(check.name(), check.descriptor()).then(afterName), check);
+    }
+
+    /** A table of checked limits, which may belong to several suites. */
+    static Table checks(List<CheckRow> rows) {
         Table table = Table.light();
-        table.header().text(NAME, "per run").numbers(comparedWith.orElse("baseline"), "now", "change", "limit");
-        for (TestSuite.Check check :
-                checks.stream().sorted(LARGEST_CHANGE_FIRST).toList()) {
+        table.header().text(NAME, "per run").numbers("before", "now", "change", "limit");
+        for (CheckRow each : rows.stream()
+                .sorted(Comparator.comparing(CheckRow::check, LARGEST_CHANGE_FIRST))
+                .toList()) {
+            TestSuite.Check check = each.check();
             FormattedLimitCheck numbers =
                     FormattedLimitCheck.of(check.measure(), check.actual(), check.baseline(), check.allowed());
-            Table.Row row = table.row().add(Cell.text(name(check.name(), check.descriptor())));
+            Table.Row row = table.row().add(Cell.text(each.test()));
             // the results of earlier releases have only the allowed value
             LimitSections.addValues(row, check.measure(), check.outcome(), numbers)
                     .numbers(check.limit().map(LimitFormatter::bound).orElse(numbers.allowed()));

@@ -55,8 +55,7 @@ final class HtmlReportBrowserTest {
     private static void showsTheNumbers(Tab tab, JsonNode report) {
         int row = 0;
         for (JsonNode scenario : report.path("scenarios")) {
-            // the first section is the comparison
-            String cells = "section:nth-of-type(2) tbody tr:nth-child(" + ++row + ") ";
+            String cells = "section[aria-label^=What][aria-label$=costs] tbody tr:nth-child(" + ++row + ") ";
             assertThat(tab.text(cells + "th")).isEqualTo(scenario.path("name").asText());
             int column = 1;
             for (String metric : List.of("instructions", "blocks", "bytes")) {

@@ -11,11 +11,13 @@ import dev.postage.report.sample.Printed;
 import dev.postage.report.sample.SampleProgram;
 import dev.postage.report.sample.SampleReports;
 import dev.postage.report.sample.Samples;
+import dev.postage.report.verdict.Failed;
 import dev.postage.report.verdict.Judge;
 import dev.postage.report.verdict.Report;
 import dev.postage.report.verdict.ScenarioResult;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -75,6 +77,16 @@ final class OneScreenTest {
                         "start from the highest earlier value and cover the spread: they allow 3.0 µs");
         assertThat(TerminalReport.render(alone(copying(9_000).after(copying(1_000))), false))
                 .doesNotContain("Counts vary");
+    }
+
+    @Test
+    void namesEveryScenarioThatFailed() {
+        List<ScenarioResult> failed = IntStream.range(0, 9)
+                .<ScenarioResult>mapToObj(i -> new Failed("scenario" + i, "it crashed"))
+                .toList();
+
+        assertThat(TerminalReport.render(ReportDocument.of(new Report(failed, false)), false))
+                .contains("scenario8: it crashed");
     }
 
     @Test
