@@ -79,7 +79,7 @@ final class MergeCommandTest {
     }
 
     @Test
-    void isATestForEachScenarioToABuildServer() throws Exception {
+    void writesAJUnitTestCaseForEachScenario() throws Exception {
         console.execute("merge", "breaches.json", "doubts.json", "--junit-xml", "tests.xml", "--quiet");
         Element suites = DocumentBuilderFactory.newInstance()
                 .newDocumentBuilder()
@@ -110,7 +110,7 @@ final class MergeCommandTest {
     }
 
     @Test
-    void refusesWhatIsNoResult() throws IOException {
+    void rejectsAFileThatIsNotAResult() throws IOException {
         Files.writeString(folder.resolve("other.json"), "[]");
         assertThat(console.execute("merge", "other.json")).isEqualTo(2);
         assertThat(console.err()).contains("other.json, /: must be an object, but is a list");

@@ -134,7 +134,7 @@ final class UsageTest {
     }
 
     @Test
-    void withoutAConfigurationEachCommandShowsWhatMayBeTyped() throws Exception {
+    void eachCommandShowsAnExampleIfThereIsNoConfiguration() throws Exception {
         Files.delete(folder.resolve("postage.yaml"));
         for (String command : List.of("flame", "profile", "report", "bench-code")) {
             TestConsole console = console();
@@ -282,7 +282,7 @@ final class UsageTest {
         "count --save-baseline main",
         "flame 10 -o x.html --save-baseline main"
     })
-    void tellsBeforeAnythingIsMeasuredWhatCannotBeWritten(String options) throws IOException {
+    void reportsUnwritableFilesBeforeMeasuring(String options) throws IOException {
         Files.writeString(folder.resolve("baselines"), "a file");
         TestConsole console = new TestConsole(folder, Map.of());
         String words = options + " -- -cp . Never {n}";

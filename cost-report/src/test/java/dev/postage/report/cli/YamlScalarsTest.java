@@ -13,7 +13,7 @@ final class YamlScalarsTest {
     private static final ObjectMapper READER = new ObjectMapper(new YAMLFactory());
 
     @Property(tries = 500)
-    void anyTextIsReadAsItWas(@ForAll String text) throws Exception {
+    void anyTextSurvivesARoundTrip(@ForAll String text) throws Exception {
         // a lone surrogate is in no file
         String value = text.replaceAll("\\p{Cs}", "");
         assertThat(READER.readTree("[" + YamlScalars.text(value) + "]").get(0).asText())
@@ -21,7 +21,7 @@ final class YamlScalarsTest {
     }
 
     @Test
-    void quotesOnlyWhatNeedsThem() {
+    void quotesOnlyWhenNecessary() {
         assertThat(YamlScalars.list(
                         List.of("target/app.jar", "com.acme.A#b", "{n}", "10", "-Xmx1g", "no", "a b", "lib/*")))
                 .isEqualTo("[target/app.jar, com.acme.A#b, \"{n}\", \"10\", \"-Xmx1g\", \"no\", \"a b\", \"lib/*\"]");

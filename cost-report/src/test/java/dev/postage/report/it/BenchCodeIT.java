@@ -49,7 +49,7 @@ final class BenchCodeIT {
 
     @Tag("ci")
     @Test
-    void aScenarioThatFailsLeavesTheOthersTheirRow() throws Exception {
+    void reportsTheOtherScenariosIfOneFails() throws Exception {
         measuresTheOthers(bench().ends(1));
     }
 
@@ -91,7 +91,7 @@ final class BenchCodeIT {
 
     @Tag("ci")
     @Test
-    void whatWasMeasuredBeforeASignalIsWrittenWithWhatIsMissing() throws Exception {
+    void writesPartialResultsAfterASignal() throws Exception {
         String[] scenarios = {"bench-code", "--scenario", "good", "--scenario", "hanging"};
         CommandLineProcess run =
                 CommandLineProcess.start(folder, with(scenarios, "--json", "part.json", "--markdown", "part.md"));
@@ -121,7 +121,7 @@ final class BenchCodeIT {
     }
 
     @Test
-    void aBrokerThatCannotStartIsToldInOneSentence() throws Exception {
+    void explainsInOneSentenceWhyABrokerCannotStart() throws Exception {
         CommandLineRun run = bench("--broker", "refusing").ends(1);
         assertThat(run.out()).isEmpty();
         assertThat(run.err())

@@ -35,7 +35,7 @@ final class CountIT {
 
     /** In a process of its own, whose two streams are told apart. */
     @Test
-    void countsABlockOf32BytesPerMessage() throws Exception {
+    void countsAnObjectOf32BytesPerMessage() throws Exception {
         // which also calls itself as often as the stack of a JVM without the agent allows
         CommandLineRun run = CommandLineProcess.start(folder, words("deep", "--at", "1,100,200", "--json", "-"))
                 .ends(0);
@@ -54,7 +54,7 @@ final class CountIT {
     }
 
     @Test
-    void findsOneBlockMoreThanInTheBaseline() throws Exception {
+    void findsOneMoreObjectThanInTheBaseline() throws Exception {
         count("plain", "--at", "12,24", "--delivery", POINT, "--save-baseline", "main")
                 .ends(0);
         assertThat(folder.resolve("baselines/main.txt"))

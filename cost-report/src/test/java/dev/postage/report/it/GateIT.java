@@ -94,7 +94,7 @@ final class GateIT {
     }
 
     @Test
-    void anotherJdkThanTheBaselinesIsNotComparable() throws Exception {
+    void aDifferentJdkIsNotComparable() throws Exception {
         Optional<Path> java25 = Java25.find();
         Assumptions.assumeTrue(java25.isPresent(), Java25.ABSENT);
         String newer = java25.get().toString();

@@ -31,7 +31,7 @@ final class OldBaselineIT {
     private Path folder;
 
     @Test
-    void gatesAsItDid() throws Exception {
+    void keepsItsVerdicts() throws Exception {
         int feature = Runtime.version().feature();
         Assumptions.assumeTrue(feature == 17 || feature == 25, "no baseline was saved on Java " + feature);
         Path java = Path.of(System.getProperty("java.home"));
@@ -41,7 +41,7 @@ final class OldBaselineIT {
     }
 
     @Test
-    void gatesAsItDidOnTheNewerJdk() throws Exception {
+    void keepsItsVerdictsOnTheNewerJdk() throws Exception {
         Optional<Path> java25 = Java25.find();
         Assumptions.assumeTrue(java25.isPresent(), Java25.ABSENT);
         gates(java25.get(), 25);

@@ -29,7 +29,7 @@ final class ProgramIT {
     }
 
     @Test
-    void aGraphIsDrawnOfAProgram() throws Exception {
+    void drawsAFlameGraphOfAProgram() throws Exception {
         List<String> options = List.of(
                 "flame",
                 "--at",
@@ -50,7 +50,7 @@ final class ProgramIT {
     }
 
     @Test
-    void aPageIsWrittenOfAProgramAndItsLimitsHold() throws Exception {
+    void writesAPageForAProgramAndChecksItsLimits() throws Exception {
         List<String> options =
                 List.of("report", "--at", "12,24", "--limit", "*:blocks<=0", "--delivery", MESSAGES + "#handle");
         assertThat(run(options, MESSAGES, "plain", "{n}").ends(3).out()).containsOnlyOnce("  --limit\n");
@@ -87,7 +87,7 @@ final class ProgramIT {
     }
 
     @Test
-    void whatTheSystemHasEndedIsSaidToHaveRunOutOfMemory() throws Exception {
+    void suggestsLackOfMemoryIfTheProgramWasKilled() throws Exception {
         assertThat(run(List.of("count"), MESSAGES, "killed", "{n}").ends(1).out())
                 .contains("was killed (exit code 137), probably because the system ran out of memory");
     }

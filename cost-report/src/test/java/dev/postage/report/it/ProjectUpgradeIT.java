@@ -224,7 +224,7 @@ final class ProjectUpgradeIT {
     }
 
     @Test
-    void aCommitThatIsNotThereIsToldAtOnce() throws Exception {
+    void reportsAMissingCommitAtOnce() throws Exception {
         assertThat(CommandLineRun.of(project, "upgrade", "--base", "origin/main")
                         .ends(1)
                         .err())

@@ -51,7 +51,7 @@ final class ProveIT {
     }
 
     @Test
-    void whatCostsTheSameForEachMessageIsProved() throws Exception {
+    void provesAConstantCostPerMessage() throws Exception {
         CommandLineRun run = countAt(
                         "1,10,20", VERIFIED, "even", "--prove", "--verbose", "--delivery", PROGRAM + "#even")
                 .ends(0);
@@ -72,7 +72,7 @@ final class ProveIT {
     }
 
     @Test
-    void whatWalksOverAllEarlierMessagesIsNotExactHoweverOftenItIsRepeated() throws Exception {
+    void aRepeatableButGrowingCostIsNotExact() throws Exception {
         String point = PROGRAM + "#chain";
         CommandLineRun run = count(
                         "chain",
@@ -114,7 +114,7 @@ final class ProveIT {
     }
 
     @Test
-    void whatTheClockSteersDiffersFromJvmToJvmAndIsNamed() throws Exception {
+    void namesWorkThatDependsOnTheClock() throws Exception {
         CommandLineRun run = count("clock", "--prove", "--verbose", "--clock", "real", "--delivery", PROGRAM + "#clock")
                 .ends(4);
         assertThat(run.out())
@@ -136,7 +136,7 @@ final class ProveIT {
     }
 
     @Test
-    void wholeRunsThatAllWeaveAnewAreProvedWithoutADeliveryPoint() throws Exception {
+    void provesWholeRunsWithoutADeliveryPoint() throws Exception {
         CommandLineRun run = count("even", "--prove", "--verbose").ends(0);
         assertThat(run.out())
                 .containsPattern("Growing +24\\.0 +1\\.0 +16\\.0 .* proved x2 +pass")

@@ -169,7 +169,7 @@ final class ReadIT {
     }
 
     @Test
-    void aJvmThatWasKilledIsMissed() throws Exception {
+    void reportsAKilledJvmAsMissing() throws Exception {
         add(once);
         Files.writeString(folder.resolve("made/1.counts.owner"), "1 0");
 

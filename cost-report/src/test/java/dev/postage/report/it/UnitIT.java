@@ -43,7 +43,7 @@ final class UnitIT {
 
     @Tag("ci")
     @Test
-    void anotherUnitThanTheBaselinesOrTheLimitsIsNotComparable() throws Exception {
+    void aDifferentUnitIsNotComparable() throws Exception {
         assertThat(count("-XX:+UseParallelGC", "--save-baseline", "main")
                         .ends(0)
                         .out())

@@ -56,7 +56,7 @@ final class UpgradeIT {
     }
 
     @Test
-    void saysWhatAMessageCostsMoreOrLess() throws Exception {
+    void reportsTheChangeInCost() throws Exception {
         String out = upgrade(
                         "org.yaml:snakeyaml",
                         "2.1",

@@ -55,7 +55,7 @@ final class VaryingGateIT {
     }
 
     @Test
-    void whatIsDeclaredToVaryIsMeasuredOnce() throws Exception {
+    void aScenarioDeclaredToVaryIsMeasuredOnce() throws Exception {
         efforts.count(AT, "chance", 1, "--delivery", POINT, "--varies").ends(0);
         assertThat(efforts.scenario().at("/exact").asBoolean()).isFalse();
 
@@ -66,7 +66,7 @@ final class VaryingGateIT {
 
     /** The runs of 10 and 20 messages agree in all that they have in common. */
     @Test
-    void whatDisturbsOnlyTheLaterMessagesOfOneJvmIsNotExact() throws Exception {
+    void aLateDisturbanceInOneJvmIsNotExact() throws Exception {
         Measurement late = efforts.count(AT, "late", 1, "--delivery", POINT, "--exact");
         assertThat(late.ends(4).out())
                 .contains(
@@ -86,7 +86,7 @@ final class VaryingGateIT {
     }
 
     @Test
-    void whatIsDeclaredToVaryStillBreaksTheDefaultLimitsOfItsBaseline() throws Exception {
+    void aScenarioDeclaredToVaryStillBreaksDefaultLimits() throws Exception {
         efforts.count(AT, "10", 1, "--varies", "--save-baseline", "main").ends(0);
 
         // whether these few nanoseconds exceed the default limit's floor depends on the prices
@@ -98,7 +98,7 @@ final class VaryingGateIT {
     }
 
     @Test
-    void whatVariesIsJudgedByItsLowestAndItsHighest() throws Exception {
+    void judgesVaryingCountsByTheirRange() throws Exception {
         String[] saving = {"--delivery", POINT, "--limit", "*:instructions<=100000", "--save-baseline", "main"};
         Measurement first = efforts.count(AT, "chance", 1, saving).ends(0);
         assertThat(first.out()).containsPattern("varies by .*% +pass \\(1 limit\\)");

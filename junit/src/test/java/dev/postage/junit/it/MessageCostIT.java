@@ -81,7 +81,7 @@ class MessageCostIT {
     }
 
     @Test
-    void measuresNothingWhereABuildSaysSo() throws IOException, InterruptedException {
+    void measuresNothingIfTheBuildSkipsCosts() throws IOException, InterruptedException {
         Console.Ended ended = Console.local(project).run(List.of("-Dmore.arrays=1", "-Dpostage.cost=skip"), FRAME);
         assertThat(ended.exitCode()).isZero();
         assertThat(ended.out()).contains("not measured: postage.cost is skip");

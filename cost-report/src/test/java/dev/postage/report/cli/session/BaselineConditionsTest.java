@@ -43,7 +43,7 @@ final class BaselineConditionsTest {
     }
 
     @Test
-    void allThreadsCountWhereTheyDidInTheBaseline() throws IOException {
+    void countsAllThreadsIfTheBaselineDid() throws IOException {
         ThreadFilter delivering = ThreadFilter.delivering();
         assertThat(counted(Optional.of(stored()), RECORDED, delivering)).isEqualTo(ThreadFilter.standard());
         assertThat(counted(Optional.of(stored()), "another", delivering)).isEqualTo(delivering);
@@ -51,13 +51,13 @@ final class BaselineConditionsTest {
     }
 
     @Test
-    void threadsThatAreNamedStay() throws IOException {
+    void keepsExplicitlyNamedThreads() throws IOException {
         ThreadFilter named = ThreadFilter.of(List.of("main"));
         assertThat(counted(Optional.of(stored()), RECORDED, named)).isEqualTo(named);
     }
 
     @Test
-    void timeGoesByTheClockOfTheBaseline() throws IOException {
+    void usesTheClockOfTheBaseline() throws IOException {
         Recorded old = stored().scenarios().get(RECORDED);
         Recorded timed = new Recorded(
                 old.figures(),
@@ -75,7 +75,7 @@ final class BaselineConditionsTest {
     }
 
     @Test
-    void eachScenarioHasItsOwnInTheBaseline() throws IOException {
+    void eachScenarioUsesItsOwnBaselineConditions() throws IOException {
         Recorded all = stored().scenarios().get(RECORDED);
         Recorded chosen = new Recorded(
                 all.figures(),

@@ -29,7 +29,7 @@ final class BuildServerTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "false", "False", "0"})
-    void ciTurnedOffIsNoServerButHidesNoneEither(String value) {
+    void ignoresCiIfItIsFalseButStillChecksOtherVariables(String value) {
         assertThat(BuildServer.variable(Map.of("CI", value, "HOME", "/home/ann")))
                 .isEmpty();
         assertThat(BuildServer.variable(Map.of("CI", value, "TF_BUILD", "True")))

@@ -12,7 +12,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 final class DefaultParallelismTest {
     @ParameterizedTest
     @CsvSource({"2, '', true", "2, 'jobs: 1', false", "2, 'jobs: 3', false", "1, '', false"})
-    void theyAreLeftToTheMachineOnlyByTheSecondSchema(int schema, String jobs, boolean left, @TempDir Path folder)
+    void onlySchema2DerivesTheDefaultFromTheMachine(int schema, String jobs, boolean left, @TempDir Path folder)
             throws Exception {
         String text =
                 "schema: " + schema + "\n" + jobs + "\nscenarios: [{name: a, main: A, classPath: ., arguments: '{n}'}]";
@@ -22,7 +22,7 @@ final class DefaultParallelismTest {
 
     @ParameterizedTest
     @CsvSource({"1, 64, 1", "2, 7, 2", "4, 16, 4", "16, 8, 2", "4, 2, 1", "96, 512, 8"})
-    void eachHasAProcessorAndThreeGigabytes(int processors, long gigabytes, int jobs) {
+    void eachJobGetsAProcessorAndThreeGigabytes(int processors, long gigabytes, int jobs) {
         assertThat(DefaultParallelism.fitting(processors, gigabytes << 30)).isEqualTo(jobs);
     }
 }

@@ -20,7 +20,7 @@ final class JobSummaryTest {
     }
 
     @Test
-    void addsToWhatIsThere() throws Exception {
+    void appendsToTheExistingSummary() throws Exception {
         Path file = folder.resolve("summary.md");
         assertThat(add(file.toString(), "one\n").err()).isEmpty();
         assertThat(add(file.toString(), "two\n").err()).isEmpty();
@@ -28,7 +28,7 @@ final class JobSummaryTest {
     }
 
     @Test
-    void writesNothingWhereThereIsNoSummary() throws Exception {
+    void writesNothingIfThereIsNoSummary() throws Exception {
         assertThat(add("", "one\n").err()).isEmpty();
         assertThat(folder).isEmptyDirectory();
     }
@@ -44,7 +44,7 @@ final class JobSummaryTest {
     }
 
     @Test
-    void whatWouldMakeGitHubShowNothingIsNotAdded() throws Exception {
+    void skipsAReportThatWouldExceedGitHubsLimit() throws Exception {
         Path file = folder.resolve("summary.md");
         String full = "x".repeat((int) JobSummary.MOST_BYTES - 4);
         Files.writeString(file, full);

@@ -13,7 +13,7 @@ final class LocaleCheckTest {
     private static final Map<String, String> STARTED = Map.of("LC_ALL", "C.UTF-8", "HOME", "/home/a");
 
     @Test
-    void givesBackWhatTheStartScriptHasReplaced() {
+    void restoresTheLocaleThatTheStartScriptReplaced() {
         assertThat(LocaleCheck.restored(STARTED, "LC_ALL=C")).isEqualTo(Map.of("LC_ALL", "C", "HOME", "/home/a"));
         assertThat(LocaleCheck.restored(STARTED, "LC_ALL=")).isEqualTo(Map.of("LC_ALL", "", "HOME", "/home/a"));
         assertThat(LocaleCheck.restored(STARTED, "LC_ALL")).isEqualTo(Map.of("HOME", "/home/a"));
@@ -28,7 +28,7 @@ final class LocaleCheckTest {
     }
 
     @Test
-    void takesTheReplacementCharacterWhereItCanBeMeant() {
+    void acceptsTheReplacementCharacterIfItMayBeIntended() {
         assertThat(loss(new String[] {"\uFFFD"}, "/home/\uFFFD", "UTF-8")).isEmpty();
         assertThat(loss(new String[] {"what?"}, "/home/a", "ANSI_X3.4-1968")).isEmpty();
     }

@@ -41,7 +41,7 @@ final class HandedOverTest {
     }
 
     @Test
-    void threadsOfTheStartAreNoTasksOfMessages() throws Exception {
+    void startupThreadsDoNotCountAsHandedOverTasks() throws Exception {
         ReportDocument report = report(0, 0);
         assertThat(report.json()).doesNotContain("handedOver");
         assertThat(formats(report)).allSatisfy(text -> assertThat(text).doesNotContain("handed over"));

@@ -24,7 +24,7 @@ final class HtmlReportTest {
     }
 
     @Test
-    void saysFirstWhatBecameOfIt() throws Exception {
+    void startsWithTheVerdict() throws Exception {
         assertThat(page(SampleReports.breaches()))
                 .contains("<h1>A message costs more than its limit</h1>")
                 .contains("5 scenarios: 1 within limits, 1 improved, 3 over a limit");

@@ -57,7 +57,7 @@ final class MarkdownReportTest {
     }
 
     @Test
-    void neverIsLongerThanGitHubTakesAndSaysWhatIsMissing() throws Exception {
+    void staysWithinGitHubsLimitAndNamesOmittedSections() throws Exception {
         Judge judge = new Judge(Optional.empty(), List.of());
         List<ScenarioResult> results = new ArrayList<>();
         for (int i = 0; i < 400; i++) {

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 
 final class TerminalReportTest {
     @Test
-    void showsScenariosAndSurcharges() throws Exception {
+    void showsScenariosAndOverheads() throws Exception {
         Golden.matches("table-pass.txt", TerminalReport.render(ReportDocument.of(SampleReports.loops()), false));
     }
 
@@ -51,7 +51,7 @@ final class TerminalReportTest {
 
     /** The larger of two runs may have less to do by chance. */
     @Test
-    void neverShowsACostBelowNothing() throws Exception {
+    void neverShowsANegativeCost() throws Exception {
         SampleProgram program = consumer(1, 2, 48);
         RunSet runs = RunSet.of(List.of(
                 Run.whole(1, program.countsWithoutDeliveryPoint(5), ThreadFilter.standard()),

@@ -30,7 +30,7 @@ final class BaselineNotesTest {
     }
 
     @Test
-    void namesWhatIsDifferentWhereOtherNumbersAreMeasured() throws Exception {
+    void namesDifferencesInTheEnvironmentIfTheCostChanged() throws Exception {
         SampleProgram elsewhere = at(consumer(101, 1, 16), "b")
                 .fingerprint("program.at.user", "b")
                 .fingerprint("program.at.host", "a");
@@ -40,7 +40,7 @@ final class BaselineNotesTest {
     }
 
     @Test
-    void saysNothingOfTheSameNumbersOrTheSamePlaceOrAnUnknownOne() throws Exception {
+    void isSilentUnlessBothTheCostAndAKnownEnvironmentDiffer() throws Exception {
         assertThat(table(at(consumer(100, 1, 16), "b"))).doesNotContain("recorded with");
         assertThat(table(at(consumer(101, 1, 16), "a"))).doesNotContain("recorded with");
         assertThat(table(consumer(101, 1, 16))).doesNotContain("recorded with");

@@ -21,7 +21,7 @@ final class PlainTextTest {
     }
 
     @Test
-    void whatWouldSteerATerminalIsReplaced() {
+    void replacesControlCharacters() {
         assertThat(PlainText.printable("a\u001b[31mb\nc\u0000d\u202ee\u2028f")).isEqualTo("a?[31mb?c?d?e?f");
         assertThat(PlainText.printable("\ud800x")).isEqualTo("?x");
     }
