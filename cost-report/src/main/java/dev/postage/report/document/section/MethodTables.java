@@ -110,11 +110,12 @@ record MethodTables(List<MetricId> metrics, long messages) {
         return table;
     }
 
-    /** Sorted by the size of a metric, whatever its sign. Equal ones keep their order. */
+    /** Sorted by the size of a metric, whatever its sign. Rows that have none of it follow by their instructions. */
     static <T> List<T> largestFirst(List<T> rows, Function<T, Counts> counts, MetricId metric) {
-        return rows.stream()
-                .sorted(Comparator.comparingLong(row -> -Math.abs(metric.of(counts.apply(row)))))
-                .toList();
+        Comparator<Counts> order = Comparator.comparingLong((Counts each) -> Math.abs(metric.of(each)))
+                .thenComparingLong(each -> metric.of(each) == 0 ? Math.abs(each.instructions()) : 0)
+                .reversed();
+        return rows.stream().sorted(Comparator.comparing(counts, order)).toList();
     }
 
     private Table types(List<TypeGrowth> types) {
