@@ -78,7 +78,7 @@ public final class Table implements Block {
         });
     }
 
-    /** A copy without the columns in which no row has more than a hyphen. */
+    /** A copy without the columns that are empty in every row. A hyphen in place of a number counts as empty. */
     public Table withoutEmptyColumns() {
         BitSet used = new BitSet();
         rows.forEach(row -> row.markUsed(used));
@@ -138,7 +138,8 @@ public final class Table implements Block {
         private void markUsed(BitSet used) {
             int column = 0;
             for (Cell cell : cells) {
-                if (!cell.text().isEmpty() && !cell.text().plain().equals("-")) {
+                String text = cell.text().plain();
+                if (!text.isEmpty() && !(cell.isNumber() && text.equals("-"))) {
                     used.set(column);
                 }
                 column += cell.span();

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
+import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
@@ -41,7 +42,12 @@ final class HostileNamesTest {
                 .ofMaxLength(12);
     }
 
-    @Property(tries = 300)
+    @Example
+    void aHyphenIsANameAndNotAnEmptyCell() throws Exception {
+        namesStayNames("-");
+    }
+
+    @Property(tries = 300, seed = "1")
     void namesStayNames(@ForAll("names") String name) throws Exception {
         Judge judge = new Judge(Optional.empty(), List.of());
         Report report = new Report(
