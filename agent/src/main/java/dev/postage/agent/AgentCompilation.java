@@ -45,6 +45,8 @@ final class AgentCompilation {
         for (String name : ClassFilter.PACKAGES) {
             patterns.append(", \"" + ClassFilter.AGENT + name + "/*.*\"");
         }
-        return "[{match: [" + patterns.substring(2) + "], c2: {Exclude: true}}]";
+        // the first match wins, and this class reads thousands of counters for each request
+        return "[{match: \"" + ClassFilter.AGENT + "collect/CostBuilder.*\", c2: {Exclude: false}}, {match: ["
+                + patterns.substring(2) + "], c2: {Exclude: true}}]";
     }
 }

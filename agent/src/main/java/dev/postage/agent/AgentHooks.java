@@ -87,6 +87,7 @@ final class AgentHooks extends PostageHooks {
     @Override
     protected void mark(int kind, long delivery) {
         try {
+            points.awaitIdle(true);
             marks.mark(kind, delivery);
             if (kind == DELIVERY_END) {
                 memory.afterDelivery(delivery);
@@ -98,9 +99,10 @@ final class AgentHooks extends PostageHooks {
     }
 
     @Override
-    protected void enters(PostageThread state, int classNumber, int method, Object self, PostageSuspendCall call) {
+    protected void enters(
+            PostageThread state, int classNumber, int method, Object self, PostageSuspendCall call, boolean delivery) {
         try {
-            points.enters(state, classNumber, method, self, call);
+            points.enters(state, classNumber, method, self, call, delivery);
         } catch (RuntimeException | Error e) {
             coverage.failed(DELIVERY, "its cost could not be counted separately:  " + e);
         }

@@ -6,6 +6,7 @@ import dev.postage.agent.boot.PostageDirectMemory;
 import dev.postage.agent.boot.PostageInside;
 import dev.postage.agent.boot.PostageJdkHooks;
 import dev.postage.agent.boot.PostagePathTracker;
+import dev.postage.agent.boot.PostageRequests;
 import dev.postage.agent.boot.PostageTasks;
 import dev.postage.agent.boot.PostageThreads;
 import dev.postage.agent.boot.PostageTree;
@@ -17,8 +18,11 @@ import dev.postage.agent.collect.ClassOrigins;
 import dev.postage.agent.collect.CoverageLog;
 import dev.postage.agent.collect.ExitWriter;
 import dev.postage.agent.collect.Fingerprint;
+import dev.postage.agent.collect.HookRunner;
 import dev.postage.agent.collect.InvocationCosts;
+import dev.postage.agent.collect.LiveSnapshots;
 import dev.postage.agent.collect.OtherAgents;
+import dev.postage.agent.collect.RequestCosts;
 import dev.postage.agent.collect.SnapshotRecorder;
 import dev.postage.agent.collect.VmLayout;
 import dev.postage.agent.determinism.ConstantPatcher;
@@ -33,6 +37,7 @@ import dev.postage.agent.instrument.OversizedMethods;
 import dev.postage.agent.instrument.Probe;
 import dev.postage.agent.instrument.TestMethods;
 import dev.postage.agent.library.LibraryCheck;
+import dev.postage.agent.library.request.Hooks;
 import dev.postage.agent.probe.Probes;
 import dev.postage.agent.probe.sql.StatementRegistry;
 import dev.postage.agent.sites.SiteRegistry;
@@ -86,13 +91,22 @@ final class AgentInstaller {
         if (options.apart() && !options.pinned() && unit == CountingUnit.OUTSIDE_INTRINSICS) {
             AgentCompilation.limitToFirstCompiler(instrumentation, options.out());
         }
+        LibraryCheck libraries = new LibraryCheck(options.pinned());
+        Optional<Hooks> hooks =
+                options.requests() ? Optional.of(new Hooks(options.requestThreads(), libraries)) : Optional.empty();
+        LiveSnapshots snapshots = new LiveSnapshots(
+                options.out(), options.snapshotSeconds(), !options.tests().isEmpty());
+        if (hooks.isPresent()) {
+            RequestCosts requests = points.trackRequests(marks, options.requestThreads(), snapshots);
+            PostageRequests.track(new HookRunner(hooks.get(), requests, points, libraries, coverage));
+        }
         DeliveryPoints deliveries = new DeliveryPoints(
-                options.deliveries(), options.inside(), new TestMethods(options.apart(), options.tests()));
+                options.deliveries(), options.inside(), new TestMethods(options.apart(), options.tests()), hooks);
         ClassInstrumenter instrumenter = new ClassInstrumenter(
                 deliveries, unit, options.tree(), options.timed(), options.tracksContacts(), probes);
         ConstantPatcher patcher = options.pinned() ? ConstantPatcher.on() : ConstantPatcher.off();
         InstrumentedClassCache cache = openCache(options, unit);
-        LibraryCheck libraries = new LibraryCheck(options.pinned());
+
         StartupClasses startup =
                 new StartupClasses(options.mayDeliverInJdk() ? options.cacheKey(unit) : options.jdkCacheKey(unit));
         Optional<StartupJarWriter> startupWriter = options.startupJar().isPresent()
@@ -129,7 +143,7 @@ final class AgentInstaller {
         // for
         PostageDeliveries.marked = !options.apart()
                 || options.expected() > 0
-                || !options.deliveries().isEmpty();
+                || (!options.deliveries().isEmpty() && !options.requestThreads());
         PostageJdkHooks.enlargesDefaultStack = options.apart() && !options.pinned() && !setsStackSize();
         PostageJdkHooks.sortsMethods = options.pinned();
         PostageThreads.use(new AgentHooks(
@@ -169,6 +183,7 @@ final class AgentInstaller {
         }
         FixedDateGuard.begin(options);
         PostageThreads.begin(threads, allocated.of(threads));
+        snapshots.begin(exit);
     }
 
     /** Postage starts a JVM while the previous run is still going, and writes a byte when that has ended. */

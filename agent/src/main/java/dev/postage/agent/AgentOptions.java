@@ -38,6 +38,9 @@ import java.util.regex.Pattern;
  * @param warmUp how many deliveries end before call paths are told apart; 0 to do so from the start
  * @param held whether the program only starts once a byte has arrived on standard input
  * @param startupJar where to write the classes that the JVM loaded before the agent, instrumented for later JVMs to start with
+ * @param requests whether requests get rows
+ * @param requestThreads whether snapshots also list each of those rows as a thread
+ * @param snapshotSeconds how often a running service writes its counts; or one of the constants of {@code LiveSnapshots}
  */
 record AgentOptions(
         Path out,
@@ -63,7 +66,10 @@ record AgentOptions(
         List<String> lines,
         long warmUp,
         boolean held,
-        Optional<Path> startupJar) {
+        Optional<Path> startupJar,
+        boolean requests,
+        boolean requestThreads,
+        long snapshotSeconds) {
 
     /**
      * Reads the text after {@code -javaagent:jar=}.

@@ -14,7 +14,15 @@ import java.util.Set;
 final class BootClasses {
     /** Simple names, in the order in which the classes are defined. */
     static final String[] NAMES = {
+        "PostageLock",
+        "PostageSheet",
         "PostageExecution",
+        "PostageSlice",
+        "PostageRequest",
+        "PostageOwned",
+        "PostageOwners",
+        "PostageRequestHooks",
+        "PostageRequests",
         "PostageThread",
         "PostageTreeNode",
         "PostageTree",
@@ -22,7 +30,6 @@ final class BootClasses {
         "PostageOverflowPaths",
         "PostagePathTracker",
         "PostageHooks",
-        "PostageLock",
         "PostagePages",
         "PostageAttachingThreads",
         "PostageThreadTable",
@@ -79,6 +86,7 @@ final class BootClasses {
     private static final String[] INITIALIZED_EARLY = {
         "PostageCounters",
         "PostageInvocations",
+        "PostageRequests",
         "PostageAllocations",
         "PostageNatives",
         "PostageCopies",

@@ -1,5 +1,6 @@
 package dev.postage.agent;
 
+import dev.postage.agent.collect.LiveSnapshots;
 import dev.postage.agent.instrument.CountingUnit;
 import dev.postage.agent.instrument.DeliveryPoint;
 import dev.postage.agent.metrics.ExtraMetrics;
@@ -12,7 +13,7 @@ import java.util.regex.Pattern;
 /** Splits the text of the {@link AgentOptions} into keys and values, and collects them. */
 final class OptionParser {
     private static final String VALID =
-            "valid keys are out (required), delivery, test, apart, inside, follow, expect, metrics, retained, threads, exclude, pin, unit, tree, lines, warmup, woven, jdk, startup, clock, date, contacts and hold";
+            "valid keys are out (required), delivery, test, apart, requests, snapshots, inside, follow, expect, metrics, retained, threads, exclude, pin, unit, tree, lines, warmup, woven, jdk, startup, clock, date, contacts and hold";
 
     private Optional<Path> out = Optional.empty();
     private final List<DeliveryPoint> deliveries = new ArrayList<>();
@@ -37,6 +38,8 @@ final class OptionParser {
     private final List<String> lines = new ArrayList<>();
     private long warmUp;
     private boolean held;
+    private String requests = "";
+    private long snapshotSeconds = LiveSnapshots.AUTOMATIC;
     private Optional<Path> startupJar = Optional.empty();
 
     private OptionParser() {}
@@ -80,6 +83,8 @@ final class OptionParser {
             case "delivery" -> deliveries.add(DeliveryPoint.parse(value));
             case "test" -> tests.add(DeliveryPoint.parse(value));
             case "apart" -> apart = Optional.of(OptionValues.choice(key, value, "on", "off"));
+            case "requests" -> requests = OptionValues.requests(value);
+            case "snapshots" -> snapshotSeconds = OptionValues.interval(value);
             case "inside" -> inside.add(OptionValues.inside(value));
             case "follow" -> follows = OptionValues.choice(key, value, "on", "off");
             case "expect" -> expected = OptionValues.number(key, value);
@@ -118,6 +123,14 @@ final class OptionParser {
         if (!tree && (!lines.isEmpty() || warmUp > 0)) {
             throw new IllegalArgumentException("the options lines and warmup apply to call paths: add tree=on");
         }
+        // a JVM that Postage starts (pin=on) is told what to count, so it does not look for tests
+        boolean separately = apart.isPresent() ? apart.get() : !pinned;
+        boolean tracked =
+                requests.isEmpty() ? separately && expected == 0 && inside.isEmpty() : !requests.equals("off");
+        if (tracked && !inside.isEmpty()) {
+            throw new IllegalArgumentException(
+                    "the options requests and inside both choose what is counted: remove one of them");
+        }
         return new AgentOptions(
                 out.get(),
                 List.copyOf(deliveries),
@@ -132,8 +145,7 @@ final class OptionParser {
                 jdkCacheFile,
                 follows,
                 timed,
-                // a JVM that Postage starts (pin=on) is told what to count, so it does not look for tests
-                apart.isPresent() ? apart.get() : !pinned,
+                separately,
                 List.copyOf(tests),
                 treeOfDeliveries,
                 realDate,
@@ -143,6 +155,10 @@ final class OptionParser {
                 List.copyOf(lines),
                 warmUp,
                 held,
-                startupJar);
+                startupJar,
+                tracked,
+                requests.equals("threads"),
+                // another thread would take hash codes out of the fixed sequence
+                pinned && snapshotSeconds == LiveSnapshots.AUTOMATIC ? LiveSnapshots.OFF : snapshotSeconds);
     }
 }

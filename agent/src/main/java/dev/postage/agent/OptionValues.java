@@ -1,5 +1,6 @@
 package dev.postage.agent;
 
+import dev.postage.agent.collect.LiveSnapshots;
 import dev.postage.agent.instrument.CountingUnit;
 import dev.postage.agent.instrument.DeliveryPoint;
 import java.lang.management.ManagementFactory;
@@ -51,6 +52,27 @@ final class OptionValues {
         }
         throw new IllegalArgumentException(
                 "option " + key + "=" + value + " is invalid: give the planned number of deliveries, 1 or more");
+    }
+
+    static String requests(String value) {
+        if (value.equals("on") || value.equals("off") || value.equals("threads")) {
+            return value;
+        }
+        throw new IllegalArgumentException("option requests=" + value + " is invalid: use on or off");
+    }
+
+    /** The seconds between snapshots. */
+    static long interval(String value) {
+        try {
+            int seconds = value.equals("off") ? 0 : Integer.parseInt(value);
+            if (seconds >= 0) {
+                return seconds == 0 ? LiveSnapshots.OFF : seconds;
+            }
+        } catch (NumberFormatException e) {
+            // reported below
+        }
+        throw new IllegalArgumentException(
+                "option snapshots=" + value + " is invalid: give the seconds between snapshots, or off");
     }
 
     /** Returns true for the first of two allowed values, and false for the second. */

@@ -44,21 +44,22 @@ class LayersTest {
                             ".determinism",
                             ".heap",
                             ".instrument",
-                            ".library",
+                            ".library..",
                             ".metrics",
                             ".probe",
                             ".probe.sql",
                             ".sites")),
             entry(".boot", List.of("java.lang", "java.lang.ref", UNSAFE, "jdk.internal.vm.annotation")),
             entry(".cache", List.of(JDK, UNSAFE, ".boot", ".instrument", ".sites")),
-            entry(".collect", List.of(JDK, "com.sun.management", ".boot", ".counts", ".heap", ".library", ".sites")),
+            entry(".collect", List.of(JDK, "com.sun.management", ".boot", ".counts", ".heap", ".library..", ".sites")),
             entry(".contact", List.of(JDK)),
             entry(".counts", List.of(JDK)),
             entry(".determinism", List.of(JDK, UNSAFE, ASM, ".library")),
             entry(".flags", List.of(JDK, ".library")),
             entry(".heap", List.of(JDK, UNSAFE, ASM, ".boot", ".counts", ".library")),
-            entry(".instrument", List.of(JDK, ASM, ".contact", ".counts", ".library", ".sites")),
+            entry(".instrument", List.of(JDK, ASM, ".contact", ".counts", ".library..", ".sites")),
             entry(".library", List.of(JDK, ASM)),
+            entry(".library.request", List.of(JDK, UNSAFE, ASM, ".library")),
             entry(".metrics", List.of(JDK, UNSAFE, ASM, ".boot", ".counts", ".instrument", ".library", ".sites")),
             entry(".probe", List.of(JDK, ".instrument", ".probe..", ".sites")),
             entry(".probe.io", PROBES),
@@ -131,8 +132,8 @@ class LayersTest {
         Pattern named = Pattern.compile(
                 "(?i)\"[^\"\\n]*(cglib|guava|hibernate|jackson|jqwik|junit|kotest|kotlin|lucene|microprofile|mockito|netty|spock|spring|testng)");
         try (Stream<Path> files = Files.walk(Path.of("src", "main", "java"))) {
-            assertThat(files.filter(file ->
-                            Files.isRegularFile(file) && !file.getParent().endsWith("library")))
+            assertThat(files.filter(file -> Files.isRegularFile(file)
+                            && !file.startsWith(Path.of("src/main/java/dev/postage/agent/library"))))
                     .isNotEmpty()
                     .allSatisfy(file -> assertThat(Files.readString(file)).doesNotContainPattern(named));
         }

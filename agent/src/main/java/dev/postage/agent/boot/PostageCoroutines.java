@@ -137,7 +137,7 @@ public final class PostageCoroutines {
         if (call.delivery) {
             PostageDeliveries.startsOn(state);
         }
-        PostageDeliveries.enters(state, call.classNumber, call.method, call.self, call);
+        PostageDeliveries.enters(state, call.classNumber, call.method, call.self, call, call.delivery);
     }
 
     /** That function returns its result, or the marker that it has suspended. */
@@ -211,7 +211,7 @@ public final class PostageCoroutines {
             state.deliveryDepth++;
             state.delivers = true;
         }
-        PostageDeliveries.enters(state, call.classNumber, call.method, call.self, call);
+        PostageDeliveries.enters(state, call.classNumber, call.method, call.self, call, call.delivery);
     }
 
     private static void leave(PostageThread state, PostageCoroutineSlice slice) {

@@ -14,7 +14,7 @@ public final class PostageDeliveries {
     /** Whether each test and listener is counted separately; to be set before counting begins. */
     public static boolean apart;
 
-    /** Whether snapshots are taken; to be set before counting begins. */
+    /** Whether snapshots are taken. */
     public static boolean marked = true;
 
     private static final Object LOCK = new Object();
@@ -65,7 +65,7 @@ public final class PostageDeliveries {
             return;
         }
         startsOn(state);
-        enters(state, classNumber, method, null, null);
+        enters(state, classNumber, method, null, null, true);
     }
 
     /** A delivery starts on the current thread, unless it is in one already. */
@@ -106,7 +106,7 @@ public final class PostageDeliveries {
     public static void testBegins(Object self, int classNumber, int method) {
         PostageThread state = PostageInside.here();
         if (started && state.owner == null) {
-            enters(state, classNumber, method, self, null);
+            enters(state, classNumber, method, self, null, false);
         }
     }
 
@@ -162,11 +162,12 @@ public final class PostageDeliveries {
         }
     }
 
-    static void enters(PostageThread state, int classNumber, int method, Object self, PostageSuspendCall call) {
+    static void enters(
+            PostageThread state, int classNumber, int method, Object self, PostageSuspendCall call, boolean delivery) {
         if (apart) {
             PostageThread muted = PostageThreads.mute();
             try {
-                PostageThreads.hooks.enters(state, classNumber, method, self, call);
+                PostageThreads.hooks.enters(state, classNumber, method, self, call, delivery);
             } finally {
                 PostageThreads.unmute(muted);
             }

@@ -1,27 +1,21 @@
 package dev.postage.agent.boot;
 
 /** A running invocation of a test or listener, with the state that its thread has to restore afterwards. */
-public final class PostageExecution {
+public class PostageExecution {
     /** Identifies the test or listener; opaque to this package. Null for a call that turned out to be no test. */
     public final Object point;
 
     /** The enclosing invocation, or null. */
     public final PostageExecution around;
 
-    /** The thread's counters from before, by class and slot; null where they were not set aside. */
-    public long[][] before;
+    /** Where it is counted; null if it is counted by call path, or as part of an enclosing invocation. */
+    public PostageSheet sheet;
 
-    /**
-     * The counters that the thread is not using: those of one-time work, or its own while it does such work. Null until it
-     * first does.
-     */
-    public long[][] spare;
+    /** The sheet on which the thread counted before; null for the thread's own pages. */
+    public PostageSheet outerSheet;
 
     /** How many methods that do one-time work are on the stack. */
     public int oneTimeDepth;
-
-    /** The instructions, objects and bytes of one-time work in nested invocations; null if there was none. */
-    public long[] nestedOneTime;
 
     /** Whether a {@code StackOverflowError} was thrown. */
     public boolean overflowed;

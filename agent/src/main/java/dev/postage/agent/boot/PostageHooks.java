@@ -31,7 +31,7 @@ public abstract class PostageHooks {
      * @param call for a suspend function, the call that begins or resumes; otherwise null
      */
     protected abstract void enters(
-            PostageThread state, int classNumber, int method, Object self, PostageSuspendCall call);
+            PostageThread state, int classNumber, int method, Object self, PostageSuspendCall call, boolean delivery);
 
     /** The thread enters a method that is a test only if its receiver says so. It leaves it like a test either way. */
     protected abstract void entersGenerated(PostageThread state, int classNumber, int method, Object self);

@@ -15,7 +15,7 @@ public final class PostageInvocations {
         PostageExecution execution = counting(state);
         if (execution != null) {
             if (execution.oneTimeDepth == 0) {
-                PostagePages.swap(state, execution);
+                PostagePages.use(state, execution.sheet.oneTime);
             }
             execution.oneTimeDepth++;
         }
@@ -27,17 +27,17 @@ public final class PostageInvocations {
         PostageExecution execution = counting(state);
         if (execution != null && execution.oneTimeDepth > 0) {
             if (execution.oneTimeDepth == 1) {
-                PostagePages.swap(state, execution);
+                PostagePages.use(state, execution.sheet);
             }
             execution.oneTimeDepth--;
         }
     }
 
     /** The innermost invocation that has counters of its own; null if there is none or the thread is muted. */
-    public static PostageExecution counting(PostageThread state) {
+    private static PostageExecution counting(PostageThread state) {
         // scratch counters have no invocation
         PostageExecution execution = state.execution;
-        while (execution != null && execution.before == null) {
+        while (execution != null && execution.sheet == null) {
             execution = execution.around;
         }
         return execution;

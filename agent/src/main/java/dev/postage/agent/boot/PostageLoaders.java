@@ -23,6 +23,7 @@ public final class PostageLoaders {
         PostageInvocations.class,
         PostageInside.class,
         PostageTasks.class,
+        PostageRequests.class,
         PostageHandoffs.class,
         PostageTimeouts.class,
         PostageEpollWaits.class,

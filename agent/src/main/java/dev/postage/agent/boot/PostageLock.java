@@ -12,7 +12,7 @@ import jdk.internal.misc.Unsafe;
  * <p>A stack overflow or, before JDK 20, {@code Thread.stop} can throw at any call. So callers acquire the lock inside
  * their {@code try}, and release it in {@code finally} by comparing and writing {@link #holder} directly.
  */
-public final class PostageLock {
+public class PostageLock {
     /** For the tables of the counters. */
     static final PostageLock TABLES = new PostageLock();
 

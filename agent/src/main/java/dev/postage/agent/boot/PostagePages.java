@@ -60,61 +60,63 @@ public final class PostagePages {
         }
     }
 
-    /** Enlarges a thread's array of pages if necessary, and returns whether it was. The caller holds the lock. */
+    /** Enlarges a thread's array of pages if necessary, and returns whether it was. The caller holds the lock of the tables. */
     static boolean fit(PostageThread state) {
-        boolean narrow = state.tree == null && state.counts.length < slots.length;
-        if (narrow) {
-            state.counts = widened(state.counts, slots.length);
-        }
         if (state.scratch != null) {
             state.scratch.counts = scratchCounts;
         }
-        return narrow;
-    }
-
-    /** Replaces the current thread's counters with empty ones, and returns the old ones. */
-    public static long[][] setAside(PostageThread state) {
-        long[][] empty = new long[slots.length][];
         Thread self = Thread.currentThread();
         try {
-            PostageLock.TABLES.acquire();
-            long[][] before = state.counts;
-            state.counts = empty;
-            fit(state);
-            return before;
+            state.acquire();
+            boolean narrow = state.tree == null && state.counts.length < slots.length;
+            if (narrow) {
+                state.counts = fitted(state.counts);
+            }
+            return narrow;
         } finally {
-            if (PostageLock.TABLES.holder == self) {
-                PostageLock.TABLES.holder = null;
+            if (state.holder == self) {
+                state.holder = null;
             }
         }
     }
 
-    /** Exchanges the current thread's counters with the spare ones of an invocation. */
-    static void swap(PostageThread state, PostageExecution execution) {
-        if (execution.spare == null) {
-            state.agentBytes += PostageLayout.arrayBytes(slots.length, 1);
-            execution.spare = new long[slots.length][];
-        }
+    /** Makes the current thread count on a sheet, or on its own pages if that is null. */
+    public static void use(PostageThread state, PostageSheet sheet) {
         Thread self = Thread.currentThread();
         try {
-            PostageLock.TABLES.acquire();
-            long[][] used = state.counts;
-            state.counts =
-                    execution.spare.length < slots.length ? widened(execution.spare, slots.length) : execution.spare;
-            execution.spare = used;
+            state.acquire();
+            if (state.sheet == null) {
+                state.ownCounts = state.counts;
+            } else {
+                state.sheet.pages = state.counts;
+            }
+            state.counts = fitted(sheet == null ? state.ownCounts : sheet.pages);
+            state.sheet = sheet;
         } finally {
-            if (PostageLock.TABLES.holder == self) {
-                PostageLock.TABLES.holder = null;
+            if (state.holder == self) {
+                state.holder = null;
             }
         }
     }
 
-    /** Restores the counters that were set aside, and adds what the thread has counted since. */
-    public static void putBack(PostageThread state, long[][] before) {
-        long[][] more = exchange(state, before);
+    /** The pages of a sheet that any thread has borrowed, or that thread's own if the sheet is null. */
+    public static long[][] of(PostageThread state, PostageSheet sheet) {
+        Thread self = Thread.currentThread();
+        try {
+            state.acquire();
+            return sheet == state.sheet ? state.counts : sheet == null ? state.ownCounts : sheet.pages;
+        } finally {
+            if (state.holder == self) {
+                state.holder = null;
+            }
+        }
+    }
+
+    /** Adds pages to those on which the current thread counts. */
+    public static void add(PostageThread state, long[][] more) {
         for (int i = 0; i < more.length; i++) {
             if (more[i] != null) {
-                long[] sum = state.counts[i];
+                long[] sum = state.counts[i] == null ? open(state, i) : state.counts[i];
                 for (int k = 0; k < sum.length; k++) {
                     sum[k] += more[i][k];
                 }
@@ -122,26 +124,9 @@ public final class PostagePages {
         }
     }
 
-    /** Swaps the counters back, adopting pages that are new, and returns the pages that still have to be added. */
-    private static long[][] exchange(PostageThread state, long[][] before) {
-        Thread self = Thread.currentThread();
-        try {
-            PostageLock.TABLES.acquire();
-            long[][] more = state.counts;
-            state.counts = before;
-            fit(state);
-            for (int i = 0; i < more.length; i++) {
-                if (state.counts[i] == null) {
-                    state.counts[i] = more[i];
-                    more[i] = null;
-                }
-            }
-            return more;
-        } finally {
-            if (PostageLock.TABLES.holder == self) {
-                PostageLock.TABLES.holder = null;
-            }
-        }
+    /** Returns the array if it has room for all classes, or else a larger copy. */
+    static long[][] fitted(long[][] pages) {
+        return pages.length < slots.length ? widened(pages, slots.length) : pages;
     }
 
     private static long[][] widened(long[][] pages, int length) {
@@ -186,14 +171,17 @@ public final class PostagePages {
     static long[] open(PostageThread state, int classNumber) {
         long[] page = new long[slots[classNumber]];
         state.agentBytes += PostageLayout.arrayBytes(page.length, 11);
+        if (state.sheet != null) {
+            state.sheet.opened(classNumber);
+        }
         Thread self = Thread.currentThread();
         try {
-            PostageLock.TABLES.acquire();
+            state.acquire();
             // under the lock, because another thread may be enlarging the array
             state.counts[classNumber] = page;
         } finally {
-            if (PostageLock.TABLES.holder == self) {
-                PostageLock.TABLES.holder = null;
+            if (state.holder == self) {
+                state.holder = null;
             }
         }
         return page;

@@ -19,7 +19,9 @@ public final class PostagePathTracker {
     /** The node of the method that is running. */
     PostageTreeNode current;
 
-    private final PostageTree tree;
+    /** The tree in which it moves. */
+    public final PostageTree tree;
+
     private final PostageOverflowPaths overflow;
 
     /** How many overflow calls are on the stack, plus {@link #minOverflowDepth}. */
@@ -69,6 +71,42 @@ public final class PostagePathTracker {
         overflowCaller = tree.nodes[0];
         minOverflowDepth = 1;
         overflowDepth = point.overflowDepth;
+    }
+
+    /** Adds the paths of a slice that has ended below the running method, or at the root if that has no path of its own. */
+    public void adopt(PostageTree slice) {
+        int before = tree.number;
+        PostageTreeNode[] targets = new PostageTreeNode[slice.number];
+        targets[0] = overflowDepth > 0 ? overflowCaller : current;
+        for (int i = 1; i < targets.length; i++) {
+            PostageTreeNode path = slice.nodes[i];
+            if (path.counts[0] < 0) {
+                addToOverflow(path);
+            } else if (path.classNumber != PostageTree.LIMIT_REACHED) {
+                targets[i] = tree.path(
+                        targets[PostageTree.numberOf(path.caller)],
+                        path.classNumber,
+                        path.method,
+                        path.counts.length - 1);
+                PostageTree.add(path.counts, targets[i].counts);
+            }
+        }
+        tree.reserved += tree.number - before;
+        PostagePathBudget.change(tree.number - before - slice.reserved);
+    }
+
+    /** Adds the counts of a slice that has ended to the overflow paths. */
+    public void adoptWithoutPaths(PostageTree slice) {
+        for (int i = 1; i < slice.number; i++) {
+            if (slice.nodes[i].classNumber != PostageTree.LIMIT_REACHED) {
+                addToOverflow(slice.nodes[i]);
+            }
+        }
+        PostagePathBudget.change(-slice.reserved);
+    }
+
+    private void addToOverflow(PostageTreeNode path) {
+        PostageTree.add(path.counts, overflow.node(path.classNumber, path.method, path.counts.length - 1).counts);
     }
 
     /** Returns the node for a method that the current one calls. This is the slow path of {@link PostagePaths#enter}. */

@@ -3,6 +3,7 @@ package dev.postage.agent.boot;
 /**
  * Tracks the tasks that the methods named by {@code inside} hand to other threads. With {@code follow} a task is counted where it
  * runs, and is known by its identity until then. Without it, only the number of tasks is kept, so that the report can name them.
+ * The tasks of a request are always followed, by {@link PostageRequests}.
  */
 public final class PostageTasks {
     /** Whether tasks are counted where they run; to be set before counting begins. */
@@ -57,7 +58,7 @@ public final class PostageTasks {
     public static void handed() {
         PostageThread state = inside();
         if (state != null && state.handing > 0 && --state.handing == 0) {
-            if (state.handedTask != null && !follows) {
+            if (PostageInside.on && state.handedTask != null && !follows) {
                 countUnfollowed(state.dispatching);
             }
             reset(state);
@@ -68,17 +69,24 @@ public final class PostageTasks {
     public static void rejected() {
         PostageThread state = inside();
         if (state != null && state.handing > 0 && --state.handing == 0) {
-            if (follows && state.handedTask != null) {
+            if (!PostageInside.on && state.handedTask != null) {
+                PostageRequests.rejected(state, state.handedTask);
+            } else if (follows && state.handedTask != null) {
                 take(state.handedTask);
             }
             reset(state);
         }
     }
 
-    /** A method begins that may be the body of a task. */
-    public static void begins(Object task) {
+    /**
+     * A method begins that may be the body of a task.
+     *
+     * @param forked whether it is a {@code ForkJoinTask}, which any thread may run while it waits for its own
+     */
+    public static void begins(Object task, boolean forked) {
         PostageHandoffs.runs(task);
-        if (!PostageInside.on) {
+        PostageRequests.taskBegins(task, forked);
+        if (!PostageInside.on && !PostageRequests.serving) {
             return;
         }
         PostageThread state = PostageThreads.current().primary();
@@ -86,7 +94,7 @@ public final class PostageTasks {
             // the executor runs it on the caller's thread, where it is counted and may hand over tasks of its own
             reset(state);
         }
-        if (!follows) {
+        if (!follows || !PostageInside.on) {
             return;
         }
         // a virtual thread's run() is never called, so its first task stands for it
@@ -102,6 +110,7 @@ public final class PostageTasks {
 
     /** That method returns or throws. */
     public static void ends() {
+        PostageRequests.ends();
         if (!follows) {
             return;
         }
@@ -123,10 +132,11 @@ public final class PostageTasks {
         state.dispatched = null;
     }
 
-    /** The current thread's counters if it is in code that {@code inside} counts; otherwise null. */
+    /** The current thread's counters if it is in a request, or in code that {@code inside} counts; otherwise null. */
     private static PostageThread inside() {
         if (!PostageInside.on) {
-            return null;
+            PostageThread counting = PostageRequests.serving ? PostageRequests.counting() : null;
+            return counting == null || counting.request() == null ? null : counting;
         }
         PostageThread state = PostageThreads.current().primary();
         return state.insideDepth == 0 ? null : state;
@@ -135,7 +145,9 @@ public final class PostageTasks {
     private static void leavesThread(PostageThread state, Object task) {
         state.dispatched = null;
         state.handedTask = task;
-        if (follows && task != null) {
+        if (!PostageInside.on && task != null) {
+            PostageRequests.hands(state, task);
+        } else if (follows && task != null) {
             remember(task);
         }
     }

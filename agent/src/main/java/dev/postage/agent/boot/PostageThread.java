@@ -6,8 +6,10 @@ package dev.postage.agent.boot;
  *
  * <p>A thread has up to two instances: its primary counters, and scratch counters that absorb what it executes while it
  * is muted.
+ *
+ * <p>The lock guards the choice of {@link #counts}, because any thread that loads a class may have to enlarge that array.
  */
-public final class PostageThread {
+public final class PostageThread extends PostageLock {
     /** The thread that counts here; null only for the sentinel no thread owns. */
     public final Thread thread;
 
@@ -16,6 +18,27 @@ public final class PostageThread {
 
     /** Counters by class number, then by slot within the class; a null page is all zeros. There is room for every class. */
     public long[][] counts;
+
+    /** The sheet whose pages those are; null if they are the thread's own. */
+    public PostageSheet sheet;
+
+    /** The thread's own pages while it counts on a sheet. */
+    long[][] ownCounts;
+
+    /** What it has counted in tests and listeners that have ended; null if there was none. */
+    public PostageSheet inPoints;
+
+    /** The innermost slice of a request that it is running, or null. */
+    public PostageSlice requestSlice;
+
+    /** Grows by one for each task, callback and hooked method on the stack. */
+    public int callDepth;
+
+    /** The innermost hooked method that it is in, or null. Opaque to this package. */
+    public Object hookedCall;
+
+    /** Whether it has worked for a request, after which its counters no longer match the JVM's figure for its allocations. */
+    public boolean bytesUnknown;
 
     /** The call tree; null if the agent does not count by path, and in scratch counters. */
     public PostageTree tree;
@@ -159,6 +182,11 @@ public final class PostageThread {
         this.owner = owner;
         this.counts = counts;
         this.scratch = this;
+    }
+
+    /** The request that the thread is working for, or null. */
+    public PostageRequest request() {
+        return requestSlice == null || requestSlice.disowned ? null : requestSlice.request;
     }
 
     /** Returns the thread's primary counters. */

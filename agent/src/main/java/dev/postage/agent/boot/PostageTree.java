@@ -32,7 +32,7 @@ public final class PostageTree {
     public volatile int number;
 
     /** How many of the nodes were taken from the {@link PostagePathBudget}. */
-    private int reserved;
+    int reserved;
 
     /** The thread whose agent overhead includes this tree's memory; null for a sum. */
     private final PostageThread owner;
@@ -76,7 +76,7 @@ public final class PostageTree {
         PostagePathBudget.change(number - before - ended.reserved);
     }
 
-    private static void add(long[] more, long[] counts) {
+    static void add(long[] more, long[] counts) {
         for (int k = 1; k < more.length; k++) {
             counts[k] += more[k];
         }

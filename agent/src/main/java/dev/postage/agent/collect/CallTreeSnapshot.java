@@ -60,6 +60,19 @@ final class CallTreeSnapshot {
         return pages;
     }
 
+    /** The totals of a live tree's overflow paths, which hold the work outside tests and requests. */
+    static long[][] overflowPages(PostageTree tree) {
+        int paths = tree.number;
+        PostageTreeNode[] all = tree.nodes;
+        long[][] pages = new long[0][];
+        for (int i = 1; i < paths; i++) {
+            if (all[i].caller.classNumber == PostageTree.LIMIT_REACHED) {
+                pages = added(pages, all[i], all[i].counts, 1);
+            }
+        }
+        return pages;
+    }
+
     /** Adds one node's counters, which start at {@code from[place]}, and returns the pages, enlarged if necessary. */
     static long[][] added(long[][] before, PostageTreeNode path, long[] from, int place) {
         int slots = path.counts.length - 1;

@@ -15,7 +15,7 @@ import java.util.TreeSet;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 
-/** A folder or jar from which classes were loaded. Its files are only read at exit. */
+/** A folder or jar from which classes were loaded. Its files are only read when a counts file is written. */
 final class CodeLocation {
     private static final String CLASS = ".class";
 
@@ -26,6 +26,12 @@ final class CodeLocation {
     volatile boolean own;
 
     private final URL url;
+    private volatile long knownDigest;
+
+    /** What {@link #classFiles} last returned, and for how many classes. A service writes its counts every few seconds. */
+    private List<byte[]> knownFiles = List.of();
+
+    private int knownClasses;
 
     CodeLocation(int number, URL url) {
         this.number = number;
@@ -49,6 +55,13 @@ final class CodeLocation {
 
     /** A checksum of a jar's class files that ignores their order and dates; 0 if it cannot be read. */
     long digest() {
+        if (knownDigest == 0) {
+            knownDigest = readDigest();
+        }
+        return knownDigest;
+    }
+
+    private long readDigest() {
         long digest = 0;
         try (ZipFile jar = new ZipFile(file())) {
             for (Enumeration<? extends ZipEntry> entries = jar.entries(); entries.hasMoreElements(); ) {
@@ -68,6 +81,14 @@ final class CodeLocation {
      * @param topLevel internal names
      */
     List<byte[]> classFiles(Set<String> topLevel) {
+        if (topLevel.size() != knownClasses) {
+            knownFiles = readClassFiles(topLevel);
+            knownClasses = topLevel.size();
+        }
+        return knownFiles;
+    }
+
+    private List<byte[]> readClassFiles(Set<String> topLevel) {
         List<byte[]> files = new ArrayList<>();
         try {
             if (file().isDirectory()) {

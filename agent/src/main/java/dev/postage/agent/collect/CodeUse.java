@@ -46,6 +46,9 @@ final class CodeUse {
         if (other.rows.length == 0) {
             return this;
         }
+        if (rows.length == 0 && sign > 0) {
+            return other;
+        }
         Builder sum = new Builder();
         int here = 0;
         int there = 0;

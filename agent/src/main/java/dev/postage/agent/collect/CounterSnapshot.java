@@ -1,6 +1,7 @@
 package dev.postage.agent.collect;
 
 import dev.postage.agent.boot.PostageInside;
+import dev.postage.agent.boot.PostageSlice;
 import dev.postage.agent.boot.PostageTasks;
 import dev.postage.agent.boot.PostageThread;
 import dev.postage.agent.boot.PostageThreads;
@@ -19,8 +20,12 @@ final class CounterSnapshot {
     private Map<PostageThread, ThreadSnapshot> live = new HashMap<>();
     private List<ThreadSnapshot> threads = List.of();
 
-    /** Copies the counters as they are now. */
-    void take(Mark at, AllocatedBytes allocated, List<ThreadSnapshot> retired) {
+    /**
+     * Copies the counters as they are now.
+     *
+     * @param withRequests whether a thread includes the requests that it is working for
+     */
+    void take(Mark at, AllocatedBytes allocated, List<ThreadSnapshot> retired, boolean withRequests) {
         mark = at;
         handovers = new Handovers(PostageTasks.unfollowedTasks, PostageTasks.unfollowedDispatches);
         boolean byPath = at.kind() != Mark.Kind.DELIVERY_END;
@@ -33,8 +38,14 @@ final class CounterSnapshot {
                 snapshot = new ThreadSnapshot(name(state));
             }
             living.put(state, snapshot);
-            snapshot.copy(state, allocated(state, allocated), byPath);
+            snapshot.copy(state, allocated(state, allocated), byPath, withRequests);
             taken.add(snapshot);
+            for (PostageSlice open = state.requestSlice; open != null; open = open.interrupted) {
+                if (open.tree != null && (withRequests || open.isBackground())) {
+                    taken.add(new ThreadSnapshot(snapshot.name));
+                    taken.get(taken.size() - 1).copy(open.tree, ThreadCounts.VM_BYTES_UNKNOWN, byPath);
+                }
+            }
         }
         live = living;
         for (ThreadSnapshot ended : retired) {
@@ -53,6 +64,19 @@ final class CounterSnapshot {
         return state.name;
     }
 
+    /** How many array elements it has, which is a measure of the work that it took. */
+    long size() {
+        long size = 0;
+        for (ThreadSnapshot thread : threads) {
+            size += thread.pages.length;
+            size += thread.paths.counts.length;
+            for (long[] page : thread.pages) {
+                size += page == null ? 0 : page.length;
+            }
+        }
+        return size;
+    }
+
     /** The live threads, followed by the totals of ended threads. */
     List<ThreadSnapshot> threads() {
         return threads;
@@ -60,7 +84,7 @@ final class CounterSnapshot {
 
     /** The bytes that the JVM says the thread has allocated since counting began, less the agent's own. */
     static long allocated(PostageThread state, AllocatedBytes allocated) {
-        if (PostageInside.on) {
+        if (PostageInside.on || state.bytesUnknown) {
             return ThreadCounts.VM_BYTES_UNKNOWN;
         }
         if (state.thread == Thread.currentThread() && !state.ended) {

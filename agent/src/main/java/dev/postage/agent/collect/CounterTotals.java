@@ -1,9 +1,8 @@
 package dev.postage.agent.collect;
 
+import dev.postage.agent.boot.PostageSheet;
 import dev.postage.agent.boot.PostageTree;
 import dev.postage.agent.boot.PostageTreeNode;
-import dev.postage.agent.sites.AllocationSite;
-import dev.postage.agent.sites.MetricSite;
 import dev.postage.agent.sites.SiteRegistry;
 import java.lang.instrument.Instrumentation;
 import java.util.Arrays;
@@ -19,22 +18,19 @@ final class CounterTotals {
     /** In place of a class number. */
     static final int ALL_CLASSES = Integer.MIN_VALUE;
 
-    private static final String CLASS_GONE = "it allocated objects of a class that was unloaded before it ended";
-
     private final Instrumentation vm;
     private final SiteRegistry registry;
     private final CoverageLog coverage;
     private final ClassOrigins origins;
-    private ClassSlots[] known = new ClassSlots[1024];
-
-    /** Whether the pages that are being added up have objects of unknown size. */
-    private boolean sizeMissing;
+    private final int width;
+    private volatile ClassSlots[] known = new ClassSlots[1024];
 
     CounterTotals(Instrumentation vm, SiteRegistry registry, CoverageLog coverage, ClassOrigins origins) {
         this.vm = vm;
         this.registry = registry;
         this.coverage = coverage;
         this.origins = origins;
+        this.width = STANDARD + registry.metrics().size();
         // initialises these classes before the program starts
         var unused =
                 new InvocationCost(new long[0], new InvocationCost.Statement(0, "", 0, null), InvocationDetails.NONE);
@@ -42,7 +38,7 @@ final class CounterTotals {
 
     /** How many totals a cost has. */
     int width() {
-        return STANDARD + registry.metrics().size();
+        return width;
     }
 
     /**
@@ -50,11 +46,15 @@ final class CounterTotals {
      *
      * @param own the pages of everything but one-time work
      */
-    synchronized InvocationCost of(long[][] own, long[][] oneTime) {
-        sizeMissing = false;
-        InvocationCost once = totals(oneTime);
-        InvocationCost all = totals(own).plus(once);
-        return all.with(new InvocationDetails(once.totals, code(own), 0, sizeMissing ? CLASS_GONE : ""));
+    InvocationCost of(long[][] own, long[][] oneTime) {
+        return new CostBuilder(this).read(own).build(new CostBuilder(this).read(oneTime));
+    }
+
+    /** The cost on a sheet, whose counts are moved to another. No thread may be counting on either. */
+    InvocationCost drain(PostageSheet sheet, PostageSheet target) {
+        return new CostBuilder(this)
+                .drain(sheet, target)
+                .build(new CostBuilder(this).drain(sheet.oneTime, target.oneTime));
     }
 
     /**
@@ -63,7 +63,7 @@ final class CounterTotals {
      *
      * @param firstClass a class number, or {@link #ALL_CLASSES}
      */
-    synchronized InvocationCost of(PostageTree tree, int firstClass) {
+    InvocationCost of(PostageTree tree, int firstClass) {
         long[][][] sums = {{}, {}};
         for (PostageTreeNode top = tree.nodes[0].firstChild(); top != null; top = top.nextSibling()) {
             if (firstClass == ALL_CLASSES
@@ -95,81 +95,14 @@ final class CounterTotals {
         }
     }
 
-    private InvocationCost totals(long[][] pages) {
-        long[] sums = new long[width()];
-        InvocationCost.Statement statements = null;
-        for (int number = pages.length - 1; number >= 0; number--) {
-            long[] page = pages[number];
-            if (page != null) {
-                ClassSlots slots = slots(number);
-                add(slots, page, number, sums);
-                if (slots.statement != null && page[0] != 0) {
-                    statements = new InvocationCost.Statement(number, slots.statement, page[0], statements);
-                }
-            }
-        }
-        return new InvocationCost(sums, statements, InvocationDetails.NONE);
+    /** The layout of a class's page. */
+    ClassSlots slots(int number) {
+        ClassSlots[] all = known;
+        ClassSlots slots = number < all.length ? all[number] : null;
+        return slots == null ? addSlots(number) : slots;
     }
 
-    private void add(ClassSlots slots, long[] page, int number, long[] sums) {
-        sums[0] += instructions(slots, page);
-        for (MetricSite site : slots.metrics) {
-            if (site.method() != MetricSite.ANY_METHOD) {
-                sums[STANDARD + site.metric()] += page[site.slot()];
-            }
-        }
-        for (int i = 0; i < slots.allocations.length; i++) {
-            AllocationSite site = slots.allocations[i];
-            // what has no method is counted for those that made it too
-            if (page[site.slot()] != 0 && site.method() != AllocationSite.ANY_METHOD) {
-                sums[1] += page[site.slot()];
-                sums[2] += bytes(slots, page, i, number);
-            }
-        }
-    }
-
-    private static long instructions(ClassSlots slots, long[] page) {
-        long sum = 0;
-        for (int slot : slots.instructions) {
-            sum += page[slot];
-        }
-        return sum;
-    }
-
-    private CodeUse code(long[][] pages) {
-        CodeUse.Builder methods = new CodeUse.Builder();
-        long[] libraries = {};
-        for (int number = 0; number < pages.length; number++) {
-            CodeLocation location = pages[number] == null ? null : slots(number).location;
-            if (location != null && location.own) {
-                addMethods(slots(number), pages[number], number, methods);
-            } else if (location != null) {
-                libraries =
-                        location.number < libraries.length ? libraries : Arrays.copyOf(libraries, location.number + 1);
-                libraries[location.number] += instructions(slots(number), pages[number]);
-            }
-        }
-        for (int library = 0; library < libraries.length; library++) {
-            methods.add(CodeUse.libraryKey(library), libraries[library], 0, 0);
-        }
-        return methods.build();
-    }
-
-    private void addMethods(ClassSlots slots, long[] page, int number, CodeUse.Builder methods) {
-        int site = 0;
-        for (int method = 0; method < slots.instructions.length; method++) {
-            long blocks = 0;
-            long bytes = 0;
-            for (; site < slots.allocations.length && slots.allocations[site].method() == method; site++) {
-                long made = page[slots.allocations[site].slot()];
-                blocks += made;
-                bytes += made == 0 ? 0 : bytes(slots, page, site, number);
-            }
-            methods.add(CodeUse.methodKey(number, method), page[slots.instructions[method]], blocks, bytes);
-        }
-    }
-
-    private ClassSlots slots(int number) {
+    private synchronized ClassSlots addSlots(int number) {
         if (number >= known.length) {
             known = Arrays.copyOf(known, number * 2);
         }
@@ -179,18 +112,11 @@ final class CounterTotals {
         return known[number];
     }
 
-    private long bytes(ClassSlots slots, long[] page, int site, int number) {
-        AllocationSite allocation = slots.allocations[site];
-        if (allocation.measured()) {
-            return page[allocation.slot() + 1];
-        }
-        if (slots.sizes[site] == ClassSlots.UNKNOWN) {
-            SiteRegistry.Entry entry = registry.entry(number);
-            slots.sizes[site] = TypeSizes.now(vm, coverage, entry, allocation.type());
-            sizeMissing |= slots.sizes[site] == 0
-                    && entry.hasLoader()
-                    && entry.loader().get() == null;
-        }
-        return page[allocation.slot()] * slots.sizes[site];
+    /** Records the size of the objects that a slot counts. Returns false if their class has been unloaded. */
+    boolean lookUpSize(ClassSlots slots, int number, int slot) {
+        SiteRegistry.Entry entry = registry.entry(number);
+        long size = TypeSizes.now(vm, coverage, entry, slots.typeAt(slot));
+        slots.meanings[slot] = (int) size << ClassSlots.COLUMN_BITS | 1;
+        return size != 0 || !entry.hasLoader() || entry.loader().get() != null;
     }
 }

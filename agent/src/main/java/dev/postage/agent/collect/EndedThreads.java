@@ -1,6 +1,7 @@
 package dev.postage.agent.collect;
 
 import dev.postage.agent.boot.PostageEndedThreads;
+import dev.postage.agent.boot.PostageRequests;
 import dev.postage.agent.boot.PostageThread;
 import dev.postage.agent.counts.ThreadCounts;
 import java.util.ArrayList;
@@ -11,6 +12,8 @@ import java.util.Map;
 /** The totals of threads that have ended, merged by thread name. Thread-safe. */
 final class EndedThreads {
     private static final int MOST_NAMES = 10_000;
+    private static final int NAMES_IN_SERVICE = 20;
+    private static final int GROUPS_IN_SERVICE = 200;
     private static final String OTHERS = "(other ended threads)";
 
     /** By thread name; guarded by {@link PostageEndedThreads#SUM}. */
@@ -66,8 +69,10 @@ final class EndedThreads {
 
     private void addAll() {
         for (PostageThread state = PostageEndedThreads.first(); state != null; state = PostageEndedThreads.first()) {
-            String name = CounterSnapshot.name(state);
-            sum(sums.size() < MOST_NAMES || sums.containsKey(name) ? name : OTHERS)
+            // a service may start a thread with a new name for each request
+            boolean grouped = PostageRequests.serving && state.name == null && sums.size() >= NAMES_IN_SERVICE;
+            String name = grouped ? BackgroundCosts.groupName(state.thread.getName()) : CounterSnapshot.name(state);
+            sum(sums.size() < (grouped ? GROUPS_IN_SERVICE : MOST_NAMES) || sums.containsKey(name) ? name : OTHERS)
                     .add(state);
             PostageEndedThreads.removeFirst();
         }

@@ -7,9 +7,11 @@ import dev.postage.agent.counts.CountedMetric;
 import dev.postage.agent.counts.CountsWriter;
 import dev.postage.agent.counts.Coverage;
 import dev.postage.agent.counts.LiveMemory;
+import dev.postage.agent.counts.Mark;
 import dev.postage.agent.counts.PathCounts;
 import dev.postage.agent.counts.RawCounts;
 import dev.postage.agent.counts.Snapshot;
+import dev.postage.agent.counts.SnapshotRequest;
 import dev.postage.agent.heap.LiveMemoryRecorder;
 import dev.postage.agent.sites.RequestedMetric;
 import dev.postage.agent.sites.SiteRegistry;
@@ -27,7 +29,7 @@ import java.util.Properties;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/** Writes the counts file when the JVM ends. */
+/** Writes the counts file when the JVM ends, and the snapshots of a running service. Thread-safe. */
 public final class ExitWriter implements Runnable {
     private static final String FULL =
             "the heap is full. The counters need at least 10 to 20 KB per live thread; give the JVM a larger heap"
@@ -48,6 +50,8 @@ public final class ExitWriter implements Runnable {
     private final HeapReserve reserve = new HeapReserve();
     private final FileOutputStream errors = new FileOutputStream(FileDescriptor.err);
     private final byte[] full;
+    private boolean exited;
+    private boolean snapshotFailed;
 
     /**
      * @param threads name patterns of the threads that are written; empty for all
@@ -76,7 +80,8 @@ public final class ExitWriter implements Runnable {
     }
 
     @Override
-    public void run() {
+    public synchronized void run() {
+        exited = true;
         try {
             write();
             // where it stays, a reader knows that the counts of this JVM are missing
@@ -97,6 +102,42 @@ public final class ExitWriter implements Runnable {
         }
     }
 
+    /** Writes the counts so far. The caller must be muted. Only the first failure is reported. */
+    synchronized void snapshot(SnapshotRequest request) {
+        try {
+            if (!exited) {
+                CountsFileLock.makeFolder(out);
+                CountsWriter.write(
+                        request == SnapshotRequest.ROWS ? rows() : counts(true, request == SnapshotRequest.MEMORY),
+                        out);
+            }
+        } catch (IOException | RuntimeException | Error e) {
+            if (!snapshotFailed) {
+                report(e.toString());
+            }
+            snapshotFailed = true;
+        }
+    }
+
+    private RawCounts rows() {
+        InvocationCosts.Result invocations = points.result(true);
+        return new RawCounts(
+                fingerprint.read(),
+                PostageDeliveries.deliveries,
+                coverage.coverage(),
+                List.of(),
+                List.of(),
+                List.of(new Snapshot(new Mark(Mark.Kind.EXIT, 0), List.of())),
+                List.of(),
+                List.of(),
+                invocations.counts(),
+                metrics(List.of()),
+                Optional.empty(),
+                List.of(),
+                invocations.code(),
+                invocations.service());
+    }
+
     private void write() throws IOException {
         PostageThread state = PostageThreads.mute();
         Properties ofProgram = System.getProperties();
@@ -105,7 +146,8 @@ public final class ExitWriter implements Runnable {
             System.setProperties(properties);
             // the program may have deleted it
             CountsFileLock.makeFolder(out);
-            CountsWriter.write(counts(), out);
+            points.awaitIdle(false);
+            CountsWriter.write(counts(false, true), out);
         } finally {
             System.setProperties(ofProgram);
             PostageThreads.unmute(state);
@@ -142,13 +184,21 @@ public final class ExitWriter implements Runnable {
         return "postage agent: the counts file " + out + " could not be written: ";
     }
 
-    private RawCounts counts() {
+    private RawCounts counts(boolean running, boolean withMemory) {
+        if (running && withMemory) {
+            // first, so that the heap holds no copy of the counters
+            memory.now();
+        }
         List<CounterSnapshot> copies = marks.finish();
+
         recordMissedClasses();
         recordStackOverflows();
-        memory.atExit();
+        if (!running) {
+            memory.atExit();
+        }
         List<CountedMetric> uncounted = new ArrayList<>();
-        Optional<LiveMemory> live = memory.result(uncounted);
+        Optional<LiveMemory> live = withMemory ? memory.result(uncounted) : Optional.empty();
+        InvocationCosts.Result invocations = points.result(running);
         NameResolver resolver = new NameResolver(registry, new TypeSizes(vm, coverage));
         PathCountsBuilder paths =
                 new PathCountsBuilder(resolver, threads, registry.metrics().size());
@@ -162,7 +212,7 @@ public final class ExitWriter implements Runnable {
             paths.addAll(copies);
         }
         List<PathCounts> byPath = paths.counts();
-        InvocationCosts.Result invocations = points.result();
+
         return new RawCounts(
                 fingerprint.read(),
                 PostageDeliveries.deliveries,
@@ -176,7 +226,8 @@ public final class ExitWriter implements Runnable {
                 metrics(uncounted),
                 live,
                 resolver.mixes,
-                invocations.code());
+                invocations.code(),
+                invocations.service());
     }
 
     /** Evaluated after the coverage, because checking a metric may load classes. */

@@ -1,6 +1,12 @@
 package dev.postage.agent.collect;
 
+import dev.postage.agent.counts.ItemCount;
+import dev.postage.agent.counts.MetricCount;
+import dev.postage.agent.counts.PointCounts;
+import dev.postage.agent.sites.BuiltInMetric;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 
 /**
  * What one or more invocations cost. It is made while the program runs, so it uses arrays and loads no class of the JDK. Immutable.
@@ -45,6 +51,31 @@ final class InvocationCost {
         return new InvocationCost(totals, statements, other);
     }
 
+    /** The totals and statements without one-time work, and without details. */
+    InvocationCost recurring() {
+        long[] rest = totals.clone();
+        for (int i = 0; i < CounterTotals.STANDARD; i++) {
+            rest[i] -= details.oneTime[i];
+        }
+        return new InvocationCost(rest, statements, InvocationDetails.NONE);
+    }
+
+    /** The form for the counts file. A difference between two readings of running threads may be slightly negative, and becomes 0. */
+    PointCounts.Cost counts() {
+        long[] numbers = new long[totals.length];
+        for (int i = 0; i < numbers.length; i++) {
+            numbers[i] = Math.max(0, totals[i]);
+        }
+        List<ItemCount> items = new ArrayList<>();
+        for (Statement each = statements; each != null; each = each.next) {
+            if (each.executions > 0) {
+                items.add(new ItemCount(BuiltInMetric.SQL_STATEMENTS.number(), each.text, each.executions));
+            }
+        }
+        return new PointCounts.Cost(
+                numbers[0], numbers[1], numbers[2], MetricCount.nonZero(numbers, CounterTotals.STANDARD), items);
+    }
+
     InvocationCost plus(InvocationCost other) {
         return plus(other, 1);
     }
@@ -81,7 +112,7 @@ final class InvocationCost {
         return reversed(descending);
     }
 
-    private static Statement reversed(Statement list) {
+    static Statement reversed(Statement list) {
         Statement reversed = null;
         for (Statement each = list; each != null; each = each.next) {
             reversed = new Statement(each.number, each.text, each.executions, reversed);

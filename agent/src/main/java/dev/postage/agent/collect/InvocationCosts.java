@@ -1,12 +1,13 @@
 package dev.postage.agent.collect;
 
 import dev.postage.agent.boot.PostageExecution;
-import dev.postage.agent.boot.PostageInvocations;
 import dev.postage.agent.boot.PostagePages;
+import dev.postage.agent.boot.PostageSlice;
 import dev.postage.agent.boot.PostageSuspendCall;
 import dev.postage.agent.boot.PostageThread;
 import dev.postage.agent.counts.CodeCounts;
 import dev.postage.agent.counts.PointCounts;
+import dev.postage.agent.counts.ServiceCounts;
 import dev.postage.agent.library.Libraries;
 import dev.postage.agent.sites.SiteRegistry;
 import java.lang.instrument.Instrumentation;
@@ -22,12 +23,15 @@ import java.util.Optional;
 public final class InvocationCosts {
     private static final String OVERFLOWED = "it overflowed the stack";
     private static final String ADVICE = " (if it passes without the agent, raise -Xss)";
-    private static final long[][] NO_PAGES = {};
 
     private final SiteRegistry registry;
     private final ClassOrigins origins;
     private final CounterTotals sums;
     private final PointRegistry points;
+    private final SheetPool sheets = new SheetPool();
+
+    /** Set before counting begins. */
+    private Optional<RequestCosts> requests = Optional.empty();
 
     /** Runs of suspend functions that have their result while one of their slices is still running. */
     private final List<SuspendedInvocation> finishing = new ArrayList<>();
@@ -39,19 +43,40 @@ public final class InvocationCosts {
         this.points = new PointRegistry(registry, sums.width());
     }
 
+    /**
+     * Makes each call of a delivery point a request, which owns the work that it hands over.
+     *
+     * @param rowsAsThreads whether snapshots list each row as a thread even without call paths
+     */
+    public RequestCosts trackRequests(SnapshotRecorder marks, boolean rowsAsThreads, LiveSnapshots snapshots) {
+        requests = Optional.of(new RequestCosts(sums, points, marks, rowsAsThreads, snapshots));
+        return requests.get();
+    }
+
+    /** Gives requests a moment to end before the counters are read. */
+    public void awaitIdle(boolean atMark) {
+        if (requests.isPresent()) {
+            requests.get().awaitIdle(atMark);
+        }
+    }
+
     /** The test method at this slot of the class's page has this name in its source code. */
     public void named(int classNumber, int method, String name) {
         points.named(classNumber, method, name);
     }
 
     /** The current thread enters a delivery point; {@code self} may be null, and {@code call} is unless it is a suspend function. */
-    public void enters(PostageThread state, int classNumber, int method, Object self, PostageSuspendCall call) {
+    public void enters(
+            PostageThread state, int classNumber, int method, Object self, PostageSuspendCall call, boolean delivery) {
         InvocationStatistics point = points.point(classNumber, method, self, call);
         if (point != null) {
             CodeLocation location = origins.of(classNumber);
             if (location != null && (self == null || self.getClass().getName().equals(point.declaringClass()))) {
                 // a program that is run from any jar; an inherited test may come from a library
                 location.own = true;
+            }
+            if (delivery) {
+                point.kind = ServiceCounts.Kind.LISTENER;
             }
             enters(state, classNumber, point, call);
         }
@@ -73,6 +98,9 @@ public final class InvocationCosts {
     }
 
     private void enters(PostageThread state, int classNumber, InvocationStatistics point, PostageSuspendCall call) {
+        if (requests.isPresent() && requests.get().entersPoint(state, point, call != null)) {
+            return;
+        }
         PostageExecution execution = new PostageExecution(point, state.execution);
         if (state.tree != null && state.execution == null) {
             state.paths.beginsPoint(execution);
@@ -81,6 +109,9 @@ public final class InvocationCosts {
             state.execution = execution;
             return;
         }
+        if (execution.around != null) {
+            point.nested = true;
+        }
         if (call != null) {
             execution.call = call;
             run(call, point).sliceBegins();
@@ -88,9 +119,9 @@ public final class InvocationCosts {
         if (state.tree != null) {
             // a slice of a suspend function may begin in any continuation
             execution.firstClass = call == null ? state.paths.firstClass(classNumber) : CounterTotals.ALL_CLASSES;
-            execution.counted = sums.of(state.tree, execution.firstClass);
+            execution.counted = sums.of(state.paths.tree, execution.firstClass);
         } else {
-            execution.before = PostagePages.setAside(state);
+            sheets.lend(state, execution);
         }
         state.execution = execution;
     }
@@ -114,14 +145,17 @@ public final class InvocationCosts {
     /** The current thread leaves the innermost delivery point. */
     public void leaves(PostageThread state, boolean thrown) {
         PostageExecution execution = state.execution;
-        if (state.tree != null && execution.around == null) {
+        if (state.tree != null && execution.around == null && execution != state.requestSlice) {
             state.paths.endsPoint(execution);
         }
-        if (execution.counted != null) {
-            InvocationCost cost = sums.of(state.tree, execution.firstClass).minus((InvocationCost) execution.counted);
+        if (execution instanceof PostageSlice slice) {
+            requests.orElseThrow().leave(state, slice, thrown);
+        } else if (execution.counted != null) {
+            InvocationCost cost =
+                    sums.of(state.paths.tree, execution.firstClass).minus((InvocationCost) execution.counted);
             state.execution = execution.around;
             add(execution, cost, thrown);
-        } else if (execution.before != null) {
+        } else if (execution.sheet != null) {
             add(execution, collect(state, execution), thrown);
         } else {
             state.execution = execution.around;
@@ -131,39 +165,29 @@ public final class InvocationCosts {
         }
     }
 
-    /** Reads the counters of an invocation that has ended, and adds them to those from before it. */
+    /** Reads the counters of an invocation that has ended, and moves them to the enclosing one or to the thread. */
     private InvocationCost collect(PostageThread state, PostageExecution execution) {
-        InvocationCost cost = sums.of(state.counts, execution.spare == null ? NO_PAGES : execution.spare);
-        if (execution.nestedOneTime != null) {
-            cost = cost.with(cost.details.plus(new InvocationDetails(execution.nestedOneTime, CodeUse.NONE, 0, ""), 1));
-        }
+        PostagePages.use(state, null);
         state.execution = execution.around;
-        if (execution.spare != null) {
-            PostagePages.putBack(state, execution.spare);
+        try {
+            InvocationCost cost = sums.drain(
+                    execution.sheet, execution.outerSheet == null ? SheetPool.inPoints(state) : execution.outerSheet);
+            sheets.takeBack(execution);
+            return cost;
+        } finally {
+            PostagePages.use(state, execution.outerSheet);
         }
-        PostagePages.putBack(state, execution.before);
-        passOnOneTime(cost, PostageInvocations.counting(state));
-        return cost;
     }
 
-    /** The enclosing invocation has just got these counts as its own, unless it is doing one-time work itself. */
-    private static void passOnOneTime(InvocationCost nested, PostageExecution around) {
-        if (around != null && around.oneTimeDepth == 0) {
-            around.nestedOneTime =
-                    around.nestedOneTime == null ? new long[CounterTotals.STANDARD] : around.nestedOneTime;
-            for (int i = 0; i < CounterTotals.STANDARD; i++) {
-                around.nestedOneTime[i] += nested.details.oneTime[i];
-            }
-        }
+    /** Adds what the thread has noticed during an invocation to its cost. */
+    static InvocationCost observed(PostageExecution execution, InvocationCost counted, boolean thrown) {
+        String problem = !execution.overflowed ? "" : thrown ? OVERFLOWED + ADVICE : OVERFLOWED;
+        return counted.with(counted.details.plus(
+                new InvocationDetails(InvocationDetails.NONE.oneTime, CodeUse.NONE, execution.arguments, problem), 1));
     }
 
     private synchronized void add(PostageExecution execution, InvocationCost counted, boolean thrown) {
-        InvocationDetails observed = new InvocationDetails(
-                InvocationDetails.NONE.oneTime,
-                CodeUse.NONE,
-                execution.arguments,
-                !execution.overflowed ? "" : thrown ? OVERFLOWED + ADVICE : OVERFLOWED);
-        InvocationCost cost = counted.with(counted.details.plus(observed, 1));
+        InvocationCost cost = observed(execution, counted, thrown);
         if (execution.call == null) {
             // like a disabled test, a skipped one has no cost to compare
             if (!thrown || !Libraries.skipsTest(execution.lastThrown)) {
@@ -190,16 +214,24 @@ public final class InvocationCosts {
      * @param counts sorted by name
      * @param code empty if there is no point
      */
-    record Result(List<PointCounts> counts, Optional<CodeCounts> code) {}
+    record Result(List<PointCounts> counts, Optional<CodeCounts> code, Optional<ServiceCounts> service) {}
 
-    Result result() {
-        reportFinishing();
+    /** @param running whether the JVM goes on */
+    Result result(boolean running) {
+        if (!running) {
+            reportFinishing();
+        }
+        long nowMs = System.currentTimeMillis();
+        List<ServiceCounts.Row> rows = new ArrayList<>();
         List<PointCounts> counts = new ArrayList<>();
         CodeCountsBuilder code = new CodeCountsBuilder(registry, origins);
         for (InvocationStatistics point : points.all()) {
-            point.addTo(counts, code);
+            point.addTo(counts, rows, code);
         }
-        return new Result(counts, counts.isEmpty() ? Optional.empty() : Optional.of(code.build()));
+        return new Result(
+                counts,
+                counts.isEmpty() ? Optional.empty() : Optional.of(code.build()),
+                requests.isEmpty() ? Optional.empty() : requests.get().counts(rows, nowMs, running));
     }
 
     private synchronized void reportFinishing() {

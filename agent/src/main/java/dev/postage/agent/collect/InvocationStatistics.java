@@ -1,15 +1,12 @@
 package dev.postage.agent.collect;
 
-import dev.postage.agent.counts.ItemCount;
 import dev.postage.agent.counts.MethodName;
-import dev.postage.agent.counts.MetricCount;
 import dev.postage.agent.counts.PointCounts;
-import dev.postage.agent.sites.BuiltInMetric;
-import java.util.ArrayList;
+import dev.postage.agent.counts.ServiceCounts;
 import java.util.List;
 
 /**
- * The costs of one test or delivery point: its first invocation, and the total, minimum and maximum of the later ones.
+ * The costs of one test, delivery point or endpoint: its first invocation, and the total, minimum and maximum of the later ones.
  * Thread-safe.
  */
 final class InvocationStatistics {
@@ -21,15 +18,23 @@ final class InvocationStatistics {
     private volatile boolean advised;
     private InvocationCost first;
     private InvocationCost later;
-    private long[] lowest;
-    private long[] highest;
+    private InvocationCost firstHandedOver;
+    private InvocationCost laterHandedOver;
+    private long[] firstRequest;
+    private final Extremes extremes;
+
+    volatile ServiceCounts.Kind kind = ServiceCounts.Kind.TEST;
+
+    /** Whether any run has also counted towards another point. */
+    volatile boolean nested;
 
     /** @param width how many numbers a cost has */
     InvocationStatistics(String className, MethodName method, String sourceName, int width) {
         this.first = InvocationCost.zero(width);
         this.later = first;
-        this.lowest = new long[width];
-        this.highest = new long[width];
+        this.firstHandedOver = first;
+        this.laterHandedOver = first;
+        this.extremes = new Extremes(width);
         this.sourceName = sourceName;
         this.className = className;
         this.method = method;
@@ -55,22 +60,51 @@ final class InvocationStatistics {
      * @param ended whether by an exception
      */
     synchronized void add(InvocationCost cost, boolean ended) {
-        runs++;
         thrown += ended ? 1 : 0;
-        if (runs == 1) {
+        if (++runs == 1) {
             first = cost;
+        } else {
+            later = later.plus(cost);
+            extremes.add(cost.totals, false);
+        }
+    }
+
+    /**
+     * Adds a request that has finished, but may still grow.
+     *
+     * @param handedOver the part of the cost that is not from its initial slice; null for none
+     * @return its totals so far, to be passed to {@link #grow}
+     */
+    synchronized long[] addRequest(InvocationCost cost, InvocationCost handedOver, boolean failed) {
+        long[] run = new long[width()];
+        thrown += failed ? 1 : 0;
+        if (++runs == 1) {
+            firstRequest = run;
+        } else {
+            extremes.add(run, true);
+        }
+        grow(run, cost, handedOver);
+        return run;
+    }
+
+    /** Adds more work to a request. */
+    synchronized void grow(long[] run, InvocationCost cost, InvocationCost handedOver) {
+        if (run == firstRequest) {
+            first = first.plus(cost);
+            firstHandedOver = handedOver == null ? firstHandedOver : firstHandedOver.plus(handedOver);
             return;
         }
         later = later.plus(cost);
-        long[] totals = cost.totals;
-        if (runs == 2) {
-            lowest = totals.clone();
-            highest = totals.clone();
+        laterHandedOver = handedOver == null ? laterHandedOver : laterHandedOver.plus(handedOver);
+        for (int i = 0; i < run.length; i++) {
+            run[i] += cost.totals[i];
         }
-        for (int i = 0; i < totals.length; i++) {
-            lowest[i] = Math.min(lowest[i], totals[i]);
-            highest[i] = Math.max(highest[i], totals[i]);
-        }
+        extremes.grew(run);
+    }
+
+    /** The name of its row. */
+    String name() {
+        return className.isEmpty() ? sourceName : className + "." + sourceName;
     }
 
     /** Prints advice beside the test's failure, because a build that has failed never gets as far as the report. */
@@ -83,29 +117,29 @@ final class InvocationStatistics {
         }
     }
 
-    /** Adds this point to both lists of the counts file, unless no run has ended. */
-    synchronized void addTo(List<PointCounts> counts, CodeCountsBuilder code) {
-        if (runs > 0) {
-            counts.add(counts());
-            code.add(first.details, later.details);
+    /** Adds this point to the lists of the counts file, unless no run has ended. */
+    void addTo(List<PointCounts> counts, List<ServiceCounts.Row> rows, CodeCountsBuilder code) {
+        InvocationDetails ofFirst;
+        InvocationDetails ofLater;
+        synchronized (this) {
+            if (runs == 0) {
+                return;
+            }
+            counts.add(new PointCounts(
+                    className,
+                    method,
+                    runs,
+                    thrown,
+                    first.counts(),
+                    later.counts(),
+                    extremes.lowest(),
+                    extremes.highest(),
+                    sourceName));
+            rows.add(new ServiceCounts.Row(kind, nested, firstHandedOver.counts(), laterHandedOver.counts()));
+            ofFirst = first.details;
+            ofLater = later.details;
         }
-    }
-
-    private PointCounts counts() {
-        return new PointCounts(
-                className, method, runs, thrown, cost(first), cost(later), cost(lowest), cost(highest), sourceName);
-    }
-
-    private static PointCounts.Cost cost(InvocationCost cost) {
-        List<ItemCount> items = new ArrayList<>();
-        for (InvocationCost.Statement each = cost.statements; each != null; each = each.next) {
-            items.add(new ItemCount(BuiltInMetric.SQL_STATEMENTS.number(), each.text, each.executions));
-        }
-        return cost(cost.totals).with(items);
-    }
-
-    private static PointCounts.Cost cost(long[] numbers) {
-        return new PointCounts.Cost(
-                numbers[0], numbers[1], numbers[2], MetricCount.nonZero(numbers, CounterTotals.STANDARD));
+        // this reads jars, for which requests must not wait
+        code.add(ofFirst, ofLater);
     }
 }

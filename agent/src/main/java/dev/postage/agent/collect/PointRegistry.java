@@ -2,6 +2,7 @@ package dev.postage.agent.collect;
 
 import dev.postage.agent.boot.PostageSuspendCall;
 import dev.postage.agent.counts.MethodName;
+import dev.postage.agent.counts.ServiceCounts;
 import dev.postage.agent.library.GeneratedTests;
 import dev.postage.agent.library.LambdaTest;
 import dev.postage.agent.library.Libraries;
@@ -17,6 +18,10 @@ import java.util.TreeMap;
 
 /** Names the tests and delivery points that threads enter, and keeps the statistics of each. Thread-safe. */
 final class PointRegistry {
+    /** How many rows requests can have, besides those for the rest. */
+    private static final int MOST_ROWS = 1_000;
+
+    private final Map<String, InvocationStatistics> rows = new HashMap<>();
     private final SiteRegistry registry;
     private final int width;
     private final Map<Place, InvocationStatistics> places = new HashMap<>();
@@ -111,6 +116,23 @@ final class PointRegistry {
             points.put(key, new InvocationStatistics(test.className(), method, test.name(), width));
         }
         return points.get(key);
+    }
+
+    /** The row of the requests with this name and outcome. */
+    synchronized InvocationStatistics row(ServiceCounts.Kind kind, String wanted, boolean failed) {
+        String outcome = failed ? ServiceCounts.FAILED : "";
+        InvocationStatistics row = rows.get(wanted.concat(outcome));
+        if (row != null) {
+            return row;
+        }
+        String name = (rows.size() < MOST_ROWS ? wanted : ServiceCounts.OTHER_REQUESTS).concat(outcome);
+        if (!rows.containsKey(name)) {
+            row = new InvocationStatistics("", new MethodName("", name, ""), name, width);
+            row.kind = kind;
+            rows.put(name, row);
+            points.put("#".concat(name), row);
+        }
+        return rows.get(name);
     }
 
     /** Sorted by name. */

@@ -6,13 +6,23 @@ import dev.postage.agent.boot.PostageThreads;
 import dev.postage.agent.counts.Mark;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** Takes a snapshot of the counters at each mark and keeps those that the counts file will hold. Thread-safe. */
 public final class SnapshotRecorder {
+    /**
+     * Without a planned number of deliveries any may be the last, so each needs a snapshot. A JVM that counts them separately has no use for
+     * those marks, and gives them up after copying this many counters, which takes about a tenth of a second.
+     */
+    private static final long UNPLANNED_COUNTERS = 20_000_000;
+
     private final AllocatedBytes allocated;
     private final List<CounterSnapshot> kept = new ArrayList<>();
     private final CounterSnapshot last = new CounterSnapshot();
-    private final EndedThreads ended = new EndedThreads();
+    final EndedThreads ended = new EndedThreads();
+    private Optional<RequestThreads> requests = Optional.empty();
+    private boolean rowsAsThreads;
+    private long copied;
     private SnapshotSchedule plan = new SnapshotSchedule(0);
 
     /** Whether call paths are wanted only as far as they run from the first delivery to the last. */
@@ -58,6 +68,18 @@ public final class SnapshotRecorder {
             keep(new Mark(Mark.Kind.DELIVERY_END, delivery));
         }
         PostageDeliveries.expected = plan.next(delivery);
+        copied += PostageDeliveries.apart && plan.deliveries() == 0 ? last.size() : 0;
+        if (copied > UNPLANNED_COUNTERS) {
+            PostageDeliveries.marked = false;
+            forget();
+        }
+    }
+
+    /** Makes snapshots include the work of requests; to be called before counting begins. */
+    synchronized RequestThreads withRequests(boolean asThreads) {
+        rowsAsThreads = asThreads;
+        requests = Optional.of(new RequestThreads());
+        return requests.get();
     }
 
     /** Drops the snapshots so far, to make room for those of another test. */
@@ -73,9 +95,12 @@ public final class SnapshotRecorder {
     }
 
     private void take(CounterSnapshot copy, Mark mark) {
+        List<ThreadSnapshot> ofRequests = requests.isPresent() ? requests.get().sums() : List.of();
         try {
             ended.hold();
-            copy.take(mark, allocated, ended.sums());
+            List<ThreadSnapshot> sums = ended.sums();
+            sums.addAll(ofRequests);
+            copy.take(mark, allocated, sums, !rowsAsThreads);
         } finally {
             ended.release();
         }

@@ -1,6 +1,8 @@
 package dev.postage.agent.collect;
 
 import dev.postage.agent.boot.PostageExecution;
+import dev.postage.agent.boot.PostagePages;
+import dev.postage.agent.boot.PostageSlice;
 import dev.postage.agent.boot.PostageThread;
 import dev.postage.agent.boot.PostageTree;
 import dev.postage.agent.counts.ThreadCounts;
@@ -19,6 +21,9 @@ final class ThreadSnapshot {
     /** The merged call trees of ended threads; otherwise null. */
     private PostageTree tree;
 
+    /** What ended threads counted in tests and listeners, in addition to the pages; null if there is nothing. */
+    private ThreadSnapshot inPoints;
+
     /** Bytes allocated according to the JVM, less the agent's own; or {@link ThreadCounts#VM_BYTES_UNKNOWN}. */
     long allocated;
 
@@ -33,18 +38,19 @@ final class ThreadSnapshot {
      * Copies a thread's counters.
      *
      * @param byPath whether to copy its call tree, if it has one, rather than only the totals
+     * @param withRequests whether to include the requests that it is working for
      */
-    void copy(PostageThread state, long allocatedBytes, boolean byPath) {
+    void copy(PostageThread state, long allocatedBytes, boolean byPath, boolean withRequests) {
         delivers |= state.delivers;
         if (state.tree != null) {
             copy(state.tree, allocatedBytes, byPath);
-        } else if (state.execution == null) {
-            copy(state.counts, allocatedBytes);
+        } else if (state.execution == null && state.inPoints == null) {
+            copy(PostagePages.of(state, null), allocatedBytes);
         } else {
             pages = new long[0][];
             allocated = 0;
-            add(state.counts, allocatedBytes);
-            addSetAside(state);
+            add(PostagePages.of(state, null), allocatedBytes);
+            addPoints(state, withRequests);
         }
     }
 
@@ -53,12 +59,15 @@ final class ThreadSnapshot {
         delivers |= ended.delivers;
         if (ended.tree == null) {
             add(ended.pages, ended.allocated);
+            if (ended.inPoints != null) {
+                add(ended.inPoints.pages, 0);
+            }
         } else {
             copy(ended.tree, ended.allocated, byPath);
         }
     }
 
-    private void copy(PostageTree from, long allocatedBytes, boolean byPath) {
+    void copy(PostageTree from, long allocatedBytes, boolean byPath) {
         allocated = allocatedBytes;
         if (byPath) {
             paths.copy(from);
@@ -91,34 +100,66 @@ final class ThreadSnapshot {
     void add(PostageThread ended) {
         delivers |= ended.delivers;
         if (ended.tree == null) {
-            add(ended.counts, ended.endedBytes);
-            addSetAside(ended);
+            add(PostagePages.of(ended, null), ended.endedBytes);
+            if (ended.inPoints != null || ended.execution != null) {
+                inPoints = inPoints == null ? new ThreadSnapshot(name) : inPoints;
+                inPoints.addPoints(ended, true);
+            }
         } else {
-            tree = tree == null ? PostageTree.sum() : tree;
-            tree.add(ended.tree);
-            addAllocated(ended.endedBytes);
+            add(ended.tree, ended.endedBytes);
         }
     }
 
-    /** Adds what the thread had counted before it entered the delivery points that it is still in. */
-    private void addSetAside(PostageThread state) {
-        for (PostageExecution inside = state.execution; inside != null; inside = inside.around) {
-            if (inside.before != null) {
-                add(inside.before, 0);
-            }
-            if (inside.spare != null) {
-                add(inside.spare, 0);
+    /** Adds the counters of a request's slice that has ended. */
+    void add(PostageSlice ended) {
+        if (ended.tree == null) {
+            add(ended.sheet.pages, ThreadCounts.VM_BYTES_UNKNOWN);
+            add(ended.sheet.oneTime.pages, 0);
+        } else {
+            add(ended.tree, ThreadCounts.VM_BYTES_UNKNOWN);
+        }
+    }
+
+    private void add(PostageTree ended, long allocatedBytes) {
+        tree = tree == null ? PostageTree.sum() : tree;
+        tree.add(ended);
+        addAllocated(allocatedBytes);
+    }
+
+    /** Adds what the thread has counted in tests and listeners, including those that it is still in. */
+    private void addPoints(PostageThread state, boolean withRequests) {
+        if (state.inPoints != null) {
+            add(state.inPoints.pages, 0);
+        }
+        for (PostageExecution open = state.execution; open != null; open = open.around) {
+            if (withRequests || (open instanceof PostageSlice slice && slice.isBackground())) {
+                addRunning(state, open);
             }
         }
+    }
+
+    /** Adds the sheet of an invocation that a thread is in, if it has one. */
+    void addRunning(PostageThread state, PostageExecution open) {
+        if (open.sheet != null) {
+            add(PostagePages.of(state, open.sheet), 0);
+            add(PostagePages.of(state, open.sheet.oneTime), 0);
+        }
+    }
+
+    /** Of a total of ended threads, what they counted outside tests and requests. */
+    long[][] outsidePoints() {
+        return tree == null ? pages : CallTreeSnapshot.overflowPages(tree);
     }
 
     /** Adds the pages. If memory runs out, nothing is added. */
     void add(long[][] counts, long allocatedBytes) {
         makeRoom(counts);
         for (int i = 0; i < counts.length; i++) {
-            long[] sum = counts[i] == null ? NONE : pages[i];
+            // a running thread may open or close a page at any moment
+            long[] more = counts[i];
+            long[] sum = more == null || pages[i] == null ? NONE : pages[i];
             for (int k = 0; k < sum.length; k++) {
-                sum[k] += counts[i][k];
+                sum[k] += more[k];
             }
         }
         addAllocated(allocatedBytes);
@@ -134,8 +175,9 @@ final class ThreadSnapshot {
             pages = Arrays.copyOf(pages, counts.length);
         }
         for (int i = 0; i < counts.length; i++) {
-            if (counts[i] != null && pages[i] == null) {
-                pages[i] = new long[counts[i].length];
+            long[] page = counts[i];
+            if (page != null && pages[i] == null) {
+                pages[i] = new long[page.length];
             }
         }
     }

@@ -103,7 +103,7 @@ final class CodeBlock {
         return new PointCounts.Cost(payload.number("instructions"), payload.number("blocks"), payload.number("bytes"));
     }
 
-    private static int below(long limit, BlockInput payload, String what) throws CountsFormatException {
+    static int below(long limit, BlockInput payload, String what) throws CountsFormatException {
         int start = payload.position();
         long value = payload.number(what);
         if (value >= limit) {

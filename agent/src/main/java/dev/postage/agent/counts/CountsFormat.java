@@ -46,6 +46,9 @@ package dev.postage.agent.counts;
  *                      point of block 9: instructions, blocks and bytes of one-time work in its first run and in its later runs,
  *                      count, then count x (unit, instructions, blocks, bytes), largest argument, problem text.
  *                      A unit is the octet 0 and the three texts of a method, or the octet 1, a jar's name text and its digest
+ *   19    service      since, until, 1 octet: whether running, busy threads; for each point of block 9: kind text, 1 octet: whether
+ *                      nested, two costs; count, then count x (name text, cost). A cost is instructions, blocks, bytes, count, then
+ *                      count x (metric, value), and a list of block 14. Comes after blocks 9 and 12; left out if no request began
  *
  *   thread             name text, instructions, blocks, bytes, VM bytes,
  *                      count, then count x (method step, instructions, blocks, bytes),
@@ -94,9 +97,10 @@ final class CountsFormat {
     static final int MIXES = 16;
     static final int POINT_ITEMS = 17;
     static final int CODE = 18;
+    static final int SERVICE = 19;
 
     /** Raise it with each new type of block; the property tests then demand files that have one. */
-    static final int LAST_TYPE = CODE;
+    static final int LAST_TYPE = SERVICE;
 
     static final int MAGIC_LENGTH = 8;
     static final int VERSION_LENGTH = 2;

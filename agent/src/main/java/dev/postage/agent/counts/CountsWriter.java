@@ -69,6 +69,7 @@ public final class CountsWriter {
         deliverers(counts.deliverers());
         new PointWriter(file).write(counts.points(), metrics);
         code(counts);
+        service(counts);
         liveMemory(counts);
         file.end();
     }
@@ -77,6 +78,13 @@ public final class CountsWriter {
         if (counts.code().isPresent()) {
             CodeBlock.write(counts.code().get(), payload);
             file.block(CountsFormat.CODE);
+        }
+    }
+
+    private void service(RawCounts counts) throws IOException {
+        if (counts.service().isPresent()) {
+            ServiceBlock.write(counts.service().get(), payload);
+            file.block(CountsFormat.SERVICE);
         }
     }
 

@@ -42,7 +42,7 @@ final class ItemCounts {
         }
     }
 
-    private static void writeList(List<ItemCount> items, BlockOutput payload) {
+    static void writeList(List<ItemCount> items, BlockOutput payload) {
         payload.number(items.size());
         for (ItemCount count : items) {
             payload.number(count.metric());
@@ -70,7 +70,7 @@ final class ItemCounts {
         return result;
     }
 
-    private static List<ItemCount> readList(BlockInput payload, int metrics) throws CountsFormatException {
+    static List<ItemCount> readList(BlockInput payload, int metrics) throws CountsFormatException {
         List<ItemCount> items = new ArrayList<>();
         for (int left = payload.count("items", 3); left > 0; left--) {
             items.add(read(payload, metrics));

@@ -21,6 +21,7 @@ import java.util.TreeMap;
  * @param live what the program kept alive; empty unless the agent measured it ({@code retained=on})
  * @param mixes the instruction mix of each of the {@code methods}; empty in files of older agents
  * @param code the code that the {@code points} ran; empty if there is no point, and in files of older agents
+ * @param service empty unless the JVM has handled a request, a message or a scheduled job
  */
 public record RawCounts(
         SortedMap<String, String> fingerprint,
@@ -35,7 +36,8 @@ public record RawCounts(
         List<CountedMetric> metrics,
         Optional<LiveMemory> live,
         List<InstructionMix> mixes,
-        Optional<CodeCounts> code) {
+        Optional<CodeCounts> code,
+        Optional<ServiceCounts> service) {
 
     public RawCounts {
         fingerprint = java.util.Collections.unmodifiableSortedMap(new TreeMap<>(fingerprint));
@@ -47,6 +49,38 @@ public record RawCounts(
         points = List.copyOf(points);
         metrics = List.copyOf(metrics);
         mixes = List.copyOf(mixes);
+    }
+
+    /** The counts of a JVM that has handled no request. */
+    public RawCounts(
+            SortedMap<String, String> fingerprint,
+            long deliveries,
+            Coverage coverage,
+            List<MethodName> methods,
+            List<String> types,
+            List<Snapshot> snapshots,
+            List<PathCounts> paths,
+            List<String> deliverers,
+            List<PointCounts> points,
+            List<CountedMetric> metrics,
+            Optional<LiveMemory> live,
+            List<InstructionMix> mixes,
+            Optional<CodeCounts> code) {
+        this(
+                fingerprint,
+                deliveries,
+                coverage,
+                methods,
+                types,
+                snapshots,
+                paths,
+                deliverers,
+                points,
+                metrics,
+                live,
+                mixes,
+                code,
+                Optional.empty());
     }
 
     /** Counts without the code that tests and listeners ran. */

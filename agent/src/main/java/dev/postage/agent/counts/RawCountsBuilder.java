@@ -21,6 +21,7 @@ final class RawCountsBuilder {
     private Optional<LiveMemory> live = Optional.empty();
     private Optional<List<InstructionMix>> mixes = Optional.empty();
     private Optional<CodeCounts> code = Optional.empty();
+    private Optional<ServiceCounts> service = Optional.empty();
 
     /** The type of the block to which extra counts would belong; {@code END} if there is none or it has them already. */
     private int extendable = CountsFormat.END;
@@ -54,6 +55,7 @@ final class RawCountsBuilder {
                         code,
                         CodeBlock.read(payload, present(points, "points", start).size()),
                         start);
+            case CountsFormat.SERVICE -> service = once(service, service(payload), start);
             default -> payload.slice(payload.remaining());
         }
         if (type == CountsFormat.SNAPSHOT || type == CountsFormat.PATHS || type == CountsFormat.POINTS) {
@@ -80,7 +82,15 @@ final class RawCountsBuilder {
                 metrics.orElse(List.of()),
                 live,
                 mixes.orElse(List.of()),
-                code);
+                code,
+                service);
+    }
+
+    private ServiceCounts service(BlockInput payload) throws CountsFormatException {
+        // a later block of points would no longer match
+        points = Optional.of(points.orElse(List.of()));
+        return ServiceBlock.read(
+                payload, points.get().size(), metrics.orElse(List.of()).size());
     }
 
     private Snapshot snapshot(BlockInput payload, int start) throws CountsFormatException {

@@ -26,6 +26,7 @@ public final class LiveMemoryRecorder {
     /** Cleared by the first collection. */
     private final WeakReference<Object> sentinel = new WeakReference<>(new Object());
 
+    private final boolean on;
     private boolean due;
     private Optional<HeapSample> sample = Optional.empty();
     private String problem = "";
@@ -39,6 +40,7 @@ public final class LiveMemoryRecorder {
      */
     public LiveMemoryRecorder(Instrumentation vm, boolean on, long lastDelivery, List<String> bootClasses) {
         this.vm = vm;
+        this.on = on;
         this.due = on;
         this.lastDelivery = lastDelivery;
         this.bootClasses = List.copyOf(bootClasses);
@@ -62,6 +64,14 @@ public final class LiveMemoryRecorder {
         if (lastDelivery == 0) {
             measure();
         }
+    }
+
+    /** Measures a running service, in place of any earlier measurement and of the one at exit. */
+    public synchronized void now() {
+        due = on;
+        sample = Optional.empty();
+        problem = "";
+        measure();
     }
 
     private void measure() {

@@ -25,8 +25,12 @@ final class CallPathEmitter {
         this.slots = plan.facts().slots + metricSlots;
     }
 
-    /** Stack: unchanged. Stores the counters of the method's call path in a local variable. */
-    void enter() {
+    /** Stack: unchanged. Stores the counters of the method's call path, or else the page of its class, in a local variable. */
+    void fetchCounters() {
+        if (!plan.byPath()) {
+            CounterCalls.openPage(mv, plan.pageLocal(), plan.outsideIntrinsics());
+            return;
+        }
         mv.visitLdcInsn(CounterCalls.CLASS_NUMBER); // class
         CounterCalls.push(mv, plan.sites().methodStart()); // class, method
         CounterCalls.push(mv, slots); // class, method, slots

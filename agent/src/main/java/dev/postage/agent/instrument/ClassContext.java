@@ -21,6 +21,7 @@ final class ClassContext {
     private final ClockCalls clock;
     private final SlotAllocator sites;
     private final ClassReader reader;
+    private final int[] hooks;
 
     /** Null until a test needs them. */
     private Map<String, String> sourceNames;
@@ -48,6 +49,7 @@ final class ClassContext {
         this.unit = unit;
         this.byPath = byPath;
         this.clock = clock;
+        this.hooks = deliveries.hooksIn(className, superName);
         this.sites = new SlotAllocator(byPath);
     }
 
@@ -137,6 +139,11 @@ final class ClassContext {
     /** Whether the method may be the body of a test that is not an annotated method, and tests are counted separately. */
     boolean mayRunGeneratedTest(int access, String name, String descriptor) {
         return findsTests() && GeneratedTests.mayRun(className, superName, access, name, descriptor);
+    }
+
+    /** The calls that track requests in a method; empty for most. */
+    Optional<RequestCalls> requestCalls(MethodPlan method) {
+        return hooks.length == 0 ? Optional.empty() : RequestCalls.of(method, deliveries.hooks(), hooks);
     }
 
     boolean findsTests() {

@@ -26,6 +26,7 @@ final class CountingMethodVisitor extends MethodVisitor {
     private final CatchAllHandler catchAll;
     private final CallSiteEmitter call;
     private final LambdaTestCalls lambdaTests;
+    private final MessageLoopCalls messages;
     private final MethodMetrics metrics;
     private int labelOffset = -1;
     private boolean afterThis;
@@ -38,6 +39,7 @@ final class CountingMethodVisitor extends MethodVisitor {
         this.count = new InstructionCounter(next, plan);
         this.metrics = requested.ofMethod(next, plan, probes);
         this.paths = new CallPathEmitter(next, plan, metrics.requestedSlots());
+        this.messages = new MessageLoopCalls(next, plan, count, paths);
         this.lambdaTests = new LambdaTestCalls(next, plan);
         this.catchAll = new CatchAllHandler(next, plan, frames, count, paths, lambdaTests, metrics);
         this.call = new CallSiteEmitter(next, plan, catchAll);
@@ -49,11 +51,7 @@ final class CountingMethodVisitor extends MethodVisitor {
         plan.prologue(mv, frames);
         plan.begins(mv);
         lambdaTests.methodBegins();
-        if (plan.byPath()) {
-            paths.enter();
-        } else {
-            CounterCalls.openPage(mv, plan.pageLocal(), plan.outsideIntrinsics());
-        }
+        paths.fetchCounters();
         if (plan.local()) {
             count.zero();
         }
@@ -201,6 +199,8 @@ final class CountingMethodVisitor extends MethodVisitor {
             CounterCalls.add(mv, plan.pageLocal(), slot, 1);
         } else if (opcode == Opcodes.ANEWARRAY && !plan.objectsOnly()) {
             CounterCalls.array(mv, plan.pageLocal(), plan.sites().measured(ArrayTypes.of(type)), ArrayTypes.REFERENCE);
+        } else if (opcode == Opcodes.CHECKCAST) {
+            messages.afterCast(type);
         }
     }
 
@@ -230,6 +230,7 @@ final class CountingMethodVisitor extends MethodVisitor {
         count(1 + UninstrumentedCallee.instructions(opcode, owner, name, descriptor));
         settle();
         paths.beforeCall(count);
+        messages.beforeCall(owner, name);
         lambdaTests.before(owner, name);
         MetricEmitter.Call measured = new MetricEmitter.Call(opcode, owner, name, descriptor, initialises);
         metrics.beforeCall(measured);

@@ -1,8 +1,10 @@
 package dev.postage.agent.instrument;
 
 import dev.postage.agent.library.Libraries;
+import dev.postage.agent.library.request.Hooks;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import net.bytebuddy.jar.asm.ClassReader;
 import net.bytebuddy.jar.asm.Opcodes;
 
@@ -12,10 +14,13 @@ import net.bytebuddy.jar.asm.Opcodes;
  */
 public final class DeliveryPoints {
 
+    private static final int[] NO_HOOKS = {};
+
     private volatile List<DeliveryPoint> points;
     private volatile List<DeliveryPoint> inside;
     private volatile List<String> replacedClasses = List.of();
     private final TestMethods tests;
+    private final Optional<Hooks> hooks;
 
     /**
      * @param points the delivery points that the user named; if empty, methods with a known listener annotation are
@@ -24,6 +29,13 @@ public final class DeliveryPoints {
      * @param tests recognises tests
      */
     public DeliveryPoints(List<DeliveryPoint> points, List<DeliveryPoint> inside, TestMethods tests) {
+        this(points, inside, tests, Optional.empty());
+    }
+
+    /** @param hooks empty unless requests are tracked */
+    public DeliveryPoints(
+            List<DeliveryPoint> points, List<DeliveryPoint> inside, TestMethods tests, Optional<Hooks> hooks) {
+        this.hooks = hooks;
         this.points = List.copyOf(points);
         this.inside = List.copyOf(inside);
         this.tests = tests;
@@ -49,7 +61,19 @@ public final class DeliveryPoints {
 
     /** The named methods that may be in this class, as text for its cache key; empty for most classes. */
     String namedIn(ClassReader type) {
-        return namedIn(points, type, " delivery ").concat(namedIn(inside, type, " inside "));
+        boolean hooked = hooksIn(type.getClassName(), type.getSuperName()).length > 0;
+        return namedIn(points, type, " delivery ")
+                .concat(namedIn(inside, type, " inside "))
+                .concat(!hooked ? "" : hooks().includesListeners() ? " hooks with listeners" : " hooks");
+    }
+
+    /** The numbers of the hooks that may match in a class. */
+    int[] hooksIn(String className, String superName) {
+        return hooks.isEmpty() ? NO_HOOKS : hooks.get().in(className, superName);
+    }
+
+    Hooks hooks() {
+        return hooks.orElseThrow();
     }
 
     private static String namedIn(List<DeliveryPoint> named, ClassReader type, String role) {
@@ -72,9 +96,10 @@ public final class DeliveryPoints {
     }
 
     boolean match(ClassContext context, int access, String name, String descriptor, MethodFacts facts) {
-        return points.isEmpty()
-                ? !isBridge(access) && Libraries.isListener(facts.annotations)
-                : matches(points, context, access, name, descriptor, facts);
+        // in a service, a named method gets a row next to those of the listeners
+        boolean listeners = hooks.isEmpty() ? points.isEmpty() : !hooks().includesListeners();
+        return (listeners && !isBridge(access) && Libraries.isListener(facts.annotations))
+                || matches(points, context, access, name, descriptor, facts);
     }
 
     boolean findsTests() {

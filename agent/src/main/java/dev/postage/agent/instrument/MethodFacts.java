@@ -31,6 +31,9 @@ final class MethodFacts {
     /** Whether it creates an object. */
     boolean creating;
 
+    /** Whether it casts an object to the type of a polled message. */
+    boolean takesMessages;
+
     /** Whether local 0 is written to, so that it may no longer be {@code this}. */
     boolean thisOverwritten;
 

@@ -4,6 +4,7 @@ import dev.postage.agent.library.Libraries;
 import dev.postage.agent.sites.OneTimeMethods;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import net.bytebuddy.jar.asm.MethodVisitor;
 import net.bytebuddy.jar.asm.Opcodes;
 import net.bytebuddy.jar.asm.Type;
@@ -27,6 +28,7 @@ final class MethodPlan {
     private final boolean task;
     private final boolean acceptsTasks;
     private final boolean coroutine;
+    private final Optional<RequestCalls> requests;
     private final int slot;
 
     /** @param objectsOnly whether to count only its {@code new} instructions, because the method is an intrinsic */
@@ -56,6 +58,7 @@ final class MethodPlan {
                     + " has unusual bytecode, and the agent cannot detect where it returns. Name a method that"
                     + " calls it instead");
         }
+        this.requests = objectsOnly || direct() ? Optional.empty() : context.requestCalls(this);
         this.slot = context.sites().method(name, descriptor, facts.mix);
     }
 
@@ -147,6 +150,12 @@ final class MethodPlan {
         if (oneTime) {
             InvocationCalls.oneTimeBegins(mv);
         }
+        if (task) {
+            TaskCalls.begins(mv, name);
+        }
+        if (requests.isPresent()) {
+            requests.get().begins(mv);
+        }
         if (coroutine) {
             CoroutineCalls.resumes(mv);
         } else if ((access & Opcodes.ACC_STATIC) == 0 && Libraries.COROUTINES.takesResult(name, descriptor)) {
@@ -155,9 +164,7 @@ final class MethodPlan {
         if (inside) {
             CounterCalls.insideBegins(mv);
         }
-        if (task) {
-            TaskCalls.begins(mv);
-        }
+
         deliveryBegins(mv);
     }
 
@@ -169,9 +176,7 @@ final class MethodPlan {
         if (!thrown && constructor() && context.isContinuation()) {
             CoroutineCalls.created(mv);
         }
-        if (task) {
-            TaskCalls.ends(mv);
-        }
+
         if (inside) {
             CounterCalls.insideEnds(mv);
         }
@@ -179,9 +184,25 @@ final class MethodPlan {
         if (coroutine) {
             CoroutineCalls.pauses(mv);
         }
+        if (requests.isPresent()) {
+            requests.get().ends(mv, thrown);
+        }
+        if (task) {
+            TaskCalls.ends(mv);
+        }
         if (oneTime) {
             InvocationCalls.oneTimeEnds(mv);
         }
+    }
+
+    /** Whether the method reports the polled messages that it handles. */
+    boolean takesMessages() {
+        return requests.isPresent() && requests.get().takesMessages();
+    }
+
+    /** Whether the method is a delivery point or may be a test. */
+    boolean isPoint() {
+        return delivery || test || generatedTest;
     }
 
     private boolean suspendingPoint() {
@@ -226,14 +247,13 @@ final class MethodPlan {
     /** Whether the method gets a {@link CatchAllHandler}. */
     boolean guarded() {
         return (facts.throwing
-                        || delivery
-                        || test
-                        || generatedTest
+                        || isPoint()
                         || oneTime
                         || inside
                         || task
                         || acceptsTasks
-                        || coroutine)
+                        || coroutine
+                        || requests.isPresent())
                 && !direct()
                 && !objectsOnly;
     }

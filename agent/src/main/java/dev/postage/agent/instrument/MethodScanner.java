@@ -1,5 +1,6 @@
 package dev.postage.agent.instrument;
 
+import dev.postage.agent.library.Libraries;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -171,6 +172,7 @@ final class MethodScanner extends MethodVisitor {
     @Override
     public void visitTypeInsn(int opcode, String type) {
         facts.creating |= opcode == Opcodes.NEW;
+        facts.takesMessages |= opcode == Opcodes.CHECKCAST && Libraries.isPolledMessage(type);
         if (opcode == Opcodes.NEW && constructor.isPresent()) {
             constructor.get().created();
         }

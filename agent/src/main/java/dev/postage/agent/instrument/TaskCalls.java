@@ -31,9 +31,10 @@ final class TaskCalls {
     }
 
     /** Stack: unchanged; the task {@code this} starts to run. */
-    static void begins(MethodVisitor mv) {
+    static void begins(MethodVisitor mv, String method) {
         mv.visitVarInsn(Opcodes.ALOAD, 0); // this
-        call(mv, "begins", OBJECT); // (empty)
+        CounterCalls.push(mv, method.equals("exec") ? 1 : 0); // this, forked
+        call(mv, "begins", "(Ljava/lang/Object;Z)V"); // (empty)
     }
 
     /** Stack: unchanged; the task returns or throws. */

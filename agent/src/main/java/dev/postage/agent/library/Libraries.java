@@ -73,6 +73,16 @@ public final class Libraries {
         return containsAny(LISTENER_ANNOTATIONS, methodAnnotations);
     }
 
+    /** Whether the class is that of messages which a program fetches itself, in batches. */
+    public static boolean isPolledMessage(String className) {
+        return className.equals(Kafka.RECORD);
+    }
+
+    /** Whether a call fetches such a batch. */
+    public static boolean polls(String owner, String name) {
+        return name.equals("poll") && owner.startsWith(Kafka.CONSUMER_PACKAGE);
+    }
+
     /** Whether a test framework runs the method as a test. Annotations are given as descriptors. */
     public static boolean isTest(
             Set<String> classAnnotations, Set<String> methodAnnotations, int access, String name, String descriptor) {

@@ -1,6 +1,7 @@
 package dev.postage.agent.library;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import net.bytebuddy.jar.asm.ClassReader;
 
@@ -13,7 +14,7 @@ public final class LibraryCheck {
     private static final int MEMBER_HEADER = 6;
 
     /** An array, because it is read for every class and the JDK's lists are instrumented. */
-    private final Requirement[] requirements;
+    private Requirement[] requirements;
 
     private final List<String> warnings = new ArrayList<>();
 
@@ -29,6 +30,17 @@ public final class LibraryCheck {
             }
         }
         requirements = all.toArray(new Requirement[0]);
+    }
+
+    /**
+     * Adds a method that the agent relies on; to be called before any class is inspected.
+     *
+     * @param consequence what goes wrong without it, as a clause that follows "so"
+     */
+    public void require(String library, ClassPattern owner, String method, String consequence) {
+        requirements = Arrays.copyOf(requirements, requirements.length + 1);
+        requirements[requirements.length - 1] =
+                new Requirement(library, new RequiredMethod(owner, method, consequence));
     }
 
     /**
@@ -49,7 +61,8 @@ public final class LibraryCheck {
         }
     }
 
-    private synchronized void warn(String warning) {
+    /** Adds a sentence to the warnings, unless it is there already. */
+    public synchronized void warn(String warning) {
         if (!warnings.contains(warning)) {
             warnings.add(warning);
         }

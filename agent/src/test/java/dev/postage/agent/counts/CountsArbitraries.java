@@ -42,7 +42,10 @@ final class CountsArbitraries {
                                 .flatMap(paths -> withExtra(paths, metrics.size()))
                                 .list()
                                 .ofMaxSize(2),
-                        liveMemory().optional(0.5),
+                        Combinators.combine(
+                                        liveMemory().optional(0.5),
+                                        service(points.size(), metrics.size()).optional(0.5))
+                                .as(Map::entry),
                         mix().list().ofSize(methods.size()).optional(0.5),
                         code(points.size()).optional(points.isEmpty() ? 0 : 0.5))
                 .as((fingerprint, delivered, coverage, snapshots, paths, live, mixes, code) -> new RawCounts(
@@ -56,9 +59,29 @@ final class CountsArbitraries {
                         delivered.getValue(),
                         points,
                         metrics,
-                        live,
+                        live.getKey(),
                         mixes.orElse(List.of()),
-                        code));
+                        code,
+                        live.getValue()));
+    }
+
+    private static Arbitrary<ServiceCounts> service(int points, int metrics) {
+        Arbitrary<Boolean> flag = Arbitraries.of(false, true);
+        Arbitrary<PointCounts.Cost> cost =
+                Combinators.combine(cost(metrics), items(metrics)).as(PointCounts.Cost::with);
+        Arbitrary<ServiceCounts.Row> row = Combinators.combine(
+                        Arbitraries.of(ServiceCounts.Kind.class), flag, cost, cost)
+                .as(ServiceCounts.Row::new);
+        Arbitrary<ServiceCounts.Background> background =
+                Combinators.combine(text(), cost).as(ServiceCounts.Background::new);
+        return Combinators.combine(
+                        amount(),
+                        amount(),
+                        flag,
+                        amount(),
+                        row.list().ofSize(points),
+                        background.list().ofMaxSize(2))
+                .as(ServiceCounts::new);
     }
 
     private static Arbitrary<LiveMemory> liveMemory() {

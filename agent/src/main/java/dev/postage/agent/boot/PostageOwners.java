@@ -1,0 +1,135 @@
+package dev.postage.agent.boot;
+
+/**
+ * Remembers which request an object belongs to. Objects are held weakly, because many tasks and callbacks are dropped without ever
+ * running. Weak references run instrumented code, so callers must be muted. Thread-safe.
+ */
+public final class PostageOwners {
+
+    private static final int BUCKETS = 1 << 13;
+    private static final int LOCKS = 1 << 8;
+
+    private final PostageOwned[] buckets = new PostageOwned[BUCKETS];
+    private final PostageLock[] locks = new PostageLock[LOCKS];
+
+    PostageOwners() {
+        for (int i = 0; i < LOCKS; i++) {
+            locks[i] = new PostageLock();
+        }
+    }
+
+    /** Gives the object to a request, in place of any earlier owner. */
+    public void put(Object object, PostageRequest owner, boolean untilFinished) {
+        add(object, new PostageOwned(object, owner, untilFinished), false);
+    }
+
+    /** Adds an owner after the others: several requests may submit the same task, such as a lambda that captures nothing. */
+    void enqueue(Object task, PostageRequest owner) {
+        add(task, new PostageOwned(task, owner, false), true);
+    }
+
+    private void add(Object object, PostageOwned entry, boolean queued) {
+        PostageLock lock = locks[entry.hash & LOCKS - 1];
+        Thread self = Thread.currentThread();
+        try {
+            lock.acquire();
+            PostageOwned first = unlink(object, entry.hash);
+            if (queued && first != null) {
+                first.last.behind = entry;
+                first.last = entry;
+                link(first);
+            } else {
+                link(entry);
+            }
+        } finally {
+            if (lock.holder == self) {
+                lock.holder = null;
+            }
+        }
+    }
+
+    /** Returns the object's owner, or null. */
+    public PostageRequest find(Object object) {
+        int hash = System.identityHashCode(object);
+        PostageLock lock = locks[hash & LOCKS - 1];
+        Thread self = Thread.currentThread();
+        try {
+            lock.acquire();
+            PostageOwned entry = buckets[hash & BUCKETS - 1];
+            while (entry != null && (entry.hash != hash || !entry.refersTo(object))) {
+                entry = entry.next;
+            }
+            return entry == null || entry.hasLapsed() ? null : entry.owner;
+        } finally {
+            if (lock.holder == self) {
+                lock.holder = null;
+            }
+        }
+    }
+
+    /** A quick check that needs no muting. The handover that brought the object to this thread has also published its entry. */
+    boolean mayContain(Object object) {
+        return buckets[System.identityHashCode(object) & BUCKETS - 1] != null;
+    }
+
+    /**
+     * Removes one owner of a task and returns it; null if there is none.
+     *
+     * @param wanted null for the one that has waited longest
+     */
+    PostageRequest take(Object task, PostageRequest wanted) {
+        int hash = System.identityHashCode(task);
+        PostageLock lock = locks[hash & LOCKS - 1];
+        Thread self = Thread.currentThread();
+        try {
+            lock.acquire();
+            PostageOwned first = unlink(task, hash);
+            return first == null ? null : relinkWithout(first, wanted == null ? first.owner : wanted);
+        } finally {
+            if (lock.holder == self) {
+                lock.holder = null;
+            }
+        }
+    }
+
+    private PostageRequest relinkWithout(PostageOwned first, PostageRequest wanted) {
+        if (first.owner == wanted) {
+            if (first.behind != null) {
+                first.behind.last = first.last;
+                link(first.behind);
+            }
+            return wanted;
+        }
+        link(first);
+        for (PostageOwned entry = first; entry.behind != null; entry = entry.behind) {
+            if (entry.behind.owner == wanted) {
+                entry.behind = entry.behind.behind;
+                first.last = entry.behind == null ? entry : first.last;
+                return wanted;
+            }
+        }
+        return null;
+    }
+
+    private void link(PostageOwned entry) {
+        entry.next = buckets[entry.hash & BUCKETS - 1];
+        buckets[entry.hash & BUCKETS - 1] = entry;
+    }
+
+    /** Removes the object's first entry and returns it, or null. Also drops the dead entries of its bucket. */
+    private PostageOwned unlink(Object object, int hash) {
+        PostageOwned found = null;
+        PostageOwned kept = null;
+        for (PostageOwned entry = buckets[hash & BUCKETS - 1]; entry != null; entry = entry.next) {
+            found = entry.hash == hash && entry.refersTo(object) ? entry : found;
+            if (entry != found && !entry.hasLapsed() && !entry.refersTo(null)) {
+                kept = entry;
+            } else if (kept == null) {
+                buckets[hash & BUCKETS - 1] = entry.next;
+            } else {
+                kept.next = entry.next;
+            }
+        }
+        return found;
+    }
+}

@@ -1,0 +1,26 @@
+package dev.postage.agent.boot;
+
+/** A request, message or job, which owns the work that any thread does for it. The rest of the agent adds up its cost. */
+public abstract class PostageRequest {
+
+    /** Work that goes on for this long after the response is a background activity that the request merely happened to start. */
+    static final long LONGEST_AFTERMATH_NS = 60_000_000_000L;
+
+    private volatile boolean finished;
+    private long finishedNs;
+
+    /** Whether its outcome is known. Work that it has handed over may still be running. */
+    public final boolean isFinished() {
+        return finished;
+    }
+
+    protected final void markFinished() {
+        finishedNs = System.nanoTime();
+        finished = true;
+    }
+
+    /** Whether it finished so long ago that it takes on no more work. */
+    final boolean isExpired() {
+        return finished && System.nanoTime() - finishedNs > LONGEST_AFTERMATH_NS;
+    }
+}

@@ -1,0 +1,58 @@
+package dev.postage.agent.boot;
+
+/**
+ * Pages of counters that belong to no thread. A thread borrows a sheet while it works for a test or a request, so that the cost can be
+ * read without looking at anything else. Only one thread at a time writes to a sheet.
+ */
+public final class PostageSheet {
+
+    /** The pages by class number. While a thread counts here, {@link PostageThread#counts} may be a more recent copy. */
+    public long[][] pages = {};
+
+    /** One bit for each class number that has a page. */
+    public long[] open = {};
+
+    /** Where one-time work goes, such as loading a class; this sheet itself if that work is not kept apart. */
+    public final PostageSheet oneTime;
+
+    public PostageSheet(boolean keepsOneTimeApart) {
+        oneTime = keepsOneTimeApart ? new PostageSheet(false) : this;
+    }
+
+    /** Returns the page of a class, adding it if necessary. No thread may be counting on this sheet. */
+    public long[] page(int classNumber) {
+        if (classNumber >= pages.length) {
+            fit();
+        }
+        if (pages[classNumber] == null) {
+            opened(classNumber);
+            pages[classNumber] = new long[PostagePages.slots(classNumber)];
+        }
+        return pages[classNumber];
+    }
+
+    /** Drops the page of a class. No thread may be counting on this sheet. */
+    public void close(int classNumber) {
+        open[classNumber / Long.SIZE] &= ~(1L << classNumber);
+        pages[classNumber] = null;
+    }
+
+    /** Makes room for all classes so far. No thread may be counting on this sheet. */
+    public void fit() {
+        pages = PostagePages.fitted(pages);
+        makeRoom(pages.length);
+    }
+
+    void opened(int classNumber) {
+        makeRoom(classNumber);
+        open[classNumber / Long.SIZE] |= 1L << classNumber;
+    }
+
+    private void makeRoom(int classNumber) {
+        if (classNumber / Long.SIZE >= open.length) {
+            long[] larger = new long[2 * (classNumber / Long.SIZE + 1)];
+            System.arraycopy(open, 0, larger, 0, open.length);
+            open = larger;
+        }
+    }
+}

@@ -1,0 +1,74 @@
+package dev.postage.agent.boot;
+
+/** A stretch of work that one thread does for a request, with the state that the thread has to restore afterwards. */
+public final class PostageSlice extends PostageExecution {
+
+    public final PostageRequest request;
+
+    /** The slice that this one interrupts, or null. */
+    public final PostageSlice interrupted;
+
+    /** The {@link PostageThread#callDepth} of the task or callback with which it ends, if any. */
+    public int callDepth = Integer.MIN_VALUE;
+
+    /** Whether the request has started the thread. */
+    public boolean wholeThread;
+
+    /** Whether the request began with this slice. */
+    public boolean initial;
+
+    /** Its call paths; null unless those are recorded. */
+    public PostageTree tree;
+
+    /** The thread's position in the call tree that it used before. */
+    public final PostagePathTracker outerPaths;
+
+    boolean disowned;
+
+    private final long begunNs = System.nanoTime();
+    private final int handing;
+    private final Object handedTask;
+
+    /** @param point the listener that is being called, or null */
+    public PostageSlice(PostageThread state, PostageRequest request, Object point) {
+        super(point, state.execution);
+        this.request = request;
+        this.interrupted = state.requestSlice;
+        this.outerPaths = state.paths;
+        this.handing = state.handing;
+        this.handedTask = state.handedTask;
+    }
+
+    /** Makes this the current thread's innermost slice. The thread must be muted. */
+    public void begin(PostageThread state) {
+        if (state.tree != null) {
+            // a muted thread's allocations are the agent's already
+            long agentBytes = state.agentBytes;
+            tree = new PostageTree(state);
+            state.agentBytes = agentBytes;
+            state.paths = new PostagePathTracker(tree);
+            state.paths.beginsPoint(this);
+        }
+        state.execution = this;
+        state.requestSlice = this;
+        // an executor may run other requests' tasks while it accepts one
+        PostageTasks.reset(state);
+    }
+
+    /** Undoes {@link #begin}. */
+    public void end(PostageThread state) {
+        state.paths = outerPaths;
+        state.execution = around;
+        state.requestSlice = interrupted;
+        state.handing = handing;
+        state.handedTask = handedTask;
+    }
+
+    /** Whether this has turned out to be a background activity, which the request merely happened to start. */
+    public boolean isBackground() {
+        return disowned
+                || (!initial
+                        && request.isExpired()
+                        && System.nanoTime() - begunNs > PostageRequest.LONGEST_AFTERMATH_NS);
+    }
+}

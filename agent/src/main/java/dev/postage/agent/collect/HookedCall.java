@@ -1,0 +1,102 @@
+package dev.postage.agent.collect;
+
+import dev.postage.agent.boot.PostageExecution;
+import dev.postage.agent.boot.PostageRequests;
+import dev.postage.agent.boot.PostageThread;
+import dev.postage.agent.counts.ServiceCounts;
+import dev.postage.agent.library.request.Call;
+import dev.postage.agent.library.request.Request;
+
+/** A running call of a hooked method, with the state that its thread has to restore afterwards. */
+final class HookedCall implements Call {
+
+    final int hook;
+    final HookedCall around;
+    final int callDepth;
+    final Object[] arguments;
+    Object result;
+    boolean threw;
+
+    /** The thread's innermost invocation before the hook ran. */
+    PostageExecution execution;
+
+    /** In a method that handles polled messages: whether it has one, the iterator that gave it, and the last iterator that was asked. */
+    boolean hasMessage;
+
+    Object source;
+    Object lastIterator;
+
+    Request entered = Request.NONE;
+
+    private final RequestCosts costs;
+    private final PostageThread state;
+    private final String method;
+    private final Object self;
+
+    HookedCall(RequestCosts costs, PostageThread state, int hook, String method, Object self, Object[] arguments) {
+        this.costs = costs;
+        this.state = state;
+        this.hook = hook;
+        this.method = method;
+        this.self = self;
+        this.arguments = arguments;
+        this.around = (HookedCall) state.hookedCall;
+        this.callDepth = state.callDepth;
+    }
+
+    @Override
+    public String method() {
+        return method;
+    }
+
+    @Override
+    public Object self() {
+        return self;
+    }
+
+    @Override
+    public Object argument(int index) {
+        return arguments[index];
+    }
+
+    @Override
+    public Object result() {
+        return result;
+    }
+
+    @Override
+    public boolean threw() {
+        return threw;
+    }
+
+    @Override
+    public Request current() {
+        return state.request() instanceof TrackedRequest request ? request : Request.NONE;
+    }
+
+    @Override
+    public Request entered() {
+        return entered;
+    }
+
+    @Override
+    public Request ownerOf(Object object) {
+        return object != null && PostageRequests.owners.find(object) instanceof TrackedRequest request
+                ? request
+                : Request.NONE;
+    }
+
+    @Override
+    public Request begin(Request.Kind kind) {
+        entered = costs.begin(state, ServiceCounts.Kind.valueOf(kind.name()), null);
+        return entered;
+    }
+
+    @Override
+    public void resume(Request request) {
+        entered = request;
+        if (request instanceof TrackedRequest tracked && tracked != state.request()) {
+            costs.resume(state, tracked);
+        }
+    }
+}

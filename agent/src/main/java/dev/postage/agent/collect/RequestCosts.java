@@ -1,0 +1,255 @@
+package dev.postage.agent.collect;
+
+import dev.postage.agent.boot.PostageDeliveries;
+import dev.postage.agent.boot.PostagePages;
+import dev.postage.agent.boot.PostageRequest;
+import dev.postage.agent.boot.PostageRequests;
+import dev.postage.agent.boot.PostageSheet;
+import dev.postage.agent.boot.PostageSlice;
+import dev.postage.agent.boot.PostageThread;
+import dev.postage.agent.boot.PostageThreads;
+import dev.postage.agent.counts.ServiceCounts;
+import dev.postage.agent.library.request.Request;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Measures the slices of requests. A slice that interrupts another is no part of it, so requests never mix. But a test still pays for
+ * everything that runs on its thread. Thread-safe; callers must be muted.
+ */
+public final class RequestCosts {
+
+    private static final long LONGEST_WAIT_NS = 2_000_000_000L;
+    private static final long QUIET_MS = 50;
+
+    final CounterTotals sums;
+    final PointRegistry points;
+    final RequestThreads threads;
+    private final BackgroundCosts background;
+    private final boolean rowsAsThreads;
+    private final LiveSnapshots snapshots;
+
+    /** Tasks tend to need far fewer pages than the slices that begin requests. */
+    private final SheetPool initialSheets = new SheetPool();
+
+    private final SheetPool laterSheets = new SheetPool();
+    private volatile long sinceMs;
+    private volatile boolean sliceEnded;
+    private InvocationCost incomplete;
+
+    /** @param rowsAsThreads whether snapshots list each row as a thread even without call paths */
+    RequestCosts(
+            CounterTotals sums,
+            PointRegistry points,
+            SnapshotRecorder marks,
+            boolean rowsAsThreads,
+            LiveSnapshots snapshots) {
+        this.sums = sums;
+        this.points = points;
+        this.threads = marks.withRequests(rowsAsThreads);
+        this.background = new BackgroundCosts(sums, marks.ended);
+        this.rowsAsThreads = rowsAsThreads;
+        this.snapshots = snapshots;
+        this.incomplete = InvocationCost.zero(sums.width());
+    }
+
+    /**
+     * The current thread begins a request.
+     *
+     * @param point its delivery point, or null
+     */
+    TrackedRequest begin(PostageThread state, ServiceCounts.Kind kind, InvocationStatistics point) {
+        if (sinceMs == 0) {
+            endStartup();
+        }
+        TrackedRequest request = new TrackedRequest(this, kind, point);
+        PostageSlice slice = new PostageSlice(state, request, point);
+        slice.initial = true;
+        enter(state, slice);
+        return request;
+    }
+
+    /** The current thread enters a test or delivery point. Returns whether that has begun a request. */
+    boolean entersPoint(PostageThread state, InvocationStatistics point, boolean suspends) {
+        if (point.kind == ServiceCounts.Kind.TEST) {
+            snapshots.testBegins();
+            return false;
+        }
+        if (suspends || state.request() != null) {
+            endStartup();
+            return false;
+        }
+        begin(state, point.kind, point);
+        return true;
+    }
+
+    private synchronized void endStartup() {
+        if (sinceMs == 0) {
+            PostageRequests.serving = true;
+            background.endStartup();
+            sinceMs = System.currentTimeMillis();
+            snapshots.firstRequest();
+        }
+    }
+
+    /** The current thread goes on with a request. */
+    PostageSlice resume(PostageThread state, PostageRequest request) {
+        PostageSlice slice = new PostageSlice(state, request, null);
+        enter(state, slice);
+        return slice;
+    }
+
+    private void enter(PostageThread state, PostageSlice slice) {
+        state.bytesUnknown |= slice.point == null || rowsAsThreads;
+        if (state.tree == null) {
+            sheets(slice).lend(state, slice);
+        }
+        slice.begin(state);
+    }
+
+    private SheetPool sheets(PostageSlice slice) {
+        return slice.initial ? initialSheets : laterSheets;
+    }
+
+    /** The current thread ends its innermost slice. */
+    void leave(PostageThread state, PostageSlice slice, boolean thrown) {
+        TrackedRequest request = (TrackedRequest) slice.request;
+        try {
+            if (slice.point != null) {
+                finishDelivery(request, thrown);
+            }
+            if (slice.sheet != null) {
+                PostagePages.use(state, null);
+            }
+            if (slice.isBackground()) {
+                addToThread(state, slice);
+            } else {
+                charge(state, slice, request, thrown);
+            }
+        } finally {
+            sliceEnded = true;
+            slice.end(state);
+            if (slice.sheet != null) {
+                PostagePages.use(state, slice.outerSheet);
+            }
+        }
+    }
+
+    private static void finishDelivery(Request request, boolean thrown) {
+        if (thrown) {
+            request.fail();
+        }
+        request.finish();
+    }
+
+    private static void addToThread(PostageThread state, PostageSlice slice) {
+        if (slice.tree == null) {
+            PostagePages.add(state, slice.sheet.pages);
+            PostagePages.add(state, slice.sheet.oneTime.pages);
+        } else {
+            outermost(slice).outerPaths.adoptWithoutPaths(slice.tree);
+        }
+    }
+
+    private void charge(PostageThread state, PostageSlice slice, TrackedRequest request, boolean thrown) {
+        boolean inTest = outermost(slice).around != null;
+        // the marks of deliveries compare real threads
+        boolean staysOnThread = inTest || (!rowsAsThreads && (slice.point != null || PostageDeliveries.marked));
+        boolean withCounters = !staysOnThread && (rowsAsThreads || slice.tree != null);
+        InvocationCost cost;
+        if (slice.tree != null) {
+            cost = readPaths(state, slice, staysOnThread);
+        } else if (withCounters) {
+            cost = sums.of(slice.sheet.pages, slice.sheet.oneTime.pages);
+        } else {
+            cost = staysOnThread ? drainToThread(state, slice) : drain(slice);
+            sheets(slice).takeBack(slice);
+        }
+        request.add(
+                slice, slice.overflowed ? InvocationCosts.observed(slice, cost, thrown) : cost, inTest, withCounters);
+    }
+
+    private InvocationCost readPaths(PostageThread state, PostageSlice slice, boolean staysOnThread) {
+        if (staysOnThread) {
+            // a muted thread's allocations are the agent's already
+            long agentBytes = state.agentBytes;
+            outermost(slice).outerPaths.adopt(slice.tree);
+            state.agentBytes = agentBytes;
+        }
+        return sums.of(slice.tree, CounterTotals.ALL_CLASSES);
+    }
+
+    private InvocationCost drainToThread(PostageThread state, PostageSlice slice) {
+        PostageSheet ofTest = outermost(slice).outerSheet;
+        return sums.drain(slice.sheet, ofTest == null ? SheetPool.inPoints(state) : ofTest);
+    }
+
+    private InvocationCost drain(PostageSlice slice) {
+        PostageSheet target = threads.borrow();
+        try {
+            return sums.drain(slice.sheet, target);
+        } finally {
+            threads.giveBack(target);
+        }
+    }
+
+    private static PostageSlice outermost(PostageSlice innermost) {
+        PostageSlice slice = innermost;
+        while (slice.interrupted != null) {
+            slice = slice.interrupted;
+        }
+        return slice;
+    }
+
+    /** Adds to the cost that is in no row yet, or subtracts from it. */
+    synchronized void changeIncomplete(InvocationCost cost, boolean more) {
+        InvocationCost plain = cost.with(InvocationDetails.NONE);
+        incomplete = more ? incomplete.plus(plain) : incomplete.minus(plain);
+    }
+
+    /**
+     * Waits until no other thread has worked for a request for a moment, because a server sends its response before it is done.
+     *
+     * @param atMark whether this is for the mark of a delivery, which can wait for two seconds, rather than for the exit
+     */
+    void awaitIdle(boolean atMark) {
+        if (atMark && !rowsAsThreads) {
+            return;
+        }
+        long deadline = System.nanoTime() + (atMark ? LONGEST_WAIT_NS : LONGEST_WAIT_NS / 10);
+        try {
+            while ((busyThreads() > 0 || sliceEnded) && System.nanoTime() - deadline < 0) {
+                sliceEnded = false;
+                Thread.sleep(QUIET_MS);
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    static int busyThreads() {
+        int busy = 0;
+        for (PostageThread state : PostageThreads.all()) {
+            PostageSlice slice = state.requestSlice;
+            busy += slice != null && !slice.isBackground() && state.thread != Thread.currentThread() ? 1 : 0;
+        }
+        return busy;
+    }
+
+    /** Empty if no request has begun. */
+    Optional<ServiceCounts> counts(List<ServiceCounts.Row> rows, long untilMs, boolean running) {
+        InvocationCost unassigned;
+        synchronized (this) {
+            unassigned = incomplete;
+        }
+        return sinceMs == 0
+                ? Optional.empty()
+                : Optional.of(new ServiceCounts(
+                        sinceMs,
+                        Math.max(sinceMs, untilMs),
+                        running,
+                        busyThreads(),
+                        rows,
+                        background.rows(unassigned)));
+    }
+}

@@ -1,0 +1,47 @@
+package dev.postage.agent.collect;
+
+import dev.postage.agent.boot.PostageExecution;
+import dev.postage.agent.boot.PostagePages;
+import dev.postage.agent.boot.PostageSheet;
+import dev.postage.agent.boot.PostageThread;
+
+/** Lends sheets. The one that came back last goes out first, because its pages are the likeliest to be in a cache. Thread-safe. */
+final class SheetPool {
+
+    private final PostageSheet[] free = new PostageSheet[64];
+    private int size;
+
+    /** Makes the current thread count on an empty sheet, as part of an invocation that is about to begin. */
+    void lend(PostageThread state, PostageExecution execution) {
+        PostageSheet sheet = take();
+        sheet.fit();
+        sheet.oneTime.fit();
+        execution.outerSheet = state.sheet;
+        execution.sheet = sheet;
+        PostagePages.use(state, sheet);
+    }
+
+    private synchronized PostageSheet take() {
+        if (size == 0) {
+            return new PostageSheet(true);
+        }
+        PostageSheet sheet = free[--size];
+        free[size] = null;
+        return sheet;
+    }
+
+    /** Takes back the drained sheet of an invocation. After a stack overflow, a method that is still running may hold its pages. */
+    synchronized void takeBack(PostageExecution execution) {
+        if (size < free.length && !execution.overflowed) {
+            free[size++] = execution.sheet;
+        }
+    }
+
+    /** Where the current thread keeps the counts of its outermost tests and listeners. */
+    static PostageSheet inPoints(PostageThread state) {
+        if (state.inPoints == null) {
+            state.inPoints = new PostageSheet(false);
+        }
+        return state.inPoints;
+    }
+}

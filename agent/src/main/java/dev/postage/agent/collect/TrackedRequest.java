@@ -1,0 +1,156 @@
+package dev.postage.agent.collect;
+
+import dev.postage.agent.boot.PostageRequest;
+import dev.postage.agent.boot.PostageRequests;
+import dev.postage.agent.boot.PostageSlice;
+import dev.postage.agent.boot.PostageThread;
+import dev.postage.agent.boot.PostageThreads;
+import dev.postage.agent.counts.ServiceCounts;
+import dev.postage.agent.library.request.Request;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Adds up the slices of one request. Until its row is known they wait here, and from then on they go straight to that row. Thread-safe. */
+final class TrackedRequest extends PostageRequest implements Request {
+
+    /** A client can make up any other method, and with it any number of rows. */
+    private static final List<String> HTTP_METHODS =
+            List.of("GET", "POST", "PUT", "DELETE", "PATCH", "HEAD", "OPTIONS", "TRACE", "CONNECT", "QUERY");
+
+    private static final int LONGEST_ROUTE = 300;
+
+    private final RequestCosts costs;
+    private final ServiceCounts.Kind kind;
+    private String method;
+    private String route;
+    private int precedence;
+    private volatile boolean failed;
+    private volatile Object attachment;
+
+    /** The slice in which it finished, until that has ended. */
+    private PostageSlice finishing;
+
+    private InvocationStatistics row;
+    private boolean nested;
+
+    /** Its totals in the row; null until it has been added. */
+    private long[] run;
+
+    /** The slices that are waiting: their cost, the part that was handed over, and those that keep their counters. Each may be null. */
+    private InvocationCost waiting;
+
+    private InvocationCost waitingHandedOver;
+    private List<PostageSlice> waitingCounters;
+
+    /** @param row that of a delivery point; null if a framework will name it */
+    TrackedRequest(RequestCosts costs, ServiceCounts.Kind kind, InvocationStatistics row) {
+        this.costs = costs;
+        this.kind = kind;
+        this.row = row;
+    }
+
+    @Override
+    public synchronized void httpMethod(String name) {
+        if (method == null && name != null) {
+            method = HTTP_METHODS.contains(name) ? name : "OTHER";
+        }
+    }
+
+    @Override
+    public synchronized void route(String name, int itsPrecedence) {
+        if (name != null && itsPrecedence > precedence) {
+            route = name.length() > LONGEST_ROUTE ? name.substring(0, LONGEST_ROUTE) : name;
+            precedence = itsPrecedence;
+        }
+    }
+
+    @Override
+    public void fail() {
+        failed = true;
+    }
+
+    @Override
+    public void own(Object object) {
+        PostageRequests.owners.put(object, this, false);
+    }
+
+    @Override
+    public void attach(Object value) {
+        attachment = isFinished() ? null : value;
+    }
+
+    @Override
+    public Object attachment() {
+        return attachment;
+    }
+
+    @Override
+    public synchronized void finish() {
+        if (isFinished()) {
+            return;
+        }
+        markFinished();
+        attachment = null;
+        PostageThread state = PostageThreads.current().owner;
+        if (state.request() == this && !state.requestSlice.wholeThread) {
+            finishing = state.requestSlice;
+        } else {
+            add(InvocationCost.zero(costs.sums.width()), null);
+        }
+    }
+
+    /**
+     * A slice has ended.
+     *
+     * @param inTest whether it also counts towards a test
+     * @param withCounters whether its counters go to the {@linkplain RequestThreads thread} of the row
+     */
+    synchronized void add(PostageSlice slice, InvocationCost cost, boolean inTest, boolean withCounters) {
+        nested |= inTest;
+        finishing = finishing == slice ? null : finishing;
+        if (withCounters) {
+            waitingCounters = waitingCounters == null ? new ArrayList<>() : waitingCounters;
+            waitingCounters.add(slice);
+        }
+        add(cost, slice.initial ? null : cost.recurring());
+    }
+
+    private void add(InvocationCost cost, InvocationCost handedOver) {
+        boolean over = isFinished() && finishing == null;
+        if (run != null) {
+            row.grow(run, cost, handedOver);
+        } else if (over && (row != null || method != null || route != null)) {
+            addToRow(sum(waiting, cost), sum(waitingHandedOver, handedOver));
+        } else {
+            costs.changeIncomplete(cost, true);
+            waiting = sum(waiting, cost);
+            waitingHandedOver = sum(waitingHandedOver, handedOver);
+        }
+        if (over && waitingCounters != null) {
+            costs.threads.add(
+                    run == null ? ServiceCounts.INCOMPLETE : ServiceCounts.THREAD_PREFIX + row.name(), waitingCounters);
+            waitingCounters = null;
+        }
+    }
+
+    private void addToRow(InvocationCost cost, InvocationCost handedOver) {
+        if (row == null) {
+            String path = route == null ? NO_ROUTE : route;
+            row = costs.points.row(
+                    kind, method == null ? path : method.concat(" ").concat(path), failed);
+        }
+        if (nested) {
+            row.nested = true;
+        }
+        run = row.addRequest(cost, handedOver, failed);
+        if (waiting != null) {
+            costs.changeIncomplete(waiting, false);
+        }
+        waiting = null;
+        waitingHandedOver = null;
+    }
+
+    private static InvocationCost sum(InvocationCost one, InvocationCost other) {
+        return one == null ? other : other == null ? one : one.plus(other);
+    }
+}

@@ -1,0 +1,35 @@
+package dev.postage.agent.library.request;
+
+/** One call of a {@linkplain Hook hooked} method. Only its own thread may use it. */
+public interface Call {
+
+    /** The method's class and name, such as {@code shop.Jobs.clean}. */
+    String method();
+
+    /** The receiver; null in a static method or constructor. */
+    Object self();
+
+    /** The argument at index 0, 1 or 2; null if it is primitive. */
+    Object argument(int index);
+
+    /** On exit: the object that was returned, constructed or thrown; otherwise null. */
+    Object result();
+
+    /** On exit: whether the method has thrown. */
+    boolean threw();
+
+    /** The request that the thread is working for, or {@link Request#NONE}. */
+    Request current();
+
+    /** The request that this very call has begun or resumed, or {@link Request#NONE}. */
+    Request entered();
+
+    /** The request that {@linkplain Request#own owns} an object, or {@link Request#NONE}. The object may be null. */
+    Request ownerOf(Object object);
+
+    /** On entry: creates a request, for which the thread works until the method ends. Any other request is interrupted. */
+    Request begin(Request.Kind kind);
+
+    /** On entry: makes the thread work for a request until the method ends. Does nothing for {@link Request#NONE}. */
+    void resume(Request request);
+}

@@ -1,0 +1,27 @@
+package dev.postage.agent.library.request;
+
+import java.util.List;
+
+/** The stages of a {@code CompletableFuture} belong to the request that adds them, whichever thread completes it. */
+final class JdkConcurrency implements Framework {
+
+    @Override
+    public String name() {
+        return "the JDK";
+    }
+
+    @Override
+    public List<Hook> hooks() {
+        return List.of(
+                new Hook("java/util/concurrent/CompletableFuture$Completion", "<init>", Hook.Role.CREATES_CALLBACK),
+                new Hook("java/util/concurrent/CompletableFuture$Uni*", "tryFire", Hook.Role.RUNS_CALLBACK),
+                new Hook("java/util/concurrent/CompletableFuture$Bi*", "tryFire", Hook.Role.RUNS_CALLBACK),
+                new Hook("java/util/concurrent/CompletableFuture$Or*", "tryFire", Hook.Role.RUNS_CALLBACK),
+                new Hook("java/util/concurrent/ThreadPoolExecutor", "runWorker", Hook.Role.EVENT_LOOP),
+                new Hook("java/util/concurrent/ForkJoinPool", "runWorker", Hook.Role.EVENT_LOOP),
+                new Hook("java/util/concurrent/DelayScheduler", "loop", Hook.Role.EVENT_LOOP),
+                new Hook("java/util/TimerThread", "mainLoop", Hook.Role.EVENT_LOOP),
+                new Hook("sun/net/www/http/KeepAliveCache", "run", Hook.Role.EVENT_LOOP),
+                new Hook("sun/nio/ch/SelectorImpl", "lockAndDoSelect", Hook.Role.EVENT_LOOP));
+    }
+}
