@@ -1,5 +1,6 @@
 package dev.postage.report.runs;
 
+import dev.postage.agent.counts.ServiceCounts;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -83,6 +84,11 @@ public record ThreadFilter(List<Glob> globs, Optional<Set<String>> deliverers) {
     /** Whether threads are selected by whether they handle deliveries. */
     public boolean isByDeliveries() {
         return deliverers.isPresent();
+    }
+
+    /** Whether a pattern names the work of requests, which the agent then has to list like threads. */
+    public boolean namesRequests() {
+        return globs.stream().anyMatch(glob -> glob.pattern().startsWith(ServiceCounts.THREAD_PREFIX));
     }
 
     /** Whether every thread is selected, including the JVM's own. */

@@ -35,6 +35,9 @@ record AgentArguments(AgentOptions agent, ScenarioPlan plan, AgentFiles files, P
         }
         plan.excluded().forEach(pattern -> options.add("exclude=" + pattern));
         plan.metrics().forEach(label -> options.add("metrics=" + label));
+        if (plan.threads().namesRequests()) {
+            options.add("requests=threads");
+        }
         options.addAll(further);
         // Postage owns this JVM, so it may fix the seeds that come from the clock and from addresses
         options.add("pin=on");
