@@ -37,7 +37,9 @@ public final class Hooks {
                 new Coroutines(),
                 new JdkConcurrency(),
                 new JdkHttpServer(),
-                new KafkaConsumers());
+                new KafkaConsumers(),
+                new SpringMvc(),
+                new Tomcat());
     }
 
     /** The numbers of the hooks that may match in a class. Names are internal, and the superclass may be null. */
