@@ -5,6 +5,8 @@ import dev.postage.agent.boot.PostageThreads;
 import dev.postage.agent.counts.SnapshotRequest;
 import java.io.File;
 import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
 
 /**
  * Writes the counts file while a service runs: every few seconds, so that a killed JVM leaves one, and on {@linkplain SnapshotRequest request}.
@@ -87,9 +89,10 @@ public final class LiveSnapshots {
             // it stays muted, and snapshots leave out threads that have ended
             PostageThreads.mute().ended = true;
             long due = System.nanoTime() + Math.max(1, seconds) * SECOND_NS;
+            Map<File, Long> undeletableMs = new HashMap<>();
             while (true) {
                 pause();
-                boolean asked = answerRequests();
+                boolean asked = answerRequests(undeletableMs);
                 boolean overdue = System.nanoTime() - due >= 0;
                 if (overdue && !asked && !runsTests) {
                     writer.snapshot(SnapshotRequest.ROWS);
@@ -101,14 +104,20 @@ public final class LiveSnapshots {
         }
     }
 
-    /** Returns whether there was any. The fullest snapshot comes last, so that no other replaces it. */
-    private boolean answerRequests() {
+    /**
+     * Returns whether there was any. The fullest snapshot comes last, so that no other replaces it.
+     *
+     * @param undeletableMs the time of each request file that has been answered but could not be deleted, such as another user's
+     */
+    private boolean answerRequests(Map<File, Long> undeletableMs) {
         boolean asked = false;
         for (SnapshotRequest request : SnapshotRequest.values()) {
             File file = request.file(out).toFile();
-            if (file.exists()) {
+            long modifiedMs = file.lastModified();
+            if (modifiedMs != 0 && modifiedMs != undeletableMs.getOrDefault(file, 0L)) {
                 writer.snapshot(request);
-                asked |= file.delete();
+                undeletableMs.put(file, file.delete() ? 0 : modifiedMs);
+                asked = true;
             }
         }
         return asked;

@@ -6,6 +6,9 @@ import java.util.List;
 /** Writes and reads the block that holds {@link ServiceCounts}. */
 final class ServiceBlock {
 
+    private static final int NESTED = 1;
+    private static final int CONTINUED = 2;
+
     private ServiceBlock() {}
 
     static void write(ServiceCounts service, BlockOutput payload) {
@@ -15,7 +18,7 @@ final class ServiceBlock {
         payload.number(service.busyThreads());
         for (ServiceCounts.Row row : service.rows()) {
             payload.text(row.kind().name());
-            payload.octet(row.nested() ? 1 : 0);
+            payload.octet((row.nested() ? NESTED : 0) | (row.continued() ? CONTINUED : 0));
             write(row.firstHandedOver(), payload);
             write(row.laterHandedOver(), payload);
         }
@@ -46,17 +49,20 @@ final class ServiceBlock {
         long busy = payload.number("busy threads");
         List<ServiceCounts.Row> rows = new ArrayList<>();
         for (int left = points; left > 0; left--) {
-            rows.add(new ServiceCounts.Row(
-                    kind(payload),
-                    payload.octet("the nesting of a row") != 0,
-                    cost(payload, metrics),
-                    cost(payload, metrics)));
+            rows.add(row(payload, metrics));
         }
         List<ServiceCounts.Background> background = new ArrayList<>();
         for (int left = payload.count("background rows", 6); left > 0; left--) {
             background.add(new ServiceCounts.Background(payload.text("a thread name"), cost(payload, metrics)));
         }
         return new ServiceCounts(sinceMs, untilMs, running, busy, rows, background);
+    }
+
+    private static ServiceCounts.Row row(BlockInput payload, int metrics) throws CountsFormatException {
+        ServiceCounts.Kind kind = kind(payload);
+        int flags = payload.octet("the flags of a row");
+        return new ServiceCounts.Row(
+                kind, (flags & NESTED) != 0, cost(payload, metrics), cost(payload, metrics), (flags & CONTINUED) != 0);
     }
 
     private static ServiceCounts.Kind kind(BlockInput payload) throws CountsFormatException {

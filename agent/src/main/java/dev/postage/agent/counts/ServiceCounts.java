@@ -6,7 +6,7 @@ import java.util.List;
  * What a JVM that has handled requests records besides its {@linkplain RawCounts#points() points}. The points that are not nested and the
  * background rows add up to the whole process.
  *
- * @param sinceMs when the first request began, in milliseconds since the epoch
+ * @param sinceMs when the first request began, in milliseconds since the epoch; in a difference, the time of the earlier snapshot
  * @param untilMs when the counters were read
  * @param running whether the JVM went on afterwards
  * @param busyThreads how many threads were working for a request at that moment
@@ -53,8 +53,21 @@ public record ServiceCounts(
      * @param nested whether any of its runs also counts towards another point, as when a test calls a listener
      * @param firstHandedOver the part of its first run that came from other threads or later calls, without one-time work
      * @param laterHandedOver the same for all later runs together
+     * @param continued whether this is a difference of two snapshots that both had the point. Its first run is then an empty
+     *     placeholder, which {@link PointCounts#runs()} includes, and its lowest and highest costs are only bounds
      */
-    public record Row(Kind kind, boolean nested, PointCounts.Cost firstHandedOver, PointCounts.Cost laterHandedOver) {}
+    public record Row(
+            Kind kind,
+            boolean nested,
+            PointCounts.Cost firstHandedOver,
+            PointCounts.Cost laterHandedOver,
+            boolean continued) {
+
+        /** A row with all its runs. */
+        public Row(Kind kind, boolean nested, PointCounts.Cost firstHandedOver, PointCounts.Cost laterHandedOver) {
+            this(kind, nested, firstHandedOver, laterHandedOver, false);
+        }
+    }
 
     /**
      * What a group of threads has done outside tests and requests, since the first request began.
