@@ -1,6 +1,7 @@
 package dev.postage.agent.probe;
 
 import dev.postage.agent.instrument.Probe;
+import dev.postage.agent.probe.io.HttpProbe;
 import dev.postage.agent.probe.io.IoProbe;
 import dev.postage.agent.probe.sql.SqlProbe;
 import dev.postage.agent.probe.threads.HandoffProbe;
@@ -25,6 +26,7 @@ public final class Probes {
         return List.of(
                 new IoProbe(),
                 new SqlProbe(),
+                new HttpProbe(),
                 new WaitProbe(),
                 new HandoffProbe(),
                 new LockProbe(),

@@ -16,6 +16,7 @@ public enum BuiltInMetric {
     FILE_OPERATIONS("file.operations"),
     SQL_STATEMENTS("sql.statements"),
     SQL_COMMITS("sql.commits"),
+    HTTP_CALLS("http.calls"),
     WAITS("waits"),
     WAIT_MICROS("waits.micros"),
     HANDOFFS("handoffs"),

@@ -43,6 +43,8 @@ public enum MetricType {
     SQL_STATEMENTS("sql.statements", "SQL statements", Argument.NONE, "+0%+0.2"),
     /** Transactions committed through JDBC. */
     SQL_COMMITS("sql.commits", "SQL commits", Argument.NONE, "+0%+0.2"),
+    /** Outgoing HTTP and gRPC calls. */
+    HTTP_CALLS("http.calls", "HTTP calls", Argument.NONE, "+0%+0.2"),
     /** Sleeps, and waits that ran into their timeout. */
     WAITS("waits", "waits", Argument.NONE, "+50%+0.4"),
     /** The time that those waits asked for. */

@@ -4,10 +4,11 @@ import static dev.postage.agent.probe.vm.JdkNatives.OBJECT;
 import static dev.postage.agent.probe.vm.LoadedNatives.item;
 import static dev.postage.agent.sites.BuiltInMetric.NATIVE_CALLS;
 
+import dev.postage.agent.instrument.DeclaredMethods;
+import dev.postage.agent.instrument.DeclaredMethods.Method;
 import dev.postage.agent.instrument.MetricCode;
 import dev.postage.agent.instrument.MetricEmitter;
 import dev.postage.agent.instrument.ProbedClass;
-import dev.postage.agent.probe.vm.DeclaredMethods.Method;
 import java.util.List;
 import net.bytebuddy.jar.asm.Opcodes;
 import net.bytebuddy.jar.asm.Type;

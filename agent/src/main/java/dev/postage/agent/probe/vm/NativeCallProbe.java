@@ -1,5 +1,6 @@
 package dev.postage.agent.probe.vm;
 
+import dev.postage.agent.instrument.DeclaredMethods;
 import dev.postage.agent.instrument.MetricEmitter;
 import dev.postage.agent.instrument.Probe;
 import dev.postage.agent.instrument.ProbedClass;

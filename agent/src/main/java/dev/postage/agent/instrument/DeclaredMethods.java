@@ -1,4 +1,4 @@
-package dev.postage.agent.probe.vm;
+package dev.postage.agent.instrument;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -9,7 +9,7 @@ import net.bytebuddy.jar.asm.Opcodes;
  * The method table of a class file. It is walked by hand, because a visitor is too slow for every class that a JVM loads,
  * and would initialise JDK classes by boxing the values of constant fields. Not thread-safe.
  */
-final class DeclaredMethods {
+public final class DeclaredMethods {
     /** The access flags, name and descriptor that a field or method starts with, in bytes. */
     private static final int MEMBER_HEADER = 6;
 
@@ -20,15 +20,18 @@ final class DeclaredMethods {
     /** Where each method starts in the class file. */
     private final int[] offsets;
 
+    private final int[] fieldOffsets;
     private final char[] buffer;
 
-    DeclaredMethods(ClassReader reader) {
+    public DeclaredMethods(ClassReader reader) {
         this.reader = reader;
         this.buffer = new char[reader.getMaxStringLength()];
         int interfaces = reader.header + 6;
         int offset = interfaces + 2 + 2 * reader.readUnsignedShort(interfaces);
-        int fields = reader.readUnsignedShort(offset);
-        for (offset += 2; fields > 0; fields--) {
+        this.fieldOffsets = new int[reader.readUnsignedShort(offset)];
+        offset += 2;
+        for (int i = 0; i < fieldOffsets.length; i++) {
+            fieldOffsets[i] = offset;
             offset = endOfMember(offset);
         }
         this.offsets = new int[reader.readUnsignedShort(offset)];
@@ -48,7 +51,8 @@ final class DeclaredMethods {
         return offset;
     }
 
-    List<Method> natives() {
+    /** The methods that are declared {@code native}. */
+    public List<Method> natives() {
         List<Method> natives = new ArrayList<>();
         for (int offset : offsets) {
             int access = reader.readUnsignedShort(offset);
@@ -59,9 +63,19 @@ final class DeclaredMethods {
         return natives;
     }
 
-    boolean declares(String name, String descriptor) {
-        for (int offset : offsets) {
-            if (name(offset).equals(name) && descriptor(offset).equals(descriptor)) {
+    /** Whether the class declares a method of this name whose descriptor equals or contains the given one. */
+    public boolean declares(String name, String descriptor) {
+        return contains(offsets, name, descriptor);
+    }
+
+    /** Like {@link #declares}, for a field of the class. */
+    public boolean declaresField(String name, String descriptor) {
+        return contains(fieldOffsets, name, descriptor);
+    }
+
+    private boolean contains(int[] members, String name, String descriptor) {
+        for (int offset : members) {
+            if (name(offset).equals(name) && descriptor(offset).contains(descriptor)) {
                 return true;
             }
         }
@@ -69,7 +83,7 @@ final class DeclaredMethods {
     }
 
     /** The {@linkplain Method#signature signatures} of the static methods. Much cheaper to get and keep than their names. */
-    int[] staticSignatures() {
+    public int[] staticSignatures() {
         int count = 0;
         for (int offset : offsets) {
             count += isStatic(offset) ? 1 : 0;
@@ -110,13 +124,13 @@ final class DeclaredMethods {
         return reader.readUTF8(offset + 4, buffer);
     }
 
-    /** @param signature a hash of the name and the descriptor */
-    record Method(int access, String name, String descriptor, int signature) {
-        boolean isStatic() {
+    /** A method, whose {@code signature} is a hash of its name and descriptor. */
+    public record Method(int access, String name, String descriptor, int signature) {
+        public boolean isStatic() {
             return (access & Opcodes.ACC_STATIC) != 0;
         }
 
-        boolean isPrivate() {
+        public boolean isPrivate() {
             return (access & Opcodes.ACC_PRIVATE) != 0;
         }
     }
