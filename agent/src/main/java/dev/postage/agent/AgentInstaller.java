@@ -75,7 +75,9 @@ final class AgentInstaller {
         PostageInside.on = !options.inside().isEmpty();
         PostageClock.on = options.timed();
         PostageDirectMemory.on = options.retained();
-        VmLayout.measure(instrumentation);
+        CountingUnit unit  = CountingUnitDetector.of(options) ;
+PostageThreads.byId = unit == CountingUnit.OUTSIDE_INTRINSICS;
+VmLayout.measure(instrumentation);
         AllocatedBytes allocated = new AllocatedBytes();
         OversizedMethods oversized = new OversizedMethods();
         List<Probe> probes = new ArrayList<>(Probes.all());
@@ -87,7 +89,6 @@ final class AgentInstaller {
                 instrumentation, options.retained(), options.expected(), List.of(BootClasses.NAMES));
         ClassOrigins origins = new ClassOrigins();
         InvocationCosts points = new InvocationCosts(instrumentation, registry, coverage, origins);
-        CountingUnit unit = CountingUnitDetector.of(options);
         if (options.apart() && !options.pinned() && unit == CountingUnit.OUTSIDE_INTRINSICS) {
             AgentCompilation.limitToFirstCompiler(instrumentation, options.out());
         }

@@ -29,8 +29,8 @@ public final class PostageCounters {
      * just too long for C1 to inline, and C2 inlines it where it is hot; forcing it would double their work in a test run.
      */
     public static long[] pageInlined(int classNumber) {
-        PostageThread state = PostageThreads.last;
-        long[] page = state.thread == Thread.currentThread() ? state.counts[classNumber] : null;
+        Thread thread = Thread.currentThread();
+PostageThread state = PostageThreads.RECENT[PostageThreads.recentIndex(thread)]; long[] page = state.thread == thread ? state.counts[classNumber] : null;
         return page == null ? page(classNumber) : page;
     }
 

@@ -175,7 +175,8 @@ final class PostageThreadTable {
         return number + 1;
     }
 
-    static long idOf(Thread thread) {
+    @ForceInline
+static long idOf(Thread thread) {
         return UNSAFE.getLong(thread, THREAD_ID);
     }
 

@@ -15,7 +15,18 @@ public final class PostageThreads {
     /** The thread that counted last, often the current one. */
     public static PostageThread last = NOBODY;
 
-    static PostageHooks hooks;
+    /**
+ * The active counters by the low bits of the thread's ID. Threads that run at the same time would keep taking {@link #last} from each
+ * other's processor caches. But reading the ID is only fast if the compilers use intrinsics.
+ */
+static final PostageThread[] RECENT = new PostageThread[1 << 12];
+
+/** Whether {@link #RECENT} takes the place of {@link #last}; to be set before anything is instrumented. */
+public static boolean byId;
+
+static PostageHooks hooks;
+
+static { forgetRecent(); }
 
     private PostageThreads() {}
 
@@ -56,8 +67,7 @@ public final class PostageThreads {
             own = threads[i] == Thread.currentThread() ? state : own;
             PostageThreadTable.place(PostageInside.outside(state));
         }
-        last = NOBODY;
-        PostageDeliveries.start();
+        forgetRecent(); PostageDeliveries.start();
         if (own != null) {
             own.allocatedBefore = hooks.allocated();
         }
@@ -118,9 +128,14 @@ public final class PostageThreads {
     }
 
     private static void install(PostageThread state) {
-        PostageThreadTable.place(state);
-        last = state;
-    }
+        PostageThreadTable.place(state); remember(state); }
+
+private static void remember(PostageThread state) { if (!byId) { last = state; } else if (PostageThreadTable.idOf(state.thread) != 0) { RECENT[recentIndex(state.thread)] = state; } }
+
+private static void forgetRecent() { last = NOBODY; for (int i = 0; i < RECENT.length; i++) { RECENT[i] = NOBODY; } }
+
+@ForceInline
+static int recentIndex(Thread thread) { return (int) PostageThreadTable.idOf(thread) & RECENT.length - 1; }
 
     /** The bytes that the current thread has allocated so far; the same number every time if that is not known. */
     public static long allocatedBytes() {
@@ -130,9 +145,7 @@ public final class PostageThreads {
     /** Forgets a thread that has ended. */
     static void forget(PostageThread state) {
         PostageThreadTable.remove(state.thread);
-        if (last.thread == state.thread) {
-            last = NOBODY;
-        }
+        if (last.thread == state.thread) { last = NOBODY; } if (byId && RECENT[recentIndex(state.thread)].thread == state.thread) { RECENT[recentIndex(state.thread)] = NOBODY; }
     }
 
     /** The counters of a thread that may have ended; null when it has counted nothing or is forgotten. */
@@ -177,7 +190,7 @@ public final class PostageThreads {
 
     /** The current thread's counters. */
     public static PostageThread current() {
-        PostageThread state = last;
+        PostageThread state = byId ? RECENT[recentIndex(Thread.currentThread())] : last;
         return state.thread == Thread.currentThread() ? state : find();
     }
 
@@ -196,7 +209,6 @@ public final class PostageThreads {
                 PostageThreadTable.place(state);
             }
         }
-        last = state;
-        return state;
+        remember(state); return state;
     }
 }
