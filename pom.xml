@@ -570,6 +570,13 @@
       </modules>
     </profile>
     <profile>
+      <!-- Tests the agent against real frameworks, which take long to download and start. -->
+      <id>frameworks</id>
+      <modules>
+        <module>frameworks</module>
+      </modules>
+    </profile>
+    <profile>
       <!-- what only a release needs; docs/releasing.md tells how it is made -->
       <id>release</id>
       <properties>

@@ -1,0 +1,2 @@
+/** What the framework tests share. {@code Work} and {@code Clients} run in the measured program, and the rest in the test. */
+package dev.postage.frameworks;

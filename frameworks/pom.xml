@@ -1,0 +1,37 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent>
+    <groupId>dev.postage</groupId>
+    <artifactId>postage-parent</artifactId>
+    <version>${revision}</version>
+  </parent>
+  <artifactId>postage-frameworks</artifactId>
+  <packaging>pom</packaging>
+  <name>Postage framework tests</name>
+  <description>Tests the rows of requests against real frameworks. Libraries share a module unless their dependencies conflict.</description>
+
+  <modules>
+    <module>harness</module>
+    <module>servlet</module>
+  </modules>
+
+  <properties>
+    <module.name>dev.postage.frameworks</module.name>
+    <!-- never released -->
+    <maven.install.skip>true</maven.install.skip>
+    <maven.deploy.skip>true</maven.deploy.skip>
+    <maven.source.skip>true</maven.source.skip>
+    <maven.javadoc.skip>true</maven.javadoc.skip>
+    <gpg.skip>true</gpg.skip>
+  </properties>
+
+  <build>
+    <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-failsafe-plugin</artifactId>
+      </plugin>
+    </plugins>
+  </build>
+</project>
