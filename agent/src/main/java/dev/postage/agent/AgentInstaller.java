@@ -75,9 +75,9 @@ final class AgentInstaller {
         PostageInside.on = !options.inside().isEmpty();
         PostageClock.on = options.timed();
         PostageDirectMemory.on = options.retained();
-        CountingUnit unit  = CountingUnitDetector.of(options) ;
-PostageThreads.byId = unit == CountingUnit.OUTSIDE_INTRINSICS;
-VmLayout.measure(instrumentation);
+        CountingUnit unit = CountingUnitDetector.of(options);
+        PostageThreads.byId = unit == CountingUnit.OUTSIDE_INTRINSICS;
+        VmLayout.measure(instrumentation);
         AllocatedBytes allocated = new AllocatedBytes();
         OversizedMethods oversized = new OversizedMethods();
         List<Probe> probes = new ArrayList<>(Probes.all());

@@ -30,7 +30,8 @@ public final class PostageCounters {
      */
     public static long[] pageInlined(int classNumber) {
         Thread thread = Thread.currentThread();
-PostageThread state = PostageThreads.RECENT[PostageThreads.recentIndex(thread)]; long[] page = state.thread == thread ? state.counts[classNumber] : null;
+        PostageThread state = PostageThreads.RECENT[PostageThreads.recentIndex(thread)];
+        long[] page = state.thread == thread ? state.counts[classNumber] : null;
         return page == null ? page(classNumber) : page;
     }
 

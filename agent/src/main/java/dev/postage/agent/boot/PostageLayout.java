@@ -47,6 +47,11 @@ public final class PostageLayout {
         return UNSAFE.allocateInstance(type);
     }
 
+    /** Whether {@link #blankInstance} can return at once, without waiting for a static initialiser. */
+    public static boolean isInitialized(Class<?> type) {
+        return !UNSAFE.shouldBeInitialized(type);
+    }
+
     /** Returns the offset in bytes of an instance field that the class declares. */
     public static long fieldOffset(Class<?> declaring, String field) {
         return UNSAFE.objectFieldOffset(declaring, field);

@@ -66,9 +66,9 @@ public final class PostageSlice extends PostageExecution {
 
     /** Whether this has turned out to be a background activity, which the request merely happened to start. */
     public boolean isBackground() {
-        return disowned
-                || (!initial
-                        && request.isExpired()
-                        && System.nanoTime() - begunNs > PostageRequest.LONGEST_AFTERMATH_NS);
+        if (!initial && request.isExpired() && System.nanoTime() - begunNs > PostageRequest.LONGEST_AFTERMATH_NS) {
+            disowned = true;
+        }
+        return disowned;
     }
 }

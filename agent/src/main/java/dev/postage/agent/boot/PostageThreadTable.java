@@ -1,6 +1,7 @@
 package dev.postage.agent.boot;
 
 import jdk.internal.misc.Unsafe;
+import jdk.internal.vm.annotation.ForceInline;
 
 /**
  * Maps thread IDs to each thread's active counters, which are its scratch counters while it is muted. Consecutive IDs
@@ -176,7 +177,7 @@ final class PostageThreadTable {
     }
 
     @ForceInline
-static long idOf(Thread thread) {
+    static long idOf(Thread thread) {
         return UNSAFE.getLong(thread, THREAD_ID);
     }
 

@@ -1,6 +1,7 @@
 package dev.postage.agent.boot;
 
 import jdk.internal.vm.annotation.DontInline;
+import jdk.internal.vm.annotation.ForceInline;
 
 /**
  * Finds the current thread's counters, and mutes or unmutes it. The most recently used counters are cached in a static
@@ -16,17 +17,19 @@ public final class PostageThreads {
     public static PostageThread last = NOBODY;
 
     /**
- * The active counters by the low bits of the thread's ID. Threads that run at the same time would keep taking {@link #last} from each
- * other's processor caches. But reading the ID is only fast if the compilers use intrinsics.
- */
-static final PostageThread[] RECENT = new PostageThread[1 << 12];
+     * The active counters by the low bits of the thread's ID. Threads that run at the same time would keep taking {@link #last} from each
+     * other's processor caches. But reading the ID is only fast if the compilers use intrinsics.
+     */
+    static final PostageThread[] RECENT = new PostageThread[1 << 12];
 
-/** Whether {@link #RECENT} takes the place of {@link #last}; to be set before anything is instrumented. */
-public static boolean byId;
+    /** Whether {@link #RECENT} takes the place of {@link #last}; to be set before anything is instrumented. */
+    public static boolean byId;
 
-static PostageHooks hooks;
+    static PostageHooks hooks;
 
-static { forgetRecent(); }
+    static {
+        forgetRecent();
+    }
 
     private PostageThreads() {}
 
@@ -67,7 +70,8 @@ static { forgetRecent(); }
             own = threads[i] == Thread.currentThread() ? state : own;
             PostageThreadTable.place(PostageInside.outside(state));
         }
-        forgetRecent(); PostageDeliveries.start();
+        forgetRecent();
+        PostageDeliveries.start();
         if (own != null) {
             own.allocatedBefore = hooks.allocated();
         }
@@ -128,14 +132,29 @@ static { forgetRecent(); }
     }
 
     private static void install(PostageThread state) {
-        PostageThreadTable.place(state); remember(state); }
+        PostageThreadTable.place(state);
+        remember(state);
+    }
 
-private static void remember(PostageThread state) { if (!byId) { last = state; } else if (PostageThreadTable.idOf(state.thread) != 0) { RECENT[recentIndex(state.thread)] = state; } }
+    private static void remember(PostageThread state) {
+        if (!byId) {
+            last = state;
+        } else if (PostageThreadTable.idOf(state.thread) != 0) {
+            RECENT[recentIndex(state.thread)] = state;
+        }
+    }
 
-private static void forgetRecent() { last = NOBODY; for (int i = 0; i < RECENT.length; i++) { RECENT[i] = NOBODY; } }
+    private static void forgetRecent() {
+        last = NOBODY;
+        for (int i = 0; i < RECENT.length; i++) {
+            RECENT[i] = NOBODY;
+        }
+    }
 
-@ForceInline
-static int recentIndex(Thread thread) { return (int) PostageThreadTable.idOf(thread) & RECENT.length - 1; }
+    @ForceInline
+    static int recentIndex(Thread thread) {
+        return (int) PostageThreadTable.idOf(thread) & RECENT.length - 1;
+    }
 
     /** The bytes that the current thread has allocated so far; the same number every time if that is not known. */
     public static long allocatedBytes() {
@@ -145,7 +164,12 @@ static int recentIndex(Thread thread) { return (int) PostageThreadTable.idOf(thr
     /** Forgets a thread that has ended. */
     static void forget(PostageThread state) {
         PostageThreadTable.remove(state.thread);
-        if (last.thread == state.thread) { last = NOBODY; } if (byId && RECENT[recentIndex(state.thread)].thread == state.thread) { RECENT[recentIndex(state.thread)] = NOBODY; }
+        if (last.thread == state.thread) {
+            last = NOBODY;
+        }
+        if (byId && RECENT[recentIndex(state.thread)].thread == state.thread) {
+            RECENT[recentIndex(state.thread)] = NOBODY;
+        }
     }
 
     /** The counters of a thread that may have ended; null when it has counted nothing or is forgotten. */
@@ -209,6 +233,7 @@ static int recentIndex(Thread thread) { return (int) PostageThreadTable.idOf(thr
                 PostageThreadTable.place(state);
             }
         }
-        remember(state); return state;
+        remember(state);
+        return state;
     }
 }

@@ -61,12 +61,10 @@ final class TypeSizes {
     }
 
     private static long size(Instrumentation vm, Class<?> type) throws InstantiationException {
-        try {
-            return vm.getObjectSize(PostageLayout.blankInstance(type));
-        } catch (LinkageError failed) {
-            // its initialiser made some and failed then
-            return FieldSizes.of(type);
-        }
+        // an initialiser that has made some may have failed, or may be running the whole service
+        return PostageLayout.isInitialized(type)
+                ? vm.getObjectSize(PostageLayout.blankInstance(type))
+                : FieldSizes.of(type);
     }
 
     private static Class<?> seenBy(SiteRegistry.Entry entry, String type) {

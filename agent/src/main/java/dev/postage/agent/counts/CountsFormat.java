@@ -46,8 +46,8 @@ package dev.postage.agent.counts;
  *                      point of block 9: instructions, blocks and bytes of one-time work in its first run and in its later runs,
  *                      count, then count x (unit, instructions, blocks, bytes), largest argument, problem text.
  *                      A unit is the octet 0 and the three texts of a method, or the octet 1, a jar's name text and its digest
- *   19    service      since, until, 1 octet: whether running, busy threads; for each point of block 9: kind text, 1 octet: whether
- *                      nested, two costs; count, then count x (name text, cost). A cost is instructions, blocks, bytes, count, then
+ *   19    service      since, until, 1 octet: whether running, busy threads; for each point of block 9: kind text, 1 octet: 1 if nested,
+ *                      plus 2 if continued, two costs; count, then count x (name text, cost). A cost is instructions, blocks, bytes, count, then
  *                      count x (metric, value), and a list of block 14. Comes after blocks 9 and 12; left out if no request began
  *
  *   thread             name text, instructions, blocks, bytes, VM bytes,
