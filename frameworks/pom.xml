@@ -13,6 +13,7 @@
 
   <modules>
     <module>harness</module>
+    <module>clients</module>
     <module>servlet</module>
   </modules>
 
