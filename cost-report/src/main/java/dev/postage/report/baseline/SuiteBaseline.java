@@ -1,14 +1,9 @@
 package dev.postage.report.baseline;
 
-import static dev.postage.report.runs.NoiseThresholds.FIRST_RUN_PERCENT;
-import static dev.postage.report.runs.NoiseThresholds.MIN_RUNS_FOR_WRITE_LIMITS;
-import static dev.postage.report.runs.NoiseThresholds.TEST_INSTRUCTIONS_FLOOR;
-
 import dev.postage.report.cost.Figures;
-import dev.postage.report.cost.Metric;
 import dev.postage.report.cost.MetricId;
-import dev.postage.report.cost.MetricType;
 import dev.postage.report.cost.Phase;
+import dev.postage.report.cost.RowKind;
 import dev.postage.report.cost.RunCosts;
 import dev.postage.report.cost.Spread;
 import dev.postage.report.cost.SuiteCost;
@@ -19,7 +14,6 @@ import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.Fingerprint;
 import dev.postage.report.runs.MethodKey;
 import java.io.IOException;
-import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collections;
@@ -38,18 +32,6 @@ import java.util.TreeMap;
  * scenarios can have the same name.
  */
 public final class SuiteBaseline {
-    /**
-     * A suite has no spread, so it only gets default limits on metrics that do not depend on timing or on which test ran before.
-     */
-    private static final Set<MetricType> STABLE =
-            Set.of(MetricType.SQL_STATEMENTS, MetricType.SQL_COMMITS, MetricType.FILE_SYNCS);
-
-    /** The metrics that only get a default limit if a test runs often enough to even out buffering. */
-    private static final Set<MetricType> STABLE_OVER_MANY_RUNS = Set.of(
-            MetricType.SOCKET_WRITES,
-            MetricType.SOCKET_BYTES_WRITTEN,
-            MetricType.FILE_WRITES,
-            MetricType.FILE_BYTES_WRITTEN);
 
     private static final List<Phase> PHASES = List.of(Phase.COLD, Phase.STEADY);
 
@@ -97,7 +79,7 @@ public final class SuiteBaseline {
 
     /**
      * Records the tests that ran. The entries of other tests stay if they have the same conditions, because a build may have
-     * run only part of the suite.
+     * run only part of the suite. If all tests ran, the requests that they no longer send are dropped.
      *
      * @throws IOException if the old file is damaged or the new one cannot be written; the old one is then unchanged
      */
@@ -132,6 +114,10 @@ public final class SuiteBaseline {
     private static SortedMap<String, Recorded> notRun(Optional<SavedSuite> earlier, SuiteCost suite) {
         SortedMap<String, Recorded> entries = new TreeMap<>();
         earlier.ifPresent(saved -> entries.putAll(saved.file().scenarios()));
+        if (suite.hasTests()) {
+            earlier.ifPresent(saved ->
+                    entries.keySet().removeAll(saved.vanishedFrom(suite).keySet()));
+        }
         Set<MethodKey> ran = new HashSet<>(suite.leftOut().keySet());
         suite.tests().forEach(test -> ran.add(test.method()));
         ran.forEach(test -> PHASES.forEach(phase -> entries.remove(key(test, phase))));
@@ -141,43 +127,29 @@ public final class SuiteBaseline {
     private static void add(
             TestCost test, SuiteCost suite, Map<String, Recorded> entries, Map<String, SavedSuite.Details> details) {
         for (Phase phase : PHASES) {
-            if (test.available(phase) == phase) {
+            if (test.available(phase) == phase && test.runs(phase).runs() > 0) {
                 String key = key(test.method(), phase);
-                List<DefaultLimit> limits =
-                        currentDefaults(suite.metrics(), phase, test.runs(phase).runs());
-                entries.put(key, entry(test.runs(phase), suite, test.details().isEmpty() ? limits : withFloor(limits)));
+                List<DefaultLimit> limits = SuiteLimits.of(test, phase, suite.metrics());
+                entries.put(key, entry(test.runs(phase), suite, limits));
                 test.details()
-                        .ifPresent(known ->
-                                details.put(key, new SavedSuite.Details(known.oneTime(phase), known.arguments())));
+                        .ifPresent(known -> details.put(
+                                key,
+                                new SavedSuite.Details(
+                                        known.oneTime(phase), known.arguments(), request(test, limits))));
             }
         }
     }
 
+    private static Optional<SavedSuite.Request> request(TestCost test, List<DefaultLimit> limits) {
+        List<String> limited =
+                limits.stream().map(limit -> limit.metric().label()).toList();
+        return Optional.of(test.row().kind())
+                .filter(kind -> kind != RowKind.TEST)
+                .map(kind -> new SavedSuite.Request(kind, test.cheapest().filter(limited::contains)));
+    }
+
     private static String key(MethodKey test, Phase phase) {
-        return SavedSuite.key(test.className() + "." + test.name(), test.descriptor(), phase);
-    }
-
-    private static List<DefaultLimit> withFloor(List<DefaultLimit> limits) {
-        return limits.stream()
-                .map(limit -> limit.metric() == Metric.INSTRUCTIONS
-                        ? new DefaultLimit(limit.metric(), limit.percent(), BigDecimal.valueOf(TEST_INSTRUCTIONS_FLOOR))
-                        : limit)
-                .toList();
-    }
-
-    /** The default limits that this release saves for this many first runs ({@link Phase#COLD}) or later runs. */
-    public static List<DefaultLimit> currentDefaults(List<MetricId> metrics, Phase phase, long runs) {
-        BigDecimal least = phase == Phase.COLD ? BigDecimal.valueOf(FIRST_RUN_PERCENT) : BigDecimal.ZERO;
-        return DefaultLimit.current(metrics).stream()
-                .filter(limit -> isStable(limit.metric().type(), runs))
-                .map(limit -> new DefaultLimit(limit.metric(), limit.percent().max(least), limit.floor()))
-                .toList();
-    }
-
-    private static boolean isStable(MetricType type, long runs) {
-        return !type.isBuiltIn()
-                || STABLE.contains(type)
-                || (runs >= MIN_RUNS_FOR_WRITE_LIMITS && STABLE_OVER_MANY_RUNS.contains(type));
+        return SavedSuite.key(TestCost.nameOf(test), test.descriptor(), phase);
     }
 
     /** A test has no whole runs, coverage, methods or types, so its entry has no lines for them. */

@@ -5,6 +5,7 @@ import static dev.postage.report.baseline.syntax.Escapes.escapeLast;
 
 import dev.postage.report.baseline.syntax.Fields;
 import dev.postage.report.baseline.syntax.Line;
+import dev.postage.report.cost.RowKind;
 import dev.postage.report.cost.TestDetails;
 import dev.postage.report.cost.code.SavedCode;
 import dev.postage.report.cost.code.SavedMethod;
@@ -12,10 +13,12 @@ import dev.postage.report.runs.Counts;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * Reads and writes the lines that only the baseline of a suite has, in addition to those of {@link BaselineWriter}:
@@ -23,14 +26,16 @@ import java.util.TreeMap;
  * <pre>
  * scenario NAME
  *   one-time INSTRUCTIONS OBJECTS BYTES [DIGEST-OF-ARGUMENTS]
+ *   cheapest endpoint|listener|job INSTRUCTIONS OBJECTS BYTES [METRIC NUMBER]...
  * code CLASS
  *   METHOD DIGEST [LINES CALLS [INSTRUCTIONS OBJECTS BYTES]]
  * </pre>
  *
- * <p>The numbers are totals of all runs.
+ * <p>The numbers are totals of all runs, except for those of the cheapest request.
  */
 final class SuiteLines {
     private static final String ONE_TIME = "one-time";
+    private static final String CHEAPEST = "cheapest";
     private static final String CODE = "code";
 
     private final Map<String, SavedSuite.Details> details = new HashMap<>();
@@ -38,10 +43,21 @@ final class SuiteLines {
     private Optional<String> scenario = Optional.empty();
     private Optional<List<SavedMethod>> methods = Optional.empty();
 
-    /** The line of an entry. */
+    /** The lines of an entry. */
     static String format(SavedSuite.Details details) {
         return "  " + ONE_TIME + " " + format(details.oneTime())
-                + (details.arguments() == 0 ? "" : " " + details.arguments()) + "\n";
+                + (details.arguments() == 0 ? "" : " " + details.arguments()) + "\n"
+                + details.request().map(SuiteLines::format).orElse("");
+    }
+
+    private static String format(SavedSuite.Request request) {
+        StringBuilder text =
+                new StringBuilder("  " + CHEAPEST + " " + word(request.kind()) + " " + format(request.cheapest()));
+        request.cheapest()
+                .extra()
+                .forEach((metric, value) ->
+                        text.append(' ').append(escape(metric)).append(' ').append(value));
+        return text + "\n";
     }
 
     /** The sections of all classes. */
@@ -74,14 +90,40 @@ final class SuiteLines {
             methods.get().add(method(fields));
             return true;
         }
-        if (scenario.isEmpty() || !fields.word().equals(ONE_TIME)) {
+        String kind = scenario.isEmpty() ? "" : fields.word();
+        if (kind.equals(CHEAPEST) && details.containsKey(scenario.get())) {
+            details.compute(
+                    scenario.get(),
+                    (name, known) ->
+                            new SavedSuite.Details(known.oneTime(), known.arguments(), Optional.of(request(fields))));
+            return true;
+        }
+        if (!kind.equals(ONE_TIME)) {
             return false;
         }
         Counts oneTime = counts(fields);
         int arguments = fields.hasNext() ? (int) (fields.number(0) & TestDetails.ARGUMENT_MASK) : 0;
         fields.end();
-        details.put(scenario.get(), new SavedSuite.Details(oneTime, arguments));
+        details.put(scenario.get(), new SavedSuite.Details(oneTime, arguments, Optional.empty()));
         return true;
+    }
+
+    private static SavedSuite.Request request(Fields fields) {
+        String word = fields.word();
+        RowKind kind = Stream.of(RowKind.values())
+                .filter(each -> word(each).equals(word))
+                .findFirst()
+                .orElseThrow(() -> fields.line().unsupported(Line.quote(word) + " is not a kind of request"));
+        Counts cheapest = counts(fields);
+        while (fields.hasNext()) {
+            cheapest = cheapest.combine(
+                    Columns.metric(fields.name(), fields.line()).counts(fields.number(0)), Math::max);
+        }
+        return new SavedSuite.Request(kind, cheapest);
+    }
+
+    private static String word(RowKind kind) {
+        return kind.name().toLowerCase(Locale.ROOT);
     }
 
     private boolean readHeading(Fields fields) {

@@ -9,11 +9,11 @@ import dev.postage.report.runs.MethodKey;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
-import java.util.stream.Stream;
 
 /**
- * The costs of all tests and listeners that ran in one or more JVMs that the user started.
+ * The costs of all tests and requests that ran in one or more JVMs that the user started.
  *
  * @param jvms how many JVMs, at least 1
  * @param fingerprint the conditions that the numbers depend on, which are the same in all JVMs
@@ -26,6 +26,9 @@ import java.util.stream.Stream;
  * @param uncountedMetrics why built-in metrics are missing from {@code metrics}: sentences for the user, by label
  * @param leftOut tests whose counts cannot be trusted and which are not among {@code tests}, each with the reason as a clause
  * @param code the code that the JVMs loaded
+ * @param process empty unless a row is that of a request
+ * @param snapshots the names of the files that were written while their JVMs were still running
+ * @param libraryWarnings the agent's sentences about libraries that it does not support
  */
 public record SuiteCost(
         int jvms,
@@ -38,7 +41,10 @@ public record SuiteCost(
         SortedMap<String, String> metricProblems,
         SortedMap<String, String> uncountedMetrics,
         SortedMap<MethodKey, String> leftOut,
-        ProjectCode code) {
+        ProjectCode code,
+        Optional<ProcessCost> process,
+        List<String> snapshots,
+        List<String> libraryWarnings) {
 
     /** Whether every class and every JVM was counted. Otherwise the numbers are lower bounds. */
     public boolean isComplete() {
@@ -47,6 +53,11 @@ public record SuiteCost(
 
     /** What each of the project's methods and each library cost in all tests together, without callees and one-time work. */
     public Map<MethodKey, Counts> methodCosts() {
+        return methodCosts(tests);
+    }
+
+    /** The same for some of the rows. */
+    public static Map<MethodKey, Counts> methodCosts(List<TestCost> tests) {
         Map<MethodKey, Counts> costs = new HashMap<>();
         tests.stream()
                 .flatMap(test -> test.details().stream())
@@ -56,9 +67,11 @@ public record SuiteCost(
 
     /** The number of runs of all tests together. */
     public long runs() {
-        return tests.stream()
-                .flatMap(test -> Stream.concat(Stream.of(test.first()), test.later().stream()))
-                .mapToLong(RunCosts::runs)
-                .sum();
+        return tests.stream().map(TestCost::allRuns).mapToLong(RunCosts::runs).sum();
+    }
+
+    /** Whether any row is a test. */
+    public boolean hasTests() {
+        return tests.stream().anyMatch(test -> test.row().kind() == RowKind.TEST);
     }
 }

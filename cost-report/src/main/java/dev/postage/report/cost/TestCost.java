@@ -1,15 +1,16 @@
 package dev.postage.report.cost;
 
+import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.MethodKey;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The cost of one test or listener, including everything that it calls on its thread. Its first run in each JVM is its cold
+ * The cost of one row of a suite: a test with all that it calls on its thread, or a kind of request. Its first run in each JVM is its cold
  * cost, and all later runs are its steady cost.
  *
- * @param method the method under its source name, in the class of the object that ran it
+ * @param method the method under its source name, in the class of the object that ran it. An endpoint has only a name
  * @param jvmName the method's name in the class file, which older baselines and limits may use
  * @param thrown how many runs ended with an exception
  * @param first the first run in each JVM, which includes one-time work such as class loading
@@ -22,11 +23,45 @@ public record TestCost(
         long thrown,
         RunCosts first,
         Optional<RunCosts> later,
-        Optional<TestDetails> details) {
+        Optional<TestDetails> details,
+        RowDetails row) {
 
     /** The names that limits and baselines may use: {@code package.Class.method} by source name, then by JVM name. */
     public List<String> names() {
-        return List.of(method.className() + "." + method.name(), method.className() + "." + jvmName);
+        return List.of(nameOf(method), nameOf(new MethodKey(method.className(), jvmName, "")));
+    }
+
+    /** The name of a row, such as {@code shop.TillTest.adds} or {@code POST /orders}. */
+    public static String nameOf(MethodKey row) {
+        return row.className().isEmpty() ? row.name() : row.className() + "." + row.name();
+    }
+
+    /** The lowest value of each metric in any run, whichever came first. The mean stands in for it if it is unknown. */
+    public Counts cheapest() {
+        RunCosts all = allRuns();
+        return row.continued() ? all.total().map(total -> total / all.runs()) : all.lowest();
+    }
+
+    /** The first and the later runs together. */
+    public RunCosts allRuns() {
+        return later.map(first::plus).orElse(first);
+    }
+
+    /** The same row with totals that leave out the work of other threads. */
+    public TestCost withoutHandedOver() {
+        return new TestCost(
+                method,
+                jvmName,
+                thrown,
+                first.without(row.firstHandedOver()),
+                later.map(runs -> runs.without(row.laterHandedOver())),
+                details,
+                row);
+    }
+
+    /** The same row without its later runs. */
+    public TestCost onlyFirstRuns() {
+        return new TestCost(method, jvmName, thrown, first, Optional.empty(), details, row);
     }
 
     /** The phase that stands in for the requested one: a test without later runs has only a cold cost. */
@@ -53,6 +88,7 @@ public record TestCost(
                 thrown + other.thrown,
                 first.plus(other.first),
                 allLater,
-                details.flatMap(these -> other.details.map(these::plus)));
+                details.flatMap(these -> other.details.map(these::plus)),
+                row.plus(other.row));
     }
 }

@@ -26,6 +26,7 @@ import dev.postage.report.cost.Measure;
 import dev.postage.report.cost.MethodChange;
 import dev.postage.report.cost.MethodSpread;
 import dev.postage.report.cost.MetricId;
+import dev.postage.report.cost.RowKind;
 import dev.postage.report.cost.RunCosts;
 import dev.postage.report.cost.code.CodeChange;
 import dev.postage.report.runs.Counts;
@@ -91,6 +92,7 @@ final class JsonMixIns {
             Map.entry(Unit.class, Labelled.class),
             Map.entry(Cause.class, Labelled.class),
             Map.entry(Loop.class, KebabCase.class),
+            Map.entry(RowKind.class, KebabCase.class),
             Map.entry(CodeChange.Kind.class, KebabCase.class),
             Map.entry(Expectation.class, KebabCase.class),
             Map.entry(LimitCheck.Outcome.class, KebabCase.class),
@@ -132,7 +134,7 @@ final class JsonMixIns {
     @JsonIgnoreProperties("mixed")
     private interface MovementShape {}
 
-    private record RunsShape(@AtLeast(1) long runs, Counts total, Counts lowest, Counts highest) {}
+    private record RunsShape(@AtLeast(0) long runs, Counts total, Counts lowest, Counts highest) {}
 
     private record AllowanceShape(
             @JsonProperty("difference") BigDecimal total,

@@ -4,6 +4,7 @@ import dev.postage.report.baseline.Recorded;
 import dev.postage.report.baseline.SavedSuite;
 import dev.postage.report.cost.Amount;
 import dev.postage.report.cost.MetricId;
+import dev.postage.report.cost.RowDetails;
 import dev.postage.report.cost.SuiteCost;
 import dev.postage.report.cost.TestCost;
 import dev.postage.report.cost.TestDetails;
@@ -47,9 +48,12 @@ final class SuiteBuilder {
                         .toList()),
                 judged.causes().stream().map(SuiteBuilder::cause).toList(),
                 cost.leftOut().entrySet().stream()
-                        .map(test -> new TestSuite.LeftOut(
-                                test.getKey().className() + "." + test.getKey().name(), test.getValue()))
-                        .toList());
+                        .map(test -> new TestSuite.LeftOut(TestCost.nameOf(test.getKey()), test.getValue()))
+                        .toList(),
+                cost.process(),
+                cost.snapshots(),
+                cost.libraryWarnings(),
+                NotCompared.of(judged));
     }
 
     private static TestSuite.Cause cause(GrowthCause cause) {
@@ -77,14 +81,18 @@ final class SuiteBuilder {
                 cost.first(),
                 cost.later(),
                 compared ? Optional.of(recorded) : Optional.empty(),
-                TestItem.largest(metrics, cost.first(), first),
+                cost.first().runs() == 0 ? List.of() : TestItem.largest(metrics, cost.first(), first),
                 cost.later().map(runs -> TestItem.largest(metrics, runs, later)).orElse(List.of()),
                 cost.details().map(details -> oneTime(cost, details)),
                 test.firstBefore()
                         .flatMap(SuiteBuilder::oneTime)
                         .map(ofFirst -> new TestSuite.Recorded(
                                 Optional.of(ofFirst), test.laterBefore().flatMap(SuiteBuilder::oneTime))),
-                cost.details().map(TestDetails::expectsException).filter(expects -> expects));
+                cost.details().map(TestDetails::expectsException).filter(expects -> expects),
+                Optional.of(cost.row())
+                        .filter(RowDetails::isRequest)
+                        .map(row -> new TestSuite.Request(row.kind(), row.failed(), row.nested())),
+                Optional.of(true).filter(any -> cost.row().continued()));
     }
 
     private static TestSuite.Recorded oneTime(TestCost cost, TestDetails details) {
@@ -99,7 +107,7 @@ final class SuiteBuilder {
     }
 
     private static Amounts mean(Counts total, long runs) {
-        return Amounts.each(MetricId.standard(), metric -> new Amount(metric.of(total), runs));
+        return Amounts.each(MetricId.standard(), metric -> new Amount(metric.of(total), Math.max(1, runs)));
     }
 
     private static TestSuite.Check check(TestCost test, LimitCheck check) {

@@ -5,6 +5,8 @@ import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.postage.report.cost.Amount;
 import dev.postage.report.cost.Measure;
 import dev.postage.report.cost.MetricId;
+import dev.postage.report.cost.ProcessCost;
+import dev.postage.report.cost.RowKind;
 import dev.postage.report.cost.RunCosts;
 import dev.postage.report.runs.Coverage;
 import dev.postage.report.runs.MethodKey;
@@ -37,6 +39,9 @@ import java.util.Optional;
  * @param unmeasuredLimits metrics that have a limit but were not measured
  * @param causes the changes in the code that explain broken limits on growth, starting with the one that explains most
  * @param leftOut tests whose counts cannot be trusted, and which are not among {@code tests}
+ * @param process all the work of the JVMs that handled requests; empty unless a row is that of a request
+ * @param snapshots the names of the files that were written while their JVMs were still running
+ * @param libraryWarnings the agent's sentences about libraries that it does not support
  */
 public record TestSuite(
         Optional<String> label,
@@ -54,15 +59,19 @@ public record TestSuite(
         @OmittedIfEmpty Map<String, String> uncountedMetrics,
         @OmittedIfEmpty List<MetricId> unmeasuredLimits,
         @OmittedIfEmpty List<Cause> causes,
-        @OmittedIfEmpty List<LeftOut> leftOut) {
+        @OmittedIfEmpty List<LeftOut> leftOut,
+        Optional<ProcessCost> process,
+        @OmittedIfEmpty List<String> snapshots,
+        @OmittedIfEmpty List<String> libraryWarnings,
+        Optional<NotCompared> notCompared) {
 
     /** The JSON property that lists the tests. Only a suite has it. */
     static final String TESTS = "points";
 
     /**
-     * A test or listener.
+     * A test, endpoint, listener or job.
      *
-     * @param name {@code package.Class.method}, which the patterns of limits match; overloads share it
+     * @param name {@code package.Class.method} or {@code POST /orders}, which the patterns of limits match; overloads share it
      * @param method the method under its source name
      * @param endedByException how many runs ended with an exception
      * @param first the first run in each JVM
@@ -73,6 +82,8 @@ public record TestSuite(
      * @param oneTime the part of a run's mean cost that was one-time work; empty if the agent of an earlier release counted it
      * @param baselineOneTime the same for {@code baseline}, if it was recorded there
      * @param expectsException present and true if the test passes by throwing an exception
+     * @param request present if its runs are requests to a service
+     * @param continued present and true in the difference of two snapshots, if the lowest and highest costs may be from before it
      */
     public record Test(
             String name,
@@ -85,7 +96,17 @@ public record TestSuite(
             @OmittedIfEmpty List<TestItem> laterItems,
             Optional<Recorded> oneTime,
             Optional<Recorded> baselineOneTime,
-            Optional<Boolean> expectsException) {}
+            Optional<Boolean> expectsException,
+            Optional<Request> request,
+            Optional<Boolean> continued) {}
+
+    /**
+     * What a row of requests stands for.
+     *
+     * @param failed whether these are the failed requests, which have a row of their own
+     * @param nested whether any of them also counts towards a test
+     */
+    public record Request(RowKind kind, boolean failed, boolean nested) {}
 
     /**
      * A change in the code, with the tests whose growth it best explains.
@@ -195,6 +216,10 @@ public record TestSuite(
                 uncountedMetrics,
                 unmeasuredLimits,
                 causes,
-                leftOut);
+                leftOut,
+                process,
+                snapshots,
+                libraryWarnings,
+                notCompared);
     }
 }

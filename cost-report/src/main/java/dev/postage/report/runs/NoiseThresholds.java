@@ -175,5 +175,13 @@ public final class NoiseThresholds {
     /** The same for a test that was edited too, and so may well do several times as much on purpose. */
     public static final int EDITED_TEST_GROWTH_FACTOR = 100;
 
+    // Requests in test suites
+
+    /** How many more objects a request may allocate, because pools and per-thread caches fill at different moments. */
+    public static final int REQUEST_PERCENT = 5;
+
+    /** With fewer later requests than this, even the cheapest one may still have been filling caches. */
+    public static final int MIN_WARM_REQUESTS = 3;
+
     private NoiseThresholds() {}
 }

@@ -23,11 +23,12 @@ public record JudgedSuite(
         List<Fingerprint.Difference> differences,
         List<JudgedTest> tests,
         List<Verdict.Obstacle.UnmeasuredMetric> unmeasured,
-        List<GrowthCause> causes) {
+        List<GrowthCause> causes,
+        SuiteGaps gaps) {
 
     /** The same suite after its growth has been explained, which may have waived some of its tests' limits. */
     public JudgedSuite explained(List<JudgedTest> withWaivers, List<GrowthCause> found) {
-        return new JudgedSuite(cost, baseline, differences, withWaivers, unmeasured, found);
+        return new JudgedSuite(cost, baseline, differences, withWaivers, unmeasured, found, gaps);
     }
 
     /** Whether there is a baseline with the same conditions. */

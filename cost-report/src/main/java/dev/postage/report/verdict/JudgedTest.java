@@ -6,6 +6,7 @@ import dev.postage.report.cost.Amount;
 import dev.postage.report.cost.Measure;
 import dev.postage.report.cost.MetricId;
 import dev.postage.report.cost.Phase;
+import dev.postage.report.cost.RowKind;
 import dev.postage.report.cost.RunCosts;
 import dev.postage.report.cost.TestCost;
 import dev.postage.report.runs.Counts;
@@ -36,9 +37,37 @@ public record JudgedTest(
                 List.of());
     }
 
+    /** The part of its cost that the baseline has too, which is what limits on growth apply to. */
+    public TestCost compared() {
+        if (predatesHandedOver()) {
+            return cost.withoutHandedOver();
+        }
+        // a second request, perhaps from a new test, must not end the check of the first
+        boolean onlyFirst = cost.row().isRequest()
+                && firstBefore.isPresent()
+                && laterBefore.isEmpty()
+                && cost.first().runs() > 0;
+        return onlyFirst ? cost.onlyFirstRuns() : cost;
+    }
+
+    /** Whether the baseline counted this listener without the work that it hands over. It is then judged like a test. */
+    public boolean predatesHandedOver() {
+        return cost.row().kind() != RowKind.TEST
+                && firstBefore.filter(entry -> entry.request().isEmpty()).isPresent();
+    }
+
+    /** How often it ran in the baseline. */
+    public long runsBefore() {
+        return Stream.concat(firstBefore.stream(), laterBefore.stream())
+                .mapToLong(entry -> entry.costs().figures().messages())
+                .sum();
+    }
+
     /** The baseline's entry for a limit on this phase. First runs are only ever compared with first runs. */
     public Optional<SavedSuite.Entry> entry(Phase phase) {
-        return cost.available(phase) == Phase.COLD ? firstBefore : laterBefore;
+        return compared().available(phase) == Phase.COLD
+                ? firstBefore.filter(entry -> cost.first().runs() > 0)
+                : laterBefore;
     }
 
     Optional<Recorded> before(Phase phase) {
@@ -58,9 +87,11 @@ public record JudgedTest(
 
     private LimitCheck check(Limit limit) {
         Measure measure = limit.measure();
-        if (limit.bound() instanceof Bound.AtMost atMost) {
-            Amount highest =
-                    new Amount(measure.id().of(cost.runs(measure.phase()).highest()), 1);
+        RunCosts runs = cost.runs(measure.phase());
+        if (limit.bound() instanceof Bound.AtMost atMost && runs.runs() > 0) {
+            Amount highest = cost.row().continued()
+                    ? runs.mean(measure.id())
+                    : new Amount(measure.id().of(runs.highest()), 1);
             return LimitChecker.decided(limit, highest, Optional.empty(), Allowance.of(atMost));
         }
         Optional<Amount> before = meanBefore(measure);
@@ -72,11 +103,11 @@ public record JudgedTest(
 
     /** The mean of a run, without one-time work if that can be left out on both sides. */
     public Amount mean(Measure measure) {
-        RunCosts runs = cost.runs(measure.phase());
+        RunCosts runs = compared().runs(measure.phase());
         Counts oneTime = leavesOutOneTime(measure)
-                ? cost.details().orElseThrow().oneTime(cost.available(measure.phase()))
+                ? cost.details().orElseThrow().oneTime(compared().available(measure.phase()))
                 : Counts.ZERO;
-        return new Amount(measure.id().of(runs.total()) - measure.id().of(oneTime), runs.runs());
+        return new Amount(measure.id().of(runs.total()) - measure.id().of(oneTime), Math.max(1, runs.runs()));
     }
 
     /** The same in the baseline; empty if it lacks the test or the metric. */

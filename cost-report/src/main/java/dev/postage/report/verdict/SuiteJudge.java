@@ -3,7 +3,7 @@ package dev.postage.report.verdict;
 import dev.postage.report.baseline.DefaultLimit;
 import dev.postage.report.baseline.Recorded;
 import dev.postage.report.baseline.SavedSuite;
-import dev.postage.report.baseline.SuiteBaseline;
+import dev.postage.report.baseline.SuiteLimits;
 import dev.postage.report.cost.Metric;
 import dev.postage.report.cost.MetricId;
 import dev.postage.report.cost.Phase;
@@ -29,7 +29,13 @@ public record SuiteJudge(Optional<SavedSuite> baseline, List<ScopedLimit> comman
                 .map(test -> test.checked(limits(test, suite.metrics())))
                 .toList();
         return new JudgedSuite(
-                suite, baseline.map(saved -> saved.file().name()), differences, tests, unmeasured(suite), List.of());
+                suite,
+                baseline.map(saved -> saved.file().name()),
+                differences,
+                tests,
+                unmeasured(suite),
+                List.of(),
+                comparable.map(saved -> SuiteGaps.of(suite, tests, saved)).orElse(SuiteGaps.NONE));
     }
 
     private List<Fingerprint.Difference> differences(SuiteCost suite) {
@@ -57,7 +63,7 @@ public record SuiteJudge(Optional<SavedSuite> baseline, List<ScopedLimit> comman
                 : test.before(Phase.STEADY)
                         .map(Recorded::defaultLimits)
                         // without an entry nothing can grow, and two unchecked limits are enough to show that
-                        .orElseGet(() -> SuiteBaseline.currentDefaults(
+                        .orElseGet(() -> SuiteLimits.currentDefaults(
                                 List.of(Metric.INSTRUCTIONS, Metric.BLOCKS),
                                 test.cost().available(Phase.STEADY),
                                 1));

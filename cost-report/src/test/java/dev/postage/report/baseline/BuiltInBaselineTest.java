@@ -117,10 +117,10 @@ final class BuiltInBaselineTest {
     void aSuiteGetsOnlyTheDefaultLimitsThatNeedNoSpread() throws Exception {
         List<MetricId> all = new BuiltIns().cost().metrics();
 
-        assertThat(SuiteBaseline.currentDefaults(all, Phase.COLD, 1))
+        assertThat(SuiteLimits.currentDefaults(all, Phase.COLD, 1))
                 .extracting(limit -> limit.metric().label())
-                .containsExactly("instructions", "blocks", "bytes", "file.syncs", "sql.commits", SQL);
-        assertThat(SuiteBaseline.currentDefaults(all, Phase.STEADY, 1_000))
+                .containsExactly("instructions", "blocks", "bytes", "file.syncs", "http.calls", "sql.commits", SQL);
+        assertThat(SuiteLimits.currentDefaults(all, Phase.STEADY, 1_000))
                 .extracting(limit -> limit.metric().label())
                 .contains("socket.writes", "file.writes")
                 .doesNotContain("waits", "handoffs");

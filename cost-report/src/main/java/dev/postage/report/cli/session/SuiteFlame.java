@@ -65,7 +65,7 @@ public final class SuiteFlame {
     public Optional<String> write(SuiteCost suite) throws IOException {
         Fingerprint conditions = suite.fingerprint();
         RecordedTree tree = new RecordedTree(
-                "tests and listeners",
+                suite.process().isPresent() ? "requests and tests" : "tests and listeners",
                 suite.runs(),
                 conditions.unit().label(),
                 "JDK " + conditions.javaVersion(),

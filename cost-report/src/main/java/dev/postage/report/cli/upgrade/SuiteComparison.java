@@ -55,7 +55,8 @@ record SuiteComparison(String base, CountedSuites before, CountedSuites now) {
         for (String limit : limits) {
             ScopedLimit scoped = ScopedLimit.parse(limit);
             if (now.suites().values().stream().noneMatch(suite -> matches(scoped, suite))) {
-                throw new LimitException(limit, "matches no test. Use a pattern for package.Class.method");
+                throw new LimitException(
+                        limit, "matches no test. Use a pattern for package.Class.method or an endpoint");
             }
         }
     }

@@ -13,8 +13,10 @@ import java.util.stream.Collectors;
  *
  * @param methods the methods of the project's classes, and the libraries that tests ran; empty if the agent did not record them
  * @param executed the instructions of each method that ran, in tests or outside them
+ * @param otherThreads for each method that ran on a thread without tests, requests or startup code, the name of such a thread
  */
-public record ProjectCode(List<MethodCode> methods, Map<MethodKey, Long> executed) {
+public record ProjectCode(
+        List<MethodCode> methods, Map<MethodKey, Long> executed, Map<MethodKey, String> otherThreads) {
 
     /** The methods by the {@linkplain SourceNames stable} name of their class. */
     SortedMap<String, List<MethodCode>> byClass() {

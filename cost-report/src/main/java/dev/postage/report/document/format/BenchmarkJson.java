@@ -69,7 +69,8 @@ public final class BenchmarkJson {
     }
 
     private static void addTest(TestSuite suite, TestSuite.Test test, List<Point> numbers) {
-        String name = suite.withLabel(MethodNames.of(test.method()));
+        String name =
+                suite.withLabel(test.method().className().isEmpty() ? test.name() : MethodNames.of(test.method()));
         RunCosts runs = test.later().orElse(test.first());
         for (MetricId metric : MetricFormatter.primaryAnd(suite.metrics(), each -> each.of(runs.total()) > 0)) {
             numbers.add(new Point(

@@ -62,7 +62,7 @@ final class Notes {
     private static List<String> ofSuites(ReportDocument report) {
         return report.suites().stream()
                 .sorted(Comparator.comparing(suite -> suite.outcome() == ExitCode.WITHIN_LIMITS))
-                .flatMap(suite -> new SuiteSections(suite, report.upgrade().isPresent()).warnings().stream())
+                .flatMap(suite -> new SuiteWarnings(suite, report.upgrade().isPresent()).warnings().stream())
                 .toList();
     }
 

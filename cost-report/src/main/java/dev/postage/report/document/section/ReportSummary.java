@@ -61,7 +61,9 @@ final class ReportSummary {
 
     private static boolean anyUnchecked(ReportDocument report) {
         return UncheckedLimits.any(report)
-                || report.suites().stream().anyMatch(suite -> SuiteSummary.unchecked(suite) > 0);
+                || report.suites().stream()
+                        .anyMatch(suite -> SuiteSummary.unchecked(suite) > 0
+                                || suite.notCompared().isPresent());
     }
 
     /** For example {@code 3 scenarios: 2 within limits, 1 failed; 80 tests and listeners: within limits}. */

@@ -55,7 +55,11 @@ final class SuiteMetrics {
             return new Content();
         }
         Table table = Table.light();
-        table.header().text("test or listener", "also per run");
+        table.header()
+                .text(
+                        SuiteTables.heading(
+                                tests.stream().map(test -> test.method().descriptor())),
+                        "also per run");
         tests.stream().limit(all ? tests.size() : MAX_TESTS).forEach(test -> addRow(table, test));
         Content content = new Content().gap().add(table);
         int more = tests.size() - table.rows().size();
@@ -84,6 +88,9 @@ final class SuiteMetrics {
 
     private String inWords(Test test) {
         RunCosts runs = runs(test);
+        if (test.continued().isPresent()) {
+            return MetricWords.list(metrics, runs::mean, runs::mean);
+        }
         return MetricWords.list(
                 metrics,
                 metric -> new Amount(metric.of(runs.lowest()), 1),

@@ -77,7 +77,10 @@ record SuiteStatements(TestSuite suite, SuiteTables tables, boolean complete) {
         Table table = Table.light();
         table.header()
                 .numbers(compared ? new String[] {"baseline", "now"} : new String[] {"count"})
-                .text("test or listener", "statement");
+                .text(
+                        SuiteTables.heading(
+                                rows.stream().map(row -> row.test().method().descriptor())),
+                        "statement");
         rows.forEach(row -> addRow(table.row(), row, compared));
         return table;
     }

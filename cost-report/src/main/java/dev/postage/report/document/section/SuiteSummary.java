@@ -1,5 +1,7 @@
 package dev.postage.report.document.section;
 
+import dev.postage.report.cost.RowKind;
+import dev.postage.report.document.NotCompared;
 import dev.postage.report.document.TestSuite;
 import dev.postage.report.document.layout.Cell;
 import dev.postage.report.document.layout.Content;
@@ -14,7 +16,10 @@ import dev.postage.report.verdict.LimitCheck.Outcome;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
 
@@ -36,10 +41,26 @@ final class SuiteSummary {
 
     /** For example {@code 5 tests and listeners: 1 over a limit}. */
     static String of(List<TestSuite> suites) {
-        int tests = sum(suites, suite -> suite.tests().size());
-        String subject = tests == 1 ? "1 test or listener" : Numbers.whole(tests) + " tests and listeners";
+        String subject = subject(suites);
         return (suites.size() == 1 ? suites.get(0).withLabel(subject) : subject + " in " + suites.size() + " suites")
                 + ": " + verdict(suites);
+    }
+
+    private static String subject(List<TestSuite> suites) {
+        Map<RowKind, Long> rows = suites.stream()
+                .flatMap(suite -> suite.tests().stream())
+                .collect(Collectors.groupingBy(
+                        test -> test.request().map(TestSuite.Request::kind).orElse(RowKind.TEST),
+                        TreeMap::new,
+                        Collectors.counting()));
+        if (rows.containsKey(RowKind.ENDPOINT) || rows.containsKey(RowKind.JOB)) {
+            return PlainText.enumerated(rows.entrySet().stream()
+                    .map(kind -> PlainText.counted(
+                            kind.getValue(), kind.getKey().name().toLowerCase(Locale.ROOT)))
+                    .toList());
+        }
+        int tests = sum(suites, suite -> suite.tests().size());
+        return tests == 1 ? "1 test or listener" : Numbers.whole(tests) + " tests and listeners";
     }
 
     private static String verdict(List<TestSuite> suites) {
@@ -63,7 +84,28 @@ final class SuiteSummary {
             parts.addAll(passed(suites));
         }
         addUnlessZero(parts, sum(suites, suite -> suite.leftOut().size()), "more left out");
+        addCaveats(parts, suites);
         return String.join(", ", parts);
+    }
+
+    private static void addCaveats(List<String> parts, List<TestSuite> suites) {
+        List<NotCompared> gaps =
+                suites.stream().flatMap(suite -> suite.notCompared().stream()).toList();
+        addUnlessZero(parts, gaps.stream().mapToInt(gap -> gap.failing().size()).sum(), "now failing");
+        addUnlessZero(
+                parts, gaps.stream().mapToInt(gap -> gap.vanished().size()).sum(), "more no longer called");
+        if (sum(suites, suite -> suite.snapshots().size()) > 0) {
+            parts.add("from a snapshot");
+        }
+        List<String> changes = gaps.stream()
+                .flatMap(gap -> gap.changes().stream())
+                .map(change -> change.code().className() + "."
+                        + change.code().method().orElse("") + " on thread '" + change.thread() + "'")
+                .distinct()
+                .toList();
+        if (!changes.isEmpty()) {
+            parts.add("changed code NOT CHECKED: " + PlainText.abridged(changes, ", ", 1));
+        }
     }
 
     private static List<String> passed(List<TestSuite> suites) {

@@ -1,5 +1,6 @@
 package dev.postage.report.document.section;
 
+import dev.postage.report.baseline.SuiteLimits;
 import dev.postage.report.cost.Amount;
 import dev.postage.report.cost.Metric;
 import dev.postage.report.cost.MetricId;
@@ -14,12 +15,14 @@ import dev.postage.report.document.text.Breaches;
 import dev.postage.report.document.text.FormattedLimitCheck;
 import dev.postage.report.document.text.LimitFormatter;
 import dev.postage.report.document.text.Numbers;
+import dev.postage.report.document.text.PlainText;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The tables of a suite of tests and listeners. */
 final class SuiteTables {
@@ -28,8 +31,6 @@ final class SuiteTables {
                     (TestSuite.Check check) -> Breaches.factor(check.actual(), check.baseline()))
             .thenComparing(TestSuite.Check::actual, Amount::compareTo)
             .reversed();
-
-    private static final String NAME = "test or listener";
 
     private final TestSuite suite;
     private final Map<String, List<Test>> byName;
@@ -67,17 +68,32 @@ final class SuiteTables {
             table.header().numbers("one-time");
         }
         comparedWith.ifPresent(baseline -> table.header().numbers("vs. " + baseline));
-        table.header().numbers("runs").text(NAME);
+        table.header()
+                .numbers("runs")
+                .text(heading(tests.stream().map(test -> test.method().descriptor())));
         for (Test test : tests) {
             Text name = name(test.name(), test.method().descriptor());
             String firstRuns = test.first().runs() == 1 ? ", first run" : ", first runs";
-            addRuns(table.row(), metrics, new Runs(test, test.first(), TestSuite.Recorded::first))
-                    .add(Cell.text(test.later().isEmpty() ? name : name.then(firstRuns)));
+            if (test.first().runs() > 0) {
+                addRuns(table.row(), metrics, new Runs(test, test.first(), TestSuite.Recorded::first))
+                        .add(Cell.text(test.later().isEmpty() ? name : name.then(firstRuns)));
+            }
             test.later()
                     .ifPresent(later -> addRuns(table.row(), metrics, new Runs(test, later, TestSuite.Recorded::later))
-                            .add(Cell.text(name.then(", later runs" + range(later, metrics.get(0))))));
+                            .add(Cell.text(name.then(", later runs"
+                                    + (test.continued().isPresent() ? "" : range(later, metrics.get(0)))))));
         }
         return table;
+    }
+
+    /** The heading of a column of names, given their descriptors. An endpoint is no method, and has none. */
+    static String heading(Stream<String> descriptors) {
+        return descriptors.anyMatch(String::isEmpty) ? "request or test" : "test or listener";
+    }
+
+    String measuredIn() {
+        return "measured in " + PlainText.counted(suite.jvms(), "JVM") + " (unit: "
+                + suite.unit().label() + ")";
     }
 
     /** Whether any test tells its own cost from one-time work. */
@@ -127,19 +143,29 @@ final class SuiteTables {
         }
     }
 
-    /** A checked limit, with the name of its test as a table shows it. */
-    record CheckRow(Text test, TestSuite.Check check) {}
+    /**
+     * A checked limit, with the name of its test as a table shows it.
+     *
+     * @param leads whether it is on a request's SQL statements or other operations, which explain its other growth
+     */
+    record CheckRow(Text test, TestSuite.Check check, boolean leads) {}
 
     CheckRow row(TestSuite.Check check, String afterName) {
-        return new CheckRow(name(check.name(), check.descriptor()).then(afterName), check);
+        boolean leads = SuiteLimits.isOperation(check.measure().id())
+                && byName.getOrDefault(check.name(), List.of()).stream()
+                        .anyMatch(test -> test.request().isPresent());
+        return new CheckRow(name(check.name(), check.descriptor()).then(afterName), check, leads);
     }
 
     /** A table of checked limits, which may belong to several suites. */
     static Table checks(List<CheckRow> rows) {
         Table table = Table.light();
-        table.header().text(NAME, "per run").numbers("before", "now", "change", "limit");
+        table.header()
+                .text(heading(rows.stream().map(row -> row.check().descriptor())), "per run")
+                .numbers("before", "now", "change", "limit");
         for (CheckRow each : rows.stream()
-                .sorted(Comparator.comparing(CheckRow::check, LARGEST_CHANGE_FIRST))
+                .sorted(Comparator.comparing((CheckRow row) -> !row.leads())
+                        .thenComparing(CheckRow::check, LARGEST_CHANGE_FIRST))
                 .toList()) {
             TestSuite.Check check = each.check();
             FormattedLimitCheck numbers =
@@ -169,7 +195,7 @@ final class SuiteTables {
                 : Numbers.perMessage(mean);
     }
 
-    private static String change(Amount now, Amount before) {
+    static String change(Amount now, Amount before) {
         if (now.compareTo(before) == 0) {
             return "same";
         }

@@ -24,6 +24,16 @@ public final class CauseFormatter {
         boolean indirect = cause.code().kind() == CodeChange.Kind.DECLARATION
                 || cause.code().method().equals(Optional.of("<clinit>"));
         String link = indirect ? "may depend on it" : tests == 1 ? "uses it" : "use it";
+        if (cause.tests().stream().anyMatch(test -> test.descriptor().isEmpty())) {
+            // endpoints have short names, and are no tests
+            String endpoint = cause.tests().stream()
+                    .filter(test -> test.descriptor().isEmpty())
+                    .findFirst()
+                    .orElseThrow()
+                    .name();
+            return " " + verb(cause.code()) + ", and " + endpoint
+                    + (tests == 1 ? " costs" : " and " + PlainText.counted(tests - 1, "other") + " cost") + " more";
+        }
         return " " + verb(cause.code()) + ", and " + PlainText.counted(tests, "test") + " that " + link
                 + (tests == 1 ? " costs" : " cost") + " more";
     }

@@ -2,9 +2,11 @@ package dev.postage.report.measure.suite;
 
 import dev.postage.agent.counts.CodeCounts;
 import dev.postage.agent.counts.Mark;
+import dev.postage.agent.counts.MethodCounts;
 import dev.postage.agent.counts.MethodName;
 import dev.postage.agent.counts.PointCounts;
 import dev.postage.agent.counts.RawCounts;
+import dev.postage.agent.counts.ThreadCounts;
 import dev.postage.report.cost.TestDetails;
 import dev.postage.report.cost.code.MethodCode;
 import dev.postage.report.cost.code.ProjectCode;
@@ -25,6 +27,7 @@ final class CodeReader {
     private final Set<MethodCode> libraries = new LinkedHashSet<>();
     private final Set<MethodKey> expectingException = new HashSet<>();
     private final Map<MethodKey, Long> executed = new HashMap<>();
+    private final Map<MethodKey, String> otherThreads = new HashMap<>();
 
     /** Adds the code of one JVM, and returns the details of each of its points. */
     List<TestDetails> add(RawCounts counts, CodeCounts code) {
@@ -48,12 +51,21 @@ final class CodeReader {
     }
 
     private void addExecuted(RawCounts counts) {
-        counts.snapshots().stream()
+        List<ThreadCounts> threads = counts.snapshots().stream()
                 .filter(snapshot -> snapshot.mark().kind() == Mark.Kind.EXIT)
                 .flatMap(snapshot -> snapshot.threads().stream())
-                .flatMap(thread -> thread.methods().stream())
-                .forEach(cost ->
-                        executed.merge(key(counts.methods().get(cost.method())), cost.instructions(), Long::sum));
+                .toList();
+        ThreadRoles roles = new ThreadRoles(counts, threads);
+        for (ThreadCounts thread : threads) {
+            boolean other = roles.isOther(thread);
+            for (MethodCounts cost : thread.methods()) {
+                MethodKey method = key(counts.methods().get(cost.method()));
+                executed.merge(method, cost.instructions(), Long::sum);
+                if (other) {
+                    otherThreads.putIfAbsent(method, thread.name());
+                }
+            }
+        }
     }
 
     private static List<TestDetails.Use> uses(CodeCounts.Point point, List<MethodKey> units) {
@@ -83,6 +95,6 @@ final class CodeReader {
     ProjectCode code() {
         List<MethodCode> all = new ArrayList<>(classes.methods());
         all.addAll(libraries);
-        return new ProjectCode(List.copyOf(all), executed);
+        return new ProjectCode(List.copyOf(all), executed, otherThreads);
     }
 }

@@ -1,5 +1,7 @@
 package dev.postage.report.measure.suite;
 
+import dev.postage.agent.counts.CountsReader;
+import dev.postage.agent.counts.RawCounts;
 import dev.postage.report.runs.Glob;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -100,7 +102,8 @@ final class CountsFiles {
     }
 
     /**
-     * The names of counts files in the same folders that a JVM reserved but has not written.
+     * The names of counts files in the same folders that a JVM reserved but has not finished. The snapshot of a
+     * service is as good as finished, but that of a test JVM lacks an unknown number of tests.
      *
      * @throws IOException if a folder cannot be read
      */
@@ -111,9 +114,25 @@ final class CountsFiles {
         for (Path folder : folders) {
             for (Path note : in(folder, new Glob("*" + ENDING + OWNER))) {
                 String name = note.getFileName().toString();
-                unfinished.add(name.substring(0, name.length() - OWNER.length()));
+                Path file = note.resolveSibling(name.substring(0, name.length() - OWNER.length()));
+                if (!isSnapshotOfService(file, note)) {
+                    unfinished.add(file.getFileName().toString());
+                }
             }
         }
         return unfinished;
+    }
+
+    private static boolean isSnapshotOfService(Path file, Path owner) {
+        try {
+            RawCounts counts = CountsReader.read(file);
+            // the marker ends with the start time of its JVM, and an older file is that of an earlier JVM
+            long startedMs = Long.parseLong(Files.readString(owner).strip().replaceFirst(".* ", ""));
+            return ServiceReader.isSnapshot(counts)
+                    && !ServiceReader.runsTests(counts)
+                    && counts.service().orElseThrow().untilMs() >= startedMs;
+        } catch (IOException | NumberFormatException e) {
+            return false;
+        }
     }
 }

@@ -6,14 +6,16 @@ import dev.postage.agent.counts.MethodName;
 import dev.postage.agent.counts.PathCounts;
 import dev.postage.agent.counts.PointCounts;
 import dev.postage.agent.counts.RawCounts;
+import dev.postage.agent.counts.ServiceCounts;
 import dev.postage.report.runs.CallTreeBuilder;
 import dev.postage.report.runs.CountsDecoder;
 import dev.postage.report.runs.MethodKey;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** Collects the call paths of a JVM, starting at the outermost test or listener. The framework's frames below it are dropped. */
+/** Collects the call paths of a JVM, with one root for each row. The framework's frames below a test or listener are dropped. */
 final class SuiteCallTree {
     /** Marks a path that is not inside any test. */
     private static final int OUTSIDE = -2;
@@ -32,13 +34,16 @@ final class SuiteCallTree {
                         .map(method -> tests.containsKey(method) ? tests.get(method) : CountsDecoder.key(method))
                         .toList();
         for (PathCounts paths : counts.paths()) {
+            int root = root(paths.thread(), counts.points(), tests)
+                    .map(frame -> builder.call(-1, frame))
+                    .orElse(OUTSIDE);
             int[] nodes = new int[paths.size()];
             for (int i = 0; i < nodes.length; i++) {
                 MethodCounts found = paths.at(i, Mark.Kind.EXIT);
                 nodes[i] = OUTSIDE;
                 if (found.method() != PathCounts.LIMIT_REACHED) {
                     MethodName method = counts.methods().get(found.method());
-                    int caller = paths.caller(i) < 0 ? OUTSIDE : nodes[paths.caller(i)];
+                    int caller = paths.caller(i) < 0 ? root : nodes[paths.caller(i)];
                     if (caller != OUTSIDE || tests.containsKey(method)) {
                         nodes[i] = builder.call(caller == OUTSIDE ? -1 : caller, keys.get(found.method()));
                         builder.add(nodes[i], decoder.of(found));
@@ -46,6 +51,20 @@ final class SuiteCallTree {
                 }
             }
         }
+    }
+
+    /** The frame of the row that a thread stands for, if any. What a listener hands over joins the frame of its method. */
+    private static Optional<MethodKey> root(
+            String thread, List<PointCounts> points, Map<MethodName, MethodKey> frames) {
+        if (!thread.startsWith(ServiceCounts.THREAD_PREFIX)) {
+            return Optional.empty();
+        }
+        String row = thread.substring(ServiceCounts.THREAD_PREFIX.length());
+        return points.stream()
+                .filter(point -> row.equals(point.className() + "." + point.sourceName()))
+                .findFirst()
+                .map(point -> frames.get(point.method()))
+                .or(() -> Optional.of(new MethodKey(row, "", "")));
     }
 
     /** The frame of a method has its source name, unless it is a lambda that is the body of several tests. */

@@ -7,6 +7,7 @@ import dev.postage.report.cost.Measure;
 import dev.postage.report.cost.MetricId;
 import dev.postage.report.cost.Phase;
 import dev.postage.report.cost.SuiteCost;
+import dev.postage.report.cost.TestCost;
 import dev.postage.report.runs.Fingerprint;
 import dev.postage.report.runs.MethodKey;
 import dev.postage.report.verdict.JudgedSuite;
@@ -34,6 +35,7 @@ import java.util.stream.Collectors;
  */
 public record SuiteGate(
         Path directory, List<String> limits, Optional<String> baseline, Optional<String> savedBaseline) {
+    private static final int MAX_EXAMPLES = 3;
 
     /**
      * Judges the suite. The baseline may be missing only if one is being saved; the result then names none.
@@ -62,7 +64,8 @@ public record SuiteGate(
                     conditions.differencesTo(suite.fingerprint()),
                     judged.tests(),
                     judged.unmeasured(),
-                    judged.causes());
+                    judged.causes(),
+                    judged.gaps());
         }
         return recorded.map(saved -> CauseFinder.explain(judged, saved)).orElse(judged);
     }
@@ -112,11 +115,7 @@ public record SuiteGate(
         }
         if (suite.tests().stream().allMatch(test -> scoped.fitsNone(test.names()))) {
             requireNotLeftOut(scoped, text, suite);
-            String name = suite.tests().get(0).names().get(0);
-            throw new LimitException(
-                    text,
-                    "matches no test or listener. For example, the pattern '*" + name.substring(name.lastIndexOf('.'))
-                            + "' matches " + name);
+            throw new LimitException(text, noMatch(suite));
         }
         if (scoped.limit().needsBaseline() && baseline.isEmpty()) {
             throw new LimitException(text, "limits growth, which needs a baseline. Add --baseline NAME");
@@ -124,9 +123,23 @@ public record SuiteGate(
         return scoped;
     }
 
+    private static String noMatch(SuiteCost suite) {
+        List<String> requests = suite.tests().stream()
+                .filter(test -> test.method().className().isEmpty())
+                .map(test -> test.names().get(0))
+                .limit(MAX_EXAMPLES)
+                .toList();
+        String name = suite.tests().get(0).names().get(0);
+        return requests.isEmpty()
+                ? "matches no test or listener. For example, the pattern '*" + name.substring(name.lastIndexOf('.'))
+                        + "' matches " + name
+                : "matches no test or request. Use a name that 'postage read --all' lists, such as '"
+                        + String.join("' or '", requests) + "'";
+    }
+
     private static void requireNotLeftOut(ScopedLimit limit, String text, SuiteCost suite) throws LimitException {
         for (Map.Entry<MethodKey, String> test : suite.leftOut().entrySet()) {
-            String name = test.getKey().className() + "." + test.getKey().name();
+            String name = TestCost.nameOf(test.getKey());
             if (!limit.fitsNone(List.of(name))) {
                 throw new LimitException(
                         text, "cannot be checked. " + name + " is left out, because " + test.getValue());

@@ -2,24 +2,23 @@ package dev.postage.report.measure.suite;
 
 import dev.postage.agent.counts.CountedMetric;
 import dev.postage.agent.counts.CountsReader;
-import dev.postage.agent.counts.PointCounts;
 import dev.postage.agent.counts.RawCounts;
 import dev.postage.report.cost.MetricId;
-import dev.postage.report.cost.RunCosts;
+import dev.postage.report.cost.ProcessCost;
 import dev.postage.report.cost.SuiteCost;
 import dev.postage.report.cost.TestCost;
 import dev.postage.report.cost.TestDetails;
 import dev.postage.report.files.TextFile;
 import dev.postage.report.runs.CallTreeBuilder;
-import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.CountsDecoder;
 import dev.postage.report.runs.Coverage;
 import dev.postage.report.runs.Fingerprint;
-import dev.postage.report.runs.Items;
 import dev.postage.report.runs.MethodKey;
 import dev.postage.report.runs.MetricLabels;
+import dev.postage.report.runs.Observations;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -33,9 +32,6 @@ import java.util.stream.Collectors;
 
 /** Adds up the counts files of several JVMs, such as the forks of a build. */
 public final class SuiteReader {
-    /** Puts {@code $spock_feature_0_9} before {@code $spock_feature_0_10}. */
-    private static final Comparator<String> BY_POSITION =
-            Comparator.comparingInt(String::length).thenComparing(Comparator.naturalOrder());
 
     private final Path firstFile;
     private final Fingerprint fingerprint;
@@ -53,6 +49,9 @@ public final class SuiteReader {
     private final SortedMap<MethodKey, String> leftOut = new TreeMap<>();
     private final CodeReader code = new CodeReader();
     private final CallTreeBuilder paths = new CallTreeBuilder();
+    private final List<ProcessCost> processes = new ArrayList<>();
+    private final List<String> snapshots = new ArrayList<>();
+    private final Set<String> libraryWarnings = new TreeSet<>();
 
     private SuiteReader(Path firstFile, RawCounts first) {
         this.firstFile = firstFile;
@@ -73,11 +72,11 @@ public final class SuiteReader {
         List<Path> files = List.copyOf(new CountsFiles(directory).find(names));
         RawCounts first = counts(files.get(0));
         SuiteReader reader = new SuiteReader(files.get(0), first);
-        reader.add(first);
+        reader.add(files.get(0), first);
         for (Path file : files.subList(1, files.size())) {
             RawCounts counts = counts(file);
             reader.requireSameConditions(file, counts);
-            reader.add(counts);
+            reader.add(file, counts);
         }
         return reader.suite(files);
     }
@@ -110,28 +109,37 @@ public final class SuiteReader {
                         + "', so their numbers cannot be added. Delete the outdated file, or read them one by one");
     }
 
-    private void add(RawCounts counts) {
+    private void add(Path file, RawCounts counts) {
         CountsDecoder decoder = new CountsDecoder(counts);
-        Optional<List<TestDetails>> details = counts.code().map(recorded -> code.add(counts, recorded));
-        for (int i = 0; i < counts.points().size(); i++) {
-            int index = i;
-            PointCounts test = counts.points().get(index);
-            MethodKey method = MethodKey.normalised(
-                    test.className(),
-                    uniqueName(test, counts.points()),
-                    test.method().descriptor());
-            tests.merge(method, cost(method, test, decoder, details.map(all -> all.get(index))), TestCost::plus);
-            counts.code()
-                    .map(recorded -> recorded.points().get(index).problem())
-                    .filter(problem -> !problem.isEmpty())
-                    .ifPresent(problem -> leftOut.put(method, problem));
+        List<TestCost> rows = addRows(counts, decoder);
+        counts.service().ifPresent(service -> processes.add(ServiceReader.process(service, rows, decoder)));
+        if (ServiceReader.isSnapshot(counts)) {
+            snapshots.add(file.getFileName().toString());
         }
+        Optional.ofNullable(counts.fingerprint().get(Observations.LIBRARY_WARNINGS))
+                .ifPresent(libraryWarnings::add);
         addMetrics(counts, decoder);
         failed.addAll(CountsDecoder.uncounted(counts.coverage().failed().stream()
                 // the agent has named the tests that such a problem affects
                 .filter(problem -> counts.code().isEmpty() || !problem.isTransient())
                 .toList()));
         SuiteCallTree.add(counts, paths);
+    }
+
+    private List<TestCost> addRows(RawCounts counts, CountsDecoder decoder) {
+        Optional<List<TestDetails>> details = counts.code().map(recorded -> code.add(counts, recorded));
+        List<TestCost> rows = new ArrayList<>();
+        for (int i = 0; i < counts.points().size(); i++) {
+            int index = i;
+            TestCost row = RowReader.read(counts, index, decoder, details.map(all -> all.get(index)));
+            rows.add(row);
+            tests.merge(row.method(), row, TestCost::plus);
+            counts.code()
+                    .map(recorded -> recorded.points().get(index).problem())
+                    .filter(problem -> !problem.isEmpty())
+                    .ifPresent(problem -> leftOut.put(row.method(), problem));
+        }
+        return rows;
     }
 
     private void addMetrics(RawCounts counts, CountsDecoder decoder) {
@@ -149,42 +157,11 @@ public final class SuiteReader {
         }
     }
 
-    /** Spock lets features share a name. All but the first are numbered, so that they do not count as runs of one test. */
-    private static String uniqueName(PointCounts test, List<PointCounts> all) {
-        String name = test.sourceName();
-        if (name.equals(test.method().name())) {
-            return name;
-        }
-        long earlier = all.stream()
-                .filter(other ->
-                        other.sourceName().equals(name) && other.className().equals(test.className()))
-                .map(PointCounts::method)
-                .filter(other -> other.descriptor().equals(test.method().descriptor()))
-                .filter(other -> BY_POSITION.compare(other.name(), test.method().name()) < 0)
-                .count();
-        return earlier == 0 ? name : name + " (" + (earlier + 1) + ")";
-    }
-
-    private static TestCost cost(
-            MethodKey method, PointCounts test, CountsDecoder decoder, Optional<TestDetails> details) {
-        Counts first = decoder.of(test.first());
-        Counts range = Items.removedFrom(first);
-        Optional<RunCosts> later = test.runs() > 1
-                ? Optional.of(new RunCosts(
-                        test.runs() - 1,
-                        decoder.of(test.later()),
-                        decoder.of(test.lowest()),
-                        decoder.of(test.highest())))
-                : Optional.empty();
-        return new TestCost(
-                method, test.method().name(), test.thrown(), new RunCosts(1, first, range, range), later, details);
-    }
-
     private SuiteCost suite(List<Path> files) throws IOException {
         tests.keySet().removeAll(leftOut.keySet());
         if (tests.isEmpty() && !leftOut.isEmpty()) {
             MethodKey test = leftOut.firstKey();
-            throw new IOException("no test or listener could be counted. " + test.className() + "." + test.name()
+            throw new IOException("no test or listener could be counted. " + TestCost.nameOf(test)
                     + " is left out, because " + leftOut.get(test));
         }
         if (tests.isEmpty() && !CountsFiles.unfinished(files).isEmpty()) {
@@ -197,7 +174,11 @@ public final class SuiteReader {
                     "the counts files contain no tests or listeners. Name yours with the agent option"
                             + " test=package.Class#method or delivery=package.Class#method. With apart=off or pin=on,"
                             + " the agent"
-                            + " does not count tests separately");
+                            + " does not count tests separately"
+                            + libraryWarnings.stream()
+                                    .findFirst()
+                                    .map(warning -> ". " + warning)
+                                    .orElse(""));
         }
         requireAllCounted();
         for (String label : metrics) {
@@ -219,7 +200,13 @@ public final class SuiteReader {
                 metricProblems,
                 uncountedBuiltIns,
                 leftOut,
-                code.code());
+                code.code(),
+                processes.stream()
+                        .reduce(ProcessCost::plus)
+                        .filter(any -> tests.values().stream()
+                                .anyMatch(test -> test.row().isRequest())),
+                List.copyOf(snapshots),
+                List.copyOf(libraryWarnings));
     }
 
     /** A missing class is an error only if no JVM has it. */

@@ -5,7 +5,9 @@ import static dev.postage.report.runs.NoiseThresholds.SHARED_STATE_GROWTH_FACTOR
 import static dev.postage.report.runs.NoiseThresholds.UNLINKED_GROWTH_FACTOR;
 
 import dev.postage.report.baseline.SavedSuite;
+import dev.postage.report.cost.RowKind;
 import dev.postage.report.cost.SuiteCost;
+import dev.postage.report.cost.TestCost;
 import dev.postage.report.cost.code.CodeChange;
 import dev.postage.report.cost.code.CodeDiff;
 import dev.postage.report.runs.Counts;
@@ -40,35 +42,94 @@ public final class CauseFinder {
     private final SavedSuite baseline;
     private final ChangeReach reach;
     private final NoiseLevel noise;
+    private final RequestRule requests;
     private final boolean wholeSuite;
 
     private CauseFinder(SavedSuite baseline, SuiteCost suite, List<JudgedTest> tests) {
         this.baseline = baseline;
-        this.reach =
-                new ChangeReach(CodeDiff.between(baseline.code(), suite.code()), suite.code(), suite.methodCosts());
+        this.reach = new ChangeReach(
+                CodeDiff.between(baseline.code(), suite.code()),
+                suite.code(),
+                SuiteCost.methodCosts(comparable(tests)));
         this.noise = new NoiseLevel(baseline, tests);
         this.wholeSuite = baseline.tests()
                 == tests.stream().filter(test -> test.firstBefore().isPresent()).count();
+        this.requests = new RequestRule(
+                tests,
+                reach,
+                baseline.absentFrom(suite).stream().noneMatch(entry -> baseline.kind(entry) == RowKind.TEST));
+    }
+
+    /** Leaves out the endpoints that the baseline lacks, so that their code still counts as having run outside the tests. */
+    private static List<TestCost> comparable(List<JudgedTest> rows) {
+        return rows.stream()
+                .filter(row ->
+                        row.runsBefore() > 0 || !row.cost().method().className().isEmpty())
+                .map(JudgedTest::cost)
+                .toList();
     }
 
     /** The same verdicts with causes and waivers. Nothing changes if an earlier release saved the baseline. */
     public static JudgedSuite explain(JudgedSuite judged, SavedSuite baseline) {
         List<JudgedTest> tests = judged.tests();
-        if (baseline.code().classes().isEmpty()
-                || tests.stream().allMatch(test -> test.grown().isEmpty())) {
+        if (tests.stream().allMatch(test -> test.grown().isEmpty())) {
             return judged;
         }
         CauseFinder finder = new CauseFinder(baseline, judged.cost(), tests);
         List<GrowthCause> causes = finder.causes(tests.stream()
                 .filter(JudgedTest::comparesOwnCost)
                 .map(OwnGrowth::of)
-                .filter(OwnGrowth::dependsOnCodeAlone)
                 .toList());
         return judged.explained(tests.stream().map(finder::waived).toList(), causes);
     }
 
     /** Starts with the strongest evidence. Each step only looks at the growth that is still unexplained. */
-    private List<GrowthCause> causes(List<OwnGrowth> tests) {
+    private List<GrowthCause> causes(List<OwnGrowth> rows) {
+        List<OwnGrowth> served = rows.stream().filter(OwnGrowth::isRequest).toList();
+        rows.stream()
+                .filter(this::hasKnownCode)
+                .forEach(row -> reach.of(row.test().cost())
+                        .forEach((change, cost) -> selfCosts.merge(change, cost, Counts::plus)));
+        explainRequests(served);
+        Map<Boolean, List<OwnGrowth>> polled = rows.stream()
+                .filter(row -> !row.isRequest() && hasKnownCode(row))
+                .collect(Collectors.partitioningBy(test -> !served.isEmpty() && test.polledLonger()));
+        polled.get(true).forEach(test -> waivers.put(test.method(), Waiver.POLLING));
+        explainTests(polled.get(false));
+        return List.copyOf(causes.values());
+    }
+
+    private boolean hasKnownCode(OwnGrowth row) {
+        return !baseline.code().classes().isEmpty() && row.dependsOnCodeAlone();
+    }
+
+    private void explainRequests(List<OwnGrowth> rows) {
+        for (OwnGrowth row : rows) {
+            Waiver unconfirmed = requests.hasSameRequests(row) ? Waiver.UNCONFIRMED : Waiver.OTHER_REQUESTS;
+            if (hasKnownCode(row)) {
+                waivers.put(row.method(), excuse(row).orElse(unconfirmed));
+            } else if (!requests.confirms(row, false)) {
+                waivers.put(row.method(), unconfirmed);
+            }
+        }
+        List<OwnGrowth> open =
+                rows.stream().filter(row -> hasKnownCode(row) && !isEdited(row)).toList();
+        blameEach(
+                open,
+                row -> reach.of(row.test().cost()).keySet().stream()
+                        .filter(change -> row.grown().isEmpty() || requests.confirms(row, isHeavier(change, row)))
+                        .toList());
+        blameEach(open, row -> requests.confirms(row, false) ? reach.declarationsUsedBy(row) : List.of());
+        blameEach(open, row -> requests.confirmsIndirect(row) ? reach.indirect() : List.of());
+    }
+
+    /** A method's total also grows if it only gets more requests. */
+    private boolean isHeavier(CodeChange change, OwnGrowth row) {
+        Suspect suspect = suspect(change, List.of(row));
+        return suspect.ran() && (requests.hasSameRequests(row) ? suspect.isHeavier(List.of(row)) : change.callsMore());
+    }
+
+    private void explainTests(List<OwnGrowth> tests) {
         tests.forEach(this::add);
         blame(affected, new NoiseFilter(unaffected, wholeSuite)::confirms);
         blameLargeGrowth(tests, 0, test -> reach.of(test.test().cost()).keySet());
@@ -76,39 +137,50 @@ public final class CauseFinder {
         blameLargeGrowth(tests, UNLINKED_GROWTH_FACTOR, test -> isEdited(test) ? List.of() : reach.indirect());
         blameLargeGrowth(
                 tests, SHARED_STATE_GROWTH_FACTOR, test -> isEdited(test) ? List.of() : reach.stateReadBy(test));
-        return List.copyOf(causes.values());
     }
 
     private void add(OwnGrowth test) {
-        Map<CodeChange, Counts> changes = reach.of(test.test().cost());
-        changes.forEach((change, cost) -> selfCosts.merge(change, cost, Counts::plus));
-        if (changes.isEmpty()) {
-            waivers.put(
-                    test.method(),
-                    reach.ranUnknownCode(test, baseline.code()) ? Waiver.UNKNOWN_CODE : Waiver.SAME_CODE);
-            unaffected.add(test);
-        } else if (changes.keySet().stream().anyMatch(CodeChange::ofTests)) {
-            waivers.put(test.method(), Waiver.OTHER_TEST);
-        } else {
-            // until a cause is found for it
-            waivers.put(test.method(), Waiver.UNCONFIRMED);
-            changes.keySet()
+        // until a cause is found for it
+        Waiver waiver = excuse(test).orElse(Waiver.UNCONFIRMED);
+        waivers.put(test.method(), waiver);
+        if (waiver == Waiver.UNCONFIRMED) {
+            reach.of(test.test().cost())
+                    .keySet()
                     .forEach(change -> affected.computeIfAbsent(change, key -> new ArrayList<>())
                             .add(test));
+        } else if (waiver != Waiver.OTHER_TEST) {
+            unaffected.add(test);
         }
+    }
+
+    /** Empty if it ran changed code, and none of that is test code. */
+    private Optional<Waiver> excuse(OwnGrowth test) {
+        Set<CodeChange> changes = reach.of(test.test().cost()).keySet();
+        if (changes.isEmpty()) {
+            return Optional.of(reach.ranUnknownCode(test, baseline.code()) ? Waiver.UNKNOWN_CODE : Waiver.SAME_CODE);
+        }
+        return changes.stream().anyMatch(CodeChange::ofTests) ? Optional.of(Waiver.OTHER_TEST) : Optional.empty();
     }
 
     /** Growth far beyond the noise is no coincidence, however many other tests moved a little. */
     private void blameLargeGrowth(
             List<OwnGrowth> tests, double minGrowth, Function<OwnGrowth, Collection<CodeChange>> leads) {
+        blameEach(
+                tests,
+                test -> noise.isFarExceededBy(test, isEdited(test) ? EDITED_TEST_GROWTH_FACTOR : minGrowth)
+                        ? leads.apply(test)
+                        : List.of());
+    }
+
+    /** Blames the best of its leads for each row that has grown and has no cause yet. */
+    private void blameEach(List<OwnGrowth> rows, Function<OwnGrowth, Collection<CodeChange>> leads) {
         Map<CodeChange, List<OwnGrowth>> byChange = new LinkedHashMap<>();
-        for (OwnGrowth test : tests) {
-            if (waivers.containsKey(test.method())
-                    && noise.isFarExceededBy(test, isEdited(test) ? EDITED_TEST_GROWTH_FACTOR : minGrowth)) {
-                leads.apply(test).stream()
+        for (OwnGrowth row : rows) {
+            if (waivers.containsKey(row.method())) {
+                leads.apply(row).stream()
                         .filter(change -> !change.ofTests())
                         .forEach(change -> byChange.computeIfAbsent(change, key -> new ArrayList<>())
-                                .add(test));
+                                .add(row));
             }
         }
         blame(byChange, suspect -> true);

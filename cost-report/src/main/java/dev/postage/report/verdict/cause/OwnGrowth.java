@@ -4,10 +4,12 @@ import dev.postage.report.baseline.SavedSuite;
 import dev.postage.report.cost.Amount;
 import dev.postage.report.cost.Measure;
 import dev.postage.report.cost.MetricId;
+import dev.postage.report.cost.MetricType;
 import dev.postage.report.cost.Phase;
 import dev.postage.report.cost.TestDetails;
 import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.MethodKey;
+import dev.postage.report.runs.NoiseThresholds;
 import dev.postage.report.verdict.Allowance;
 import dev.postage.report.verdict.JudgedTest;
 import dev.postage.report.verdict.LimitCheck;
@@ -33,6 +35,20 @@ record OwnGrowth(JudgedTest test, List<LimitCheck> grown) {
         return test.cost().method();
     }
 
+    /** Whether it is judged by the {@link RequestRule}. */
+    boolean isRequest() {
+        return test.cost().row().isRequest() && !test.predatesHandedOver();
+    }
+
+    /** Whether it waited more often than in the baseline, and grew no more than that many more rounds of polling can explain. */
+    boolean polledLonger() {
+        MetricId waits = MetricId.parse(MetricType.WAITS.key()).orElseThrow();
+        return !grown.isEmpty()
+                && knows(waits)
+                && growth(waits) > 0
+                && largestGrowth() <= NoiseThresholds.SIMILAR_WORK_FACTOR * (1 + relativeGrowth(waits));
+    }
+
     /** Whether its code is known and its arguments are the same, so that only a change of code should make it grow. */
     boolean dependsOnCodeAlone() {
         return !now().uses().isEmpty() && now().arguments() == before().arguments();
@@ -40,7 +56,7 @@ record OwnGrowth(JudgedTest test, List<LimitCheck> grown) {
 
     /** If so, it has probably become the first test to use something. */
     boolean hasMoreOneTimeWork() {
-        return now().oneTime(test.cost().available(Phase.STEADY)).instructions()
+        return now().oneTime(test.compared().available(Phase.STEADY)).instructions()
                 > before().oneTime().instructions();
     }
 
@@ -85,7 +101,7 @@ record OwnGrowth(JudgedTest test, List<LimitCheck> grown) {
 
     /** How many runs are compared. */
     long runs() {
-        return test.cost().runs(Phase.STEADY).runs();
+        return test.compared().runs(Phase.STEADY).runs();
     }
 
     /** Whether the baseline has the metric for this test. */

@@ -4,6 +4,8 @@ package dev.postage.report.verdict.cause;
 enum Waiver {
     SAME_CODE("none of the code that it ran has changed"),
     UNKNOWN_CODE("it ran code that the baseline does not list, which may or may not be new"),
+    OTHER_REQUESTS("its requests may not be the same as in the baseline"),
+    POLLING("it had to wait longer for the server"),
     OTHER_TEST("the test itself has changed"),
     UNCONFIRMED("it ran changed code, but its growth is within the noise of this run");
 

@@ -37,7 +37,7 @@ final class CodeDiffTest {
     static ProjectCode code(List<byte[]> classFiles) {
         ProjectDigester digester = new ProjectDigester();
         classFiles.forEach(file -> digester.add(file, false));
-        return new ProjectCode(digester.methods(), Map.of());
+        return new ProjectCode(digester.methods(), Map.of(), Map.of());
     }
 
     private List<String> changes(String before, String now) throws IOException {
@@ -115,7 +115,7 @@ final class CodeDiffTest {
     }
 
     private static ProjectCode library(String fileName, long checksum) {
-        return new ProjectCode(List.of(MethodCode.library(fileName, checksum)), Map.of());
+        return new ProjectCode(List.of(MethodCode.library(fileName, checksum)), Map.of(), Map.of());
     }
 
     @Test

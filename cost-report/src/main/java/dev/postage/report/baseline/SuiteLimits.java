@@ -1,0 +1,77 @@
+package dev.postage.report.baseline;
+
+import static dev.postage.report.runs.NoiseThresholds.FIRST_RUN_PERCENT;
+import static dev.postage.report.runs.NoiseThresholds.MIN_RUNS_FOR_WRITE_LIMITS;
+import static dev.postage.report.runs.NoiseThresholds.REQUEST_PERCENT;
+import static dev.postage.report.runs.NoiseThresholds.TEST_INSTRUCTIONS_FLOOR;
+
+import dev.postage.report.cost.Metric;
+import dev.postage.report.cost.MetricId;
+import dev.postage.report.cost.MetricType;
+import dev.postage.report.cost.Phase;
+import dev.postage.report.cost.TestCost;
+import java.math.BigDecimal;
+import java.util.List;
+import java.util.Set;
+
+/** Chooses the default limits that are saved with the rows of a suite. */
+public final class SuiteLimits {
+    /**
+     * A suite has no spread, so it only gets default limits on metrics that do not depend on timing or on which test ran before.
+     */
+    private static final Set<MetricType> STABLE =
+            Set.of(MetricType.SQL_STATEMENTS, MetricType.SQL_COMMITS, MetricType.HTTP_CALLS, MetricType.FILE_SYNCS);
+
+    /** The metrics that only get a default limit if a test runs often enough to even out buffering. */
+    private static final Set<MetricType> STABLE_OVER_MANY_RUNS = Set.of(
+            MetricType.SOCKET_WRITES,
+            MetricType.SOCKET_BYTES_WRITTEN,
+            MetricType.FILE_WRITES,
+            MetricType.FILE_BYTES_WRITTEN);
+
+    private SuiteLimits() {}
+
+    /** The limits of a row's first runs ({@link Phase#COLD}) or later runs. */
+    static List<DefaultLimit> of(TestCost test, Phase phase, List<MetricId> metrics) {
+        return currentDefaults(metrics, phase, test.runs(phase).runs()).stream()
+                .map(limit -> adjusted(limit, test))
+                .toList();
+    }
+
+    private static DefaultLimit adjusted(DefaultLimit limit, TestCost test) {
+        if (limit.metric() == Metric.INSTRUCTIONS && test.details().isPresent()) {
+            return new DefaultLimit(limit.metric(), limit.percent(), BigDecimal.valueOf(TEST_INSTRUCTIONS_FLOOR));
+        }
+        return limit.metric() == Metric.BLOCKS && test.row().isRequest() && !isExactListener(test)
+                ? new DefaultLimit(limit.metric(), BigDecimal.valueOf(REQUEST_PERCENT), limit.floor())
+                : limit;
+    }
+
+    /** A listener's row leaves out the framework, so all its messages may well allocate the same. */
+    private static boolean isExactListener(TestCost test) {
+        return !test.method().className().isEmpty()
+                && test.later()
+                        .filter(runs -> runs.lowest().blocks() == runs.highest().blocks())
+                        .isPresent();
+    }
+
+    /** Whether it counts operations such as SQL statements, of which the same request makes the same number in any run. */
+    public static boolean isOperation(MetricId metric) {
+        return STABLE.contains(metric.type());
+    }
+
+    /** The default limits that this release saves for this many first runs ({@link Phase#COLD}) or later runs. */
+    public static List<DefaultLimit> currentDefaults(List<MetricId> metrics, Phase phase, long runs) {
+        BigDecimal least = phase == Phase.COLD ? BigDecimal.valueOf(FIRST_RUN_PERCENT) : BigDecimal.ZERO;
+        return DefaultLimit.current(metrics).stream()
+                .filter(limit -> isStable(limit.metric().type(), runs))
+                .map(limit -> new DefaultLimit(limit.metric(), limit.percent().max(least), limit.floor()))
+                .toList();
+    }
+
+    private static boolean isStable(MetricType type, long runs) {
+        return !type.isBuiltIn()
+                || STABLE.contains(type)
+                || (runs >= MIN_RUNS_FOR_WRITE_LIMITS && STABLE_OVER_MANY_RUNS.contains(type));
+    }
+}

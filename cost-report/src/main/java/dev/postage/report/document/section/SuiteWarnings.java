@@ -1,0 +1,163 @@
+package dev.postage.report.document.section;
+
+import dev.postage.report.cost.MetricId;
+import dev.postage.report.document.NotCompared;
+import dev.postage.report.document.TestSuite;
+import dev.postage.report.document.TestSuite.Test;
+import dev.postage.report.document.text.CauseFormatter;
+import dev.postage.report.document.text.PlainText;
+import dev.postage.report.document.text.UncountedMetrics;
+import dev.postage.report.verdict.LimitCheck.Outcome;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/**
+ * The caveats of a suite's result, as sentences.
+ *
+ * @param upgrade whether the suite is compared with another commit, and so has no baseline to save
+ */
+record SuiteWarnings(TestSuite suite, boolean upgrade) {
+    private static final int MAX_NAMED = 3;
+
+    /** What was left out, not checked, or waived. */
+    List<String> warnings() {
+        List<String> notes =
+                new ArrayList<>(suite.notCompared().map(SuiteWarnings::gaps).orElse(List.of()));
+        suite.baseline().map(this::baselineWarnings).ifPresent(notes::addAll);
+        notes.addAll(serviceWarnings());
+        notes.addAll(countingWarnings());
+        waivedByReason()
+                .forEach((reason, checks) -> addList(
+                        notes,
+                        "Grew without failing, because " + reason + ": %s.",
+                        checks.stream().map(TestSuite.Check::name).distinct().toList()));
+        return notes.stream()
+                .map(note -> suite.label().map(label -> label + ": ").orElse("") + note)
+                .toList();
+    }
+
+    Map<String, List<TestSuite.Check>> waivedByReason() {
+        return suite.limits().stream()
+                .filter(check -> check.waiver().isPresent())
+                .sorted(SuiteTables.LARGEST_CHANGE_FIRST)
+                .collect(Collectors.groupingBy(
+                        check -> check.waiver().orElseThrow(), LinkedHashMap::new, Collectors.toList()));
+    }
+
+    private static List<String> gaps(NotCompared gaps) {
+        List<String> notes = new ArrayList<>();
+        addList(
+                notes,
+                "Changed code ran outside every test and request, so its cost was NOT CHECKED: %s. To count it, add the agent option delivery=package.Class#method.",
+                gaps.changes().stream()
+                        .map(change -> CauseFormatter.name(change.code()) + " on thread '" + change.thread() + "'")
+                        .toList());
+        addList(notes, "Requests that used to succeed now fail, so they were not compared: %s.", gaps.failing());
+        addList(notes, "In the baseline, but got no request this time: %s.", gaps.vanished());
+        addList(
+                notes,
+                "Compared without the work handed to other threads, until you save the baseline again: %s.",
+                gaps.handedOver());
+        return notes;
+    }
+
+    private List<String> serviceWarnings() {
+        List<String> notes = new ArrayList<>(suite.libraryWarnings());
+        addList(
+                notes,
+                "Snapshot of a JVM that was still running, so later work is not included: %s.",
+                suite.snapshots());
+        addList(
+                notes,
+                "Incomplete: %s. A test JVM that was killed or is still running has left only a snapshot.",
+                suite.unfinishedFiles().stream()
+                        .filter(suite.snapshots()::contains)
+                        .toList());
+        if (suite.tests().stream().anyMatch(test -> test.continued().isPresent())) {
+            notes.add("The difference of two snapshots has no maximum, so fixed limits apply to the mean.");
+        }
+        return notes;
+    }
+
+    private List<String> countingWarnings() {
+        List<String> notes = new ArrayList<>();
+        suite.leftOut().stream()
+                .collect(Collectors.groupingBy(
+                        TestSuite.LeftOut::reason,
+                        TreeMap::new,
+                        Collectors.mapping(TestSuite.LeftOut::name, Collectors.toList())))
+                .forEach((reason, names) -> addList(notes, "Left out, because " + reason + ": %s.", names));
+        addList(
+                notes,
+                "Ended with an exception, so the counts may be incomplete: %s.",
+                names(test -> test.endedByException() > 0
+                        && test.expectsException().isEmpty()
+                        && test.request().filter(TestSuite.Request::failed).isEmpty()));
+        addList(
+                notes,
+                "Ran in several JVMs, whose counts are added up: %s. Files from an earlier build are included too, so"
+                        + " delete them first.",
+                names(test ->
+                        test.first().runs() > 1 && !test.method().className().isEmpty()));
+        addList(
+                notes,
+                "Missing: %s. A JVM that was killed or is still running has written no counts, so its tests are not listed.",
+                suite.unfinishedFiles().stream()
+                        .filter(file -> !suite.snapshots().contains(file))
+                        .toList());
+        addList(
+                notes,
+                "The numbers are lower bounds, because some code could not be counted: %s.",
+                suite.failedClasses().stream()
+                        .map(failed -> failed.className() + ", " + failed.reason())
+                        .toList());
+        suite.metricProblems()
+                .forEach((metric, problem) -> notes.add("Some JVMs could not count " + metric + ": " + problem));
+        notes.addAll(UncountedMetrics.notes(suite.uncountedMetrics(), suite.unmeasuredLimits()));
+        return notes;
+    }
+
+    private List<String> baselineWarnings(TestSuite.Comparison baseline) {
+        if (!baseline.obstacles().isEmpty()) {
+            return List.of("Not compared with baseline " + baseline.name()
+                    + ", which was recorded under different conditions: "
+                    + baseline.obstacles().entrySet().stream()
+                            .map(each ->
+                                    each.getKey() + " was '" + each.getValue().before() + "' and is '"
+                                            + each.getValue().now() + "'")
+                            .collect(Collectors.joining(", "))
+                    + (upgrade ? "." : ". Save it again."));
+        }
+        List<String> notes = new ArrayList<>();
+        addList(
+                notes,
+                "The baseline does not have %s, so its growth was not checked. Save the baseline again.",
+                baseline.missingMetrics().stream().map(MetricId::displayName).toList());
+        addList(
+                notes,
+                "Not in the baseline, so growth was not checked: %s.",
+                suite.limits(Outcome.UNCHECKED).stream()
+                        .filter(check -> !baseline.missingMetrics()
+                                .contains(check.measure().id()))
+                        .map(TestSuite.Check::name)
+                        .distinct()
+                        .toList());
+        return notes;
+    }
+
+    private List<String> names(Predicate<Test> chosen) {
+        return suite.tests().stream().filter(chosen).map(Test::name).toList();
+    }
+
+    /** Adds the note with the first few items in place of {@code %s}, unless there are none. */
+    private static void addList(List<String> notes, String note, List<String> items) {
+        if (!items.isEmpty()) {
+            notes.add(note.replace("%s", PlainText.abridged(items, "; ", MAX_NAMED)));
+        }
+    }
+}

@@ -1,0 +1,70 @@
+package dev.postage.report.measure.suite;
+
+import dev.postage.agent.counts.PointCounts;
+import dev.postage.agent.counts.RawCounts;
+import dev.postage.report.cost.RowDetails;
+import dev.postage.report.cost.RunCosts;
+import dev.postage.report.cost.TestCost;
+import dev.postage.report.cost.TestDetails;
+import dev.postage.report.runs.Counts;
+import dev.postage.report.runs.CountsDecoder;
+import dev.postage.report.runs.Items;
+import dev.postage.report.runs.MethodKey;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/** Converts the points of a counts file into rows. */
+final class RowReader {
+    /** Puts {@code $spock_feature_0_9} before {@code $spock_feature_0_10}. */
+    private static final Comparator<String> BY_POSITION =
+            Comparator.comparingInt(String::length).thenComparing(Comparator.naturalOrder());
+
+    private RowReader() {}
+
+    /** @param point an index of the file's points */
+    static TestCost read(RawCounts counts, int point, CountsDecoder decoder, Optional<TestDetails> details) {
+        PointCounts test = counts.points().get(point);
+        RowDetails row = ServiceReader.row(counts, point, decoder);
+        MethodKey method = MethodKey.normalised(
+                test.className(),
+                uniqueName(test, counts.points()),
+                test.method().descriptor());
+        Counts first = decoder.of(test.first());
+        Counts range = Items.removedFrom(first);
+        return new TestCost(
+                method,
+                test.method().name(),
+                test.thrown(),
+                row.continued() ? RunCosts.NONE : new RunCosts(1, first, range, range),
+                later(test, decoder),
+                details,
+                row);
+    }
+
+    private static Optional<RunCosts> later(PointCounts test, CountsDecoder decoder) {
+        return test.runs() > 1
+                ? Optional.of(new RunCosts(
+                        test.runs() - 1,
+                        decoder.of(test.later()),
+                        decoder.of(test.lowest()),
+                        decoder.of(test.highest())))
+                : Optional.empty();
+    }
+
+    /** Spock lets features share a name. All but the first are numbered, so that they do not count as runs of one test. */
+    private static String uniqueName(PointCounts test, List<PointCounts> all) {
+        String name = test.sourceName();
+        if (name.equals(test.method().name())) {
+            return name;
+        }
+        long earlier = all.stream()
+                .filter(other ->
+                        other.sourceName().equals(name) && other.className().equals(test.className()))
+                .map(PointCounts::method)
+                .filter(other -> other.descriptor().equals(test.method().descriptor()))
+                .filter(other -> BY_POSITION.compare(other.name(), test.method().name()) < 0)
+                .count();
+        return earlier == 0 ? name : name + " (" + (earlier + 1) + ")";
+    }
+}

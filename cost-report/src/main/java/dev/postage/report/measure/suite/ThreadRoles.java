@@ -1,0 +1,50 @@
+package dev.postage.report.measure.suite;
+
+import dev.postage.agent.counts.MethodName;
+import dev.postage.agent.counts.RawCounts;
+import dev.postage.agent.counts.ServiceCounts;
+import dev.postage.agent.counts.ThreadCounts;
+import dev.postage.report.cost.RowKind;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/** Tells the threads of one JVM whose work outside the rows is only preparation from those that may do real work unseen. */
+final class ThreadRoles {
+    /** The threads of the Java launcher, Spring's developer tools and test frameworks, and shutdown hooks that say what they are. */
+    private static final Pattern LIFECYCLE =
+            Pattern.compile("main|restartedMain|Test worker|DestroyJavaVM|(?i).*shutdown.*");
+
+    private final RawCounts counts;
+    private final Set<MethodName> tests;
+    private final Set<String> testPools;
+
+    ThreadRoles(RawCounts counts, List<ThreadCounts> threads) {
+        this.counts = counts;
+        this.tests = IntStream.range(0, counts.points().size())
+                .filter(point -> ServiceReader.kind(counts, point) == RowKind.TEST)
+                .mapToObj(point -> counts.points().get(point).method())
+                .collect(Collectors.toSet());
+        this.testPools =
+                threads.stream().filter(this::ranTest).map(ThreadRoles::pool).collect(Collectors.toSet());
+    }
+
+    /** Whether it is none of the threads that start the program, set up and run tests, or stand for requests. */
+    boolean isOther(ThreadCounts thread) {
+        return !LIFECYCLE.matcher(thread.name()).matches()
+                && !thread.name().startsWith(ServiceCounts.THREAD_PREFIX)
+                && !testPools.contains(pool(thread));
+    }
+
+    private boolean ranTest(ThreadCounts thread) {
+        return thread.methods().stream()
+                .anyMatch(cost -> tests.contains(counts.methods().get(cost.method())));
+    }
+
+    /** When tests run in parallel, one worker may set up a class whose tests the others run. */
+    private static String pool(ThreadCounts thread) {
+        return thread.name().replaceFirst("-worker-[0-9]+$", "");
+    }
+}

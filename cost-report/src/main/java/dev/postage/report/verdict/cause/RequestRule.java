@@ -1,0 +1,141 @@
+package dev.postage.report.verdict.cause;
+
+import static dev.postage.report.runs.NoiseThresholds.FIRST_RUN_PERCENT;
+import static dev.postage.report.runs.NoiseThresholds.MIN_WARM_REQUESTS;
+import static dev.postage.report.runs.NoiseThresholds.SIMILAR_WORK_FACTOR;
+
+import dev.postage.report.baseline.SavedSuite;
+import dev.postage.report.baseline.SuiteLimits;
+import dev.postage.report.cost.Amount;
+import dev.postage.report.cost.MetricId;
+import dev.postage.report.cost.MetricType;
+import dev.postage.report.cost.Phase;
+import dev.postage.report.cost.RowKind;
+import dev.postage.report.cost.code.CodeChange;
+import dev.postage.report.verdict.Allowance;
+import dev.postage.report.verdict.Bound;
+import dev.postage.report.verdict.JudgedTest;
+import dev.postage.report.verdict.LimitCheck;
+import dev.postage.report.verdict.Origin;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * Decides whether an endpoint, listener or job has really grown. Its mean also moves with timing, and with the requests that tests
+ * send. So a broken limit counts only if two of these hold: the requests are the same, the growth is clear, and the changed code
+ * visibly does more.
+ */
+final class RequestRule {
+    private static final String WAITS = MetricType.WAITS.key();
+
+    private final List<JudgedTest> rows;
+    private final List<JudgedTest> newOrEditedTests;
+    private final boolean allTestsRan;
+
+    RequestRule(List<JudgedTest> rows, ChangeReach reach, boolean allTestsRan) {
+        this.rows = rows;
+        this.allTestsRan = allTestsRan;
+        this.newOrEditedTests = rows.stream()
+                .filter(test -> test.cost().row().kind() == RowKind.TEST)
+                .filter(test -> !test.comparesOwnCost()
+                        || reach.of(test.cost()).keySet().stream().anyMatch(CodeChange::ofTests))
+                .toList();
+    }
+
+    /** @param heavier whether the suspected code visibly does more than before */
+    boolean confirms(OwnGrowth row, boolean heavier) {
+        return row.grown().stream().anyMatch(check -> confirms(row, check, heavier));
+    }
+
+    /** For a change that the row was not seen to run. */
+    boolean confirmsIndirect(OwnGrowth row) {
+        return row.grown().stream()
+                .anyMatch(check -> isStriking(row, check.limit().measure().id()) && confirms(row, check, false));
+    }
+
+    private boolean confirms(OwnGrowth row, LimitCheck check, boolean heavier) {
+        MetricId metric = check.limit().measure().id();
+        if (!(check.limit().origin() instanceof Origin.BuiltIn)) {
+            return true;
+        }
+        boolean warm =
+                row.runs() >= MIN_WARM_REQUESTS && row.test().compared().later().isPresent();
+        boolean everyRequest = (warm || SuiteLimits.isOperation(metric)) && cheapestGrew(row, check);
+        boolean sameWork = hasSameCount(row) && !mayHaveInherited(row, metric, warm);
+        boolean same = hasSameClients(row) && (sameWork || (warm && everyRequest));
+        boolean clear = everyRequest || (sameWork && isStriking(row, metric));
+        return heavier ? same || clear : same && clear;
+    }
+
+    /** Whether nothing suggests that the row got other requests than in the baseline. */
+    boolean hasSameRequests(OwnGrowth row) {
+        return hasSameCount(row) && hasSameClients(row);
+    }
+
+    private static boolean hasSameCount(OwnGrowth row) {
+        return row.test().compared().allRuns().runs() == row.test().runsBefore();
+    }
+
+    private boolean hasSameClients(OwnGrowth row) {
+        return newOrEditedTests.stream()
+                .noneMatch(test -> row.test().cost().row().nested() || mayBeClient(test));
+    }
+
+    private static boolean mayBeClient(JudgedTest test) {
+        return Stream.of(
+                        MetricType.SOCKET_WRITES,
+                        MetricType.HTTP_CALLS,
+                        MetricType.HANDOFFS,
+                        MetricType.THREADS_STARTED,
+                        MetricType.WAITS)
+                .anyMatch(metric -> test.cost().allRuns().total().extra(metric.key()) > 0);
+    }
+
+    /** More operations, or twice as much of anything else. */
+    private static boolean isStriking(OwnGrowth row, MetricId metric) {
+        return SuiteLimits.isOperation(metric) || (row.knows(metric) && row.relativeGrowth(metric) >= 1);
+    }
+
+    /** Neither timing nor additional requests make the cheapest one more expensive. */
+    private static boolean cheapestGrew(OwnGrowth row, LimitCheck check) {
+        MetricId metric = check.limit().measure().id();
+        long cheapest = row.test()
+                .entry(Phase.STEADY)
+                .flatMap(SavedSuite.Entry::request)
+                .map(request -> metric.of(request.cheapest()))
+                .orElse(0L);
+        Amount mean = check.before().orElseThrow();
+        long missing = row.test().runsBefore() - row.test().cost().allRuns().runs();
+        // if requests are missing, assume that they were the cheapest ones
+        long excess = missing > 0 ? Math.max(0, mean.difference() - mean.messages() * cheapest) / row.runs() : 0;
+        return !Allowance.of((Bound.Growth) check.limit().bound(), new Amount(cheapest + excess, 1))
+                .permits(new Amount(metric.of(row.test().cost().cheapest()), 1));
+    }
+
+    /** Whichever request comes first fills the caches, so in another order, or without some tests, that work moves. */
+    private boolean mayHaveInherited(OwnGrowth row, MetricId metric, boolean warm) {
+        if (!allTestsRan && !warm) {
+            return true;
+        }
+        long saved = rows.stream()
+                // the cost of a test that polls falls by chance
+                .filter(other -> other.cost().row().isRequest()
+                        || (!warm && other.cost().first().total().extra(WAITS) == 0))
+                .mapToLong(other -> savingOfFirstRun(other, metric))
+                .sum();
+        return SIMILAR_WORK_FACTOR * (double) saved >= row.growth(metric) * row.runs();
+    }
+
+    private static long savingOfFirstRun(JudgedTest row, MetricId metric) {
+        long before = row.firstBefore()
+                .flatMap(entry -> entry.details()
+                        .map(details -> metric.of(entry.costs().figures().steady()) - metric.of(details.oneTime())))
+                .orElse(0L);
+        long now = metric.of(row.cost().first().total())
+                - row.cost()
+                        .details()
+                        .map(details -> metric.of(details.firstOneTime()))
+                        .orElse(0L);
+        return row.cost().first().runs() > 0 && before - now > before / 100 * FIRST_RUN_PERCENT ? before - now : 0;
+    }
+}
