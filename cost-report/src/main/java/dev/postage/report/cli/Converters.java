@@ -1,5 +1,6 @@
 package dev.postage.report.cli;
 
+import dev.postage.report.document.live.TopOrder;
 import dev.postage.report.launch.Clock;
 import dev.postage.report.launch.Mode;
 import dev.postage.report.launch.process.TimeLimit;
@@ -22,6 +23,7 @@ final class Converters {
                 .registerConverter(Duration.class, Converters::timeLimit)
                 .registerConverter(Mode.class, oneOf(Mode.values(), Mode::word))
                 .registerConverter(Clock.class, oneOf(Clock.values(), Clock::word))
+                .registerConverter(TopOrder.class, oneOf(TopOrder.values(), TopOrder::word))
                 .registerConverter(ProfiledEvent.class, oneOf(ProfiledEvent.values(), ProfiledEvent::word));
     }
 

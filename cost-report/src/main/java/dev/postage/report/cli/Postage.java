@@ -28,7 +28,6 @@ import picocli.CommandLine.Spec;
         versionProvider = Postage.Version.class,
         synopsisSubcommandLabel = "COMMAND",
         footer = {
-            "",
             "Examples:",
             "  postage count -- -cp app.jar com.example.Import {n}",
             "  postage bench-code --baseline main"
@@ -94,6 +93,8 @@ final class Postage implements Runnable {
                 new FlameCommand(console, cleanup),
                 new ReportCommand(console),
                 new ReadCommand(console),
+                new TopCommand(console),
+                new SnapshotCommand(console),
                 new BenchCommand(console, cleanup),
                 new ProfileCommand(console, cleanup),
                 new UpgradeCommand(console, cleanup),

@@ -181,6 +181,8 @@ final class UsageTest {
                 "flame --help",
                 "profile --help",
                 "merge --help",
+                "top --help",
+                "snapshot --help",
                 "bench --help")) {
             TestConsole console = console();
             assertThat(console.execute(command.split(" "))).isZero();

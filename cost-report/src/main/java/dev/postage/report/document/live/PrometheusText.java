@@ -1,0 +1,122 @@
+package dev.postage.report.document.live;
+
+import dev.postage.report.cost.MetricId;
+import dev.postage.report.cost.MetricType;
+import dev.postage.report.cost.live.ServiceTotals;
+import dev.postage.report.document.text.PlainText;
+import dev.postage.report.runs.Counts;
+import java.math.BigDecimal;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/**
+ * Writes totals in Prometheus's text format. Each JVM has its own series: a sum would fall whenever one of them restarts, and {@code rate}
+ * would mistake the rest for new work.
+ */
+public final class PrometheusText {
+    /** By metric name, because the samples of a metric must be adjacent. */
+    private final Map<String, StringBuilder> families = new TreeMap<>();
+
+    private PrometheusText() {}
+
+    /** The text for some JVMs, each under the value of its label {@code jvm}. */
+    public static String of(Map<String, ServiceTotals> jvms) {
+        PrometheusText text = new PrometheusText();
+        jvms.forEach((jvm, totals) -> text.add(label("jvm", jvm), totals));
+        return String.join("", text.families.values());
+    }
+
+    private void add(String jvm, ServiceTotals totals) {
+        List<MetricId> metrics = MetricId.standardAnd(totals.metrics());
+        totals.requests().forEach((name, row) -> {
+            String labels = jvm + "," + label("request", name);
+            sample(
+                    "requests_total",
+                    "Requests, messages and jobs that have ended.",
+                    labels,
+                    row.all().count());
+            sample("requests_failed_total", "Requests, messages and jobs that have failed.", labels, row.failed());
+            if (row.counted()) {
+                counters(
+                        "request",
+                        "Cost of requests",
+                        labels,
+                        metrics,
+                        row.all().total());
+                counters(
+                        "request_one_time",
+                        "One-time work in the cost of requests",
+                        labels,
+                        MetricId.standard(),
+                        row.all().oneTime());
+                row.later()
+                        .highest()
+                        .filter(highest -> row.later().count() > 0)
+                        .ifPresent(highest -> maxima(labels, highest));
+            }
+        });
+        totals.background()
+                .forEach((name, cost) -> counters(
+                        "background", "Work outside requests", jvm + "," + label("threads", name), metrics, cost));
+    }
+
+    private void counters(String prefix, String help, String labels, List<MetricId> metrics, Counts cost) {
+        for (MetricId metric : metrics) {
+            boolean micros = metric.type() == MetricType.WAIT_MICROS;
+            sample(
+                    prefix + "_" + name(metric.type()) + "_total",
+                    help + ": " + (micros ? "seconds of waiting" : metric.type().plural()) + ".",
+                    metric.type().onRequest() ? labels + "," + label("method", argument(metric)) : labels,
+                    BigDecimal.valueOf(metric.of(cost), micros ? 6 : 0));
+        }
+    }
+
+    private static String argument(MetricId metric) {
+        return metric.label()
+                .substring(metric.label().indexOf('(') + 1, metric.label().length() - 1);
+    }
+
+    private void maxima(String labels, Counts highest) {
+        for (MetricId metric : MetricId.standard()) {
+            String help = "Highest cost of any request after the first: "
+                    + metric.type().plural() + ".";
+            sample("request_max_" + name(metric.type()), help, labels, metric.of(highest));
+        }
+    }
+
+    /** Prometheus expects a base unit, at the end of the name. */
+    private static String name(MetricType type) {
+        return switch (type) {
+            case OBJECTS -> "allocated_objects";
+            case BYTES -> "allocated_bytes";
+            case WAIT_MICROS -> "wait_seconds";
+            default -> type.key().replaceFirst("bytes\\.(\\w+)", "$1.bytes").replace('.', '_');
+        };
+    }
+
+    private void sample(String suffix, String help, String labels, Number value) {
+        String name = "postage_" + suffix;
+        String type = name.endsWith("_total") ? "counter" : "gauge";
+        families.computeIfAbsent(
+                        name,
+                        key -> new StringBuilder(
+                                "# HELP " + name + " " + help + "\n# TYPE " + name + " " + type + "\n"))
+                .append(name + "{" + labels + "} " + value + "\n");
+    }
+
+    private static String label(String name, String value) {
+        return value.codePoints().mapToObj(PrometheusText::escaped).collect(Collectors.joining("", name + "=\"", "\""));
+    }
+
+    /** Other control characters are spelt out, so that they cannot reach a terminal and different names stay different. */
+    private static String escaped(int point) {
+        String character = Character.toString(point);
+        return switch (point) {
+            case '\\', '"' -> "\\" + character;
+            case '\n' -> "\\n";
+            default -> PlainText.printable(character).equals(character) ? character : "<U+%04X>".formatted(point);
+        };
+    }
+}
