@@ -112,13 +112,17 @@ public final class PostagePages {
         }
     }
 
-    /** Adds pages to those on which the current thread counts. */
-    public static void add(PostageThread state, long[][] more) {
-        for (int i = 0; i < more.length; i++) {
-            if (more[i] != null) {
-                long[] sum = state.counts[i] == null ? open(state, i) : state.counts[i];
-                for (int k = 0; k < sum.length; k++) {
-                    sum[k] += more[i][k];
+    /** Empties a sheet into the pages that the current thread is counting on. */
+    public static void move(PostageThread state, PostageSheet sheet) {
+        for (int word = 0; word < sheet.open.length; word++) {
+            int i = word * Long.SIZE;
+            for (long bits = sheet.open[word]; bits != 0; bits >>>= 1, i++) {
+                for (int k = 0; (bits & 1) != 0 && k < sheet.pages[i].length; k++) {
+                    if (sheet.pages[i][k] != 0) {
+                        long[] sum = state.counts[i] == null ? open(state, i) : state.counts[i];
+                        sum[k] += sheet.pages[i][k];
+                        sheet.pages[i][k] = 0;
+                    }
                 }
             }
         }

@@ -84,7 +84,7 @@ public final class PostageRequests {
     /** A callback has been created, and belongs to the current request, if there is one. */
     public static void created(Object callback, boolean untilFinished) {
         PostageThread state = serving ? counting() : null;
-        if (state != null && takesOnWork(state)) {
+        if (state != null && callback != null && takesOnWork(state)) {
             PostageThreads.silence();
             try {
                 owners.put(callback, state.request(), untilFinished);

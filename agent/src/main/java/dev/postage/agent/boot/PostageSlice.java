@@ -23,7 +23,8 @@ public final class PostageSlice extends PostageExecution {
     /** The thread's position in the call tree that it used before. */
     public final PostagePathTracker outerPaths;
 
-    boolean disowned;
+    /** Whether its work belongs to no request after all. */
+    public boolean disowned;
 
     private final long begunNs = System.nanoTime();
     private final int handing;

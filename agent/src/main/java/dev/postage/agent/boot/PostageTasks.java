@@ -50,7 +50,8 @@ public final class PostageTasks {
         PostageThread state = inside();
         if (state != null && state.handing++ == 0) {
             state.dispatching = true;
-            state.dispatched = coroutine;
+            // a coroutine belongs to the request that started it, not to one that wakes it
+            state.dispatched = PostageInside.on ? coroutine : null;
         }
     }
 

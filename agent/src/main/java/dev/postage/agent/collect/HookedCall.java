@@ -93,6 +93,13 @@ final class HookedCall implements Call {
     }
 
     @Override
+    public void detach() {
+        if (state.request() != null) {
+            costs.resume(state, state.request()).disowned = true;
+        }
+    }
+
+    @Override
     public void resume(Request request) {
         entered = request;
         if (request instanceof TrackedRequest tracked && tracked != state.request()) {

@@ -142,13 +142,18 @@ public final class RequestCosts {
         request.finish();
     }
 
-    private static void addToThread(PostageThread state, PostageSlice slice) {
-        if (slice.tree == null) {
-            PostagePages.add(state, slice.sheet.pages);
-            PostagePages.add(state, slice.sheet.oneTime.pages);
-        } else {
+    private void addToThread(PostageThread state, PostageSlice slice) {
+        if (slice.tree != null) {
             outermost(slice).outerPaths.adoptWithoutPaths(slice.tree);
+            return;
         }
+        if (outermost(slice).around != null) {
+            drainToThread(state, slice);
+        } else {
+            PostagePages.move(state, slice.sheet);
+            PostagePages.move(state, slice.sheet.oneTime);
+        }
+        sheets(slice).takeBack(slice);
     }
 
     private void charge(PostageThread state, PostageSlice slice, TrackedRequest request, boolean thrown) {

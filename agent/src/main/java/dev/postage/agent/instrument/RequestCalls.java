@@ -64,7 +64,7 @@ final class RequestCalls {
         } else if (hook.role() == Hook.Role.EVENT_LOOP) {
             call(mv, "loops", "");
         } else if (hook.role() == Hook.Role.RUNS_CALLBACK) {
-            mv.visitVarInsn(Opcodes.ALOAD, 0); // this
+            mv.visitVarInsn(Opcodes.ALOAD, hook.callbackVariable()); // callback
             call(mv, "callbackBegins", OBJECT); // (empty)
         } else if (!plan.constructor()) {
             created(mv);
@@ -110,8 +110,8 @@ final class RequestCalls {
     }
 
     private void created(MethodVisitor mv) {
-        mv.visitVarInsn(Opcodes.ALOAD, 0); // this
-        CounterCalls.push(mv, hook.role() == Hook.Role.CREATES_CALLBACK ? 0 : 1); // this, until finished
+        mv.visitVarInsn(Opcodes.ALOAD, hook.callbackVariable()); // callback
+        CounterCalls.push(mv, hook.role() == Hook.Role.CREATES_CALLBACK ? 0 : 1); // callback, until finished
         call(mv, "created", OBJECT + "Z"); // (empty)
     }
 

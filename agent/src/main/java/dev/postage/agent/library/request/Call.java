@@ -32,4 +32,7 @@ public interface Call {
 
     /** On entry: makes the thread work for a request until the method ends. Does nothing for {@link Request#NONE}. */
     void resume(Request request);
+
+    /** On entry: makes the thread work for no request until the method ends. What it hands over meanwhile is not followed. */
+    void detach();
 }

@@ -64,6 +64,11 @@ public class Hook {
         return role;
     }
 
+    /** The local variable that holds the callback on entry: 0 for the receiver, 1 for the first argument. */
+    public int callbackVariable() {
+        return 0;
+    }
+
     /** Whether any method of the class can match. Names are internal, and the superclass may be null. */
     public boolean appliesTo(String className, String superName) {
         return owner.matches(className);
