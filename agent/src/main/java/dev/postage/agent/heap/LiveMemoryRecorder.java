@@ -31,6 +31,9 @@ public final class LiveMemoryRecorder {
     private Optional<HeapSample> sample = Optional.empty();
     private String problem = "";
 
+    /** Null until the first measurement. They can only be read once. */
+    private List<String> literals;
+
     /**
      * Create it before counting begins.
      *
@@ -80,9 +83,9 @@ public final class LiveMemoryRecorder {
         }
         due = false;
         try {
-            List<String> literals = OwnConstants.interned();
+            literals = literals == null ? OwnConstants.interned() : literals;
             for (int i = 0; i < ATTEMPTS && sample.isEmpty(); i++) {
-                sample = attempt(literals);
+                sample = attempt();
             }
             if (sample.isEmpty()) {
                 problem = "Other threads kept starting or ending while the agent examined the heap.";
@@ -96,7 +99,7 @@ public final class LiveMemoryRecorder {
         }
     }
 
-    private Optional<HeapSample> attempt(List<String> literals) throws ReflectiveOperationException {
+    private Optional<HeapSample> attempt() throws ReflectiveOperationException {
         HeapSample taken = new HeapSample(vm, roots(), literals, sentinel.refersTo(null));
         return taken.isConsistent() ? Optional.of(taken) : Optional.empty();
     }

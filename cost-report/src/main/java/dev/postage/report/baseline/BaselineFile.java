@@ -1,6 +1,7 @@
 package dev.postage.report.baseline;
 
 import dev.postage.report.cost.Cost;
+import dev.postage.report.runs.ServiceRow;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -39,6 +40,11 @@ public record BaselineFile(String name, boolean exists, SortedMap<String, Record
      */
     public BaselineFile keeping(BaselineFile earlier) {
         TreeMap<String, Recorded> all = new TreeMap<>(earlier.scenarios);
+        // a service is always measured as a whole, so its other rows no longer exist
+        Set<String> services = serviceRows().stream().map(ServiceRow::service).collect(Collectors.toSet());
+        earlier.serviceRows().stream()
+                .filter(row -> services.contains(row.service()) && !scenarios.containsKey(row.scenario()))
+                .forEach(row -> all.remove(row.scenario()));
         scenarios.forEach(
                 (scenario, now) -> all.merge(scenario, now, (before, same) -> new EntryUpdate(before, now).merged()));
         return new BaselineFile(name, exists, all);
@@ -51,6 +57,13 @@ public record BaselineFile(String name, boolean exists, SortedMap<String, Record
                         Optional.ofNullable(recorded.fingerprint().entries().get(key)))
                 .collect(Collectors.toSet());
         return found.size() == 1 ? found.iterator().next() : Optional.empty();
+    }
+
+    /** The entries that belong to services. */
+    public List<ServiceRow> serviceRows() {
+        return scenarios.values().stream()
+                .flatMap(entry -> ServiceRow.of(entry.fingerprint()).stream())
+                .toList();
     }
 
     /** Looks up one scenario. */

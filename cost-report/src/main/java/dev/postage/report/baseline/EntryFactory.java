@@ -24,7 +24,9 @@ final class EntryFactory {
                 cost.methods(),
                 cost.types(),
                 varies ? spreadOfRepeats(cost) : spreadOfJvms(cost),
-                DefaultLimit.current(cost.metrics()),
+                cost.serviceRow()
+                        .map(row -> ServiceDefaults.of(row, cost))
+                        .orElseGet(() -> DefaultLimit.current(cost.metrics())),
                 TimeEstimate.pricesId(),
                 cost.lines().recorded());
     }

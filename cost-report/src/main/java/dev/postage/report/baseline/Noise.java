@@ -12,6 +12,8 @@ import dev.postage.report.cost.Amount;
 import dev.postage.report.cost.Measure;
 import dev.postage.report.cost.MetricId;
 import dev.postage.report.cost.MetricType;
+import dev.postage.report.runs.NoiseThresholds;
+import dev.postage.report.runs.ServiceRow;
 import dev.postage.report.runs.TimeEstimate;
 import dev.postage.report.runs.time.Work;
 import java.math.BigDecimal;
@@ -51,6 +53,9 @@ final class Noise {
      */
     private static boolean explains(Recorded lower, Recorded higher, Measure measure) {
         MetricId metric = measure.id();
+        if (isServiceNoise(lower, higher, measure)) {
+            return true;
+        }
         if (metric.type().isTime()) {
             return !isClearlyFaster(lower, higher, measure);
         }
@@ -64,6 +69,18 @@ final class Noise {
         long noise = Math.max(
                 BUILT_IN_NOISE_PERCENT * expected / 100, over(lower.figures().messages(), metric));
         return higher.lowest(measure).difference() - expected <= noise && !isCertain(lower, higher, measure);
+    }
+
+    /** A service's spread comes from one JVM, and the metrics that its rows do not limit follow the timing of its threads. */
+    private static boolean isServiceNoise(Recorded lower, Recorded higher, Measure measure) {
+        if (ServiceRow.of(lower.fingerprint()).isEmpty() || measure.id().type().onRequest()) {
+            return false;
+        }
+        long base = lower.highest(measure).difference();
+        long gap = higher.lowest(measure).difference() - base;
+        return 100 * gap <= NoiseThresholds.ENDPOINT_NOISE_PERCENT * base
+                || lower.defaultLimits().stream()
+                        .noneMatch(limit -> limit.metric().equals(measure.id()));
     }
 
     /** Work that moved into native code without a price has only left the estimate, not the program. */

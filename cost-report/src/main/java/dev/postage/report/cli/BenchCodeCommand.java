@@ -6,6 +6,7 @@ import dev.postage.report.cli.session.ScenarioSelection;
 import dev.postage.report.cli.session.WrittenReport;
 import dev.postage.report.config.Configuration;
 import dev.postage.report.config.ConfigurationException;
+import dev.postage.report.config.ConfiguredScenario;
 import dev.postage.report.launch.Cleanup;
 import dev.postage.report.launch.LaunchException;
 import java.io.IOException;
@@ -83,7 +84,12 @@ final class BenchCodeCommand extends LaunchingCommand {
         ScenarioSelection selection = ScenarioSelection.all(configuration).matching(scenarios);
         Baselines baselines = Baselines.nextTo(configuration.file());
         return reporting
-                .gate(jvmOptions.session(console, cleanup), baselines, selection.names())
+                .gate(
+                        jvmOptions.session(console, cleanup),
+                        baselines,
+                        selection.scenarios().stream()
+                                .map(ConfiguredScenario::plan)
+                                .toList())
                 .measure(selection, messages, jobs, source.broker());
     }
 }

@@ -46,6 +46,9 @@ record CallTreeRun(Session session, GraphSubject subject, TreeShape shape, boole
             throw new UsageException(
                     "time is only estimated per message: leave out --whole-run, or draw another metric");
         }
+        if (shape.wholeRun() && subject.plan().isService()) {
+            throw new UsageException("a service only has call paths for its requests: leave out --whole-run");
+        }
         long count = checked(messages.orElse(subject.defaultMessages()));
         Optional<StoredTree> saved = baseline.isPresent() ? Optional.of(read(baseline.get())) : Optional.empty();
         if (saved.isPresent()) {

@@ -53,17 +53,21 @@ final class ConfigurationStarter {
         Report report = session.report(session.engine(), Request.unjudged(session.timed(plan), series));
         Duration each = Duration.ofNanos((System.nanoTime() - begin) / 4);
         new DocumentWriter(console, false).print(ReportDocument.of(report), false);
-        if (!(report.results().get(0) instanceof Judged judged) || !(judged.verdict() instanceof Verdict.Pass)) {
+        if (!report.results().stream()
+                .allMatch(result -> result instanceof Judged judged && judged.verdict() instanceof Verdict.Pass)) {
             console.err()
                     .println("postage: " + FILE
                             + " was not written, because these counts are not a reliable basis for limits: see above");
             return report.exitCode().code();
         }
-        StarterConfiguration starter =
-                new StarterConfiguration(plan, messages, session.settings().clock(), judged.cost());
-        OutputFile.write(file, starter.text(each.compareTo(SLOW) > 0));
+        StarterConfiguration starter = new StarterConfiguration(
+                plan,
+                messages,
+                session.settings().clock(),
+                report.judged().stream().map(Judged::cost).toList());
+        OutputFile.write(file, starter.text(each.compareTo(SLOW) > 0 && !plan.isService()));
         console.err().println("Wrote " + FILE + ". Run 'postage bench-code' to check its limits.");
-        List<String> variables = new SecretVariables(plan.program()).names();
+        List<String> variables = starter.variables();
         if (!variables.isEmpty()) {
             console.err()
                     .println("Values that could be secrets were left out. First export " + String.join(", ", variables)

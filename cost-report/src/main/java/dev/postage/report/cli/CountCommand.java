@@ -25,12 +25,17 @@ import picocli.CommandLine.Parameters;
         footer = {
             "  postage count -- -cp target/classes com.example.Import {n}",
             "  postage count --delivery 'com.example.Import#row' -- -jar app.jar --rows={n}",
-            "  postage count --limit '*:objects<=12' -- -cp app.jar com.example.Import {n}"
+            "  postage count --limit '*:objects<=12' -- -cp app.jar com.example.Import {n}",
+            "  postage count --load './load.sh {port} {n}' -- -jar app.jar --port={port}"
         })
 final class CountCommand extends LaunchingCommand {
 
     @Mixin
     private ProgramOptions program = new ProgramOptions();
+
+    @Mixin
+    @SuppressWarnings("UnusedVariable") // ProgramOptions finds it through picocli
+    private LoadOptions load = new LoadOptions();
 
     @Option(
             names = "--exact",
@@ -75,7 +80,7 @@ final class CountCommand extends LaunchingCommand {
         }
         Baselines baselines = new Baselines(console.directory().resolve("baselines"));
         return reporting
-                .gate(jvmOptions.session(console, cleanup), baselines, List.of(plan.name()))
+                .gate(jvmOptions.session(console, cleanup), baselines, List.of(plan))
                 .measure(plan, expectation(), program.at());
     }
 

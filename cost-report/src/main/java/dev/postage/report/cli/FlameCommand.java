@@ -93,6 +93,10 @@ final class FlameCommand extends LaunchingCommand {
     private ProgramOptions program = new ProgramOptions();
 
     @Mixin
+    @SuppressWarnings("UnusedVariable") // ProgramOptions finds it through picocli
+    private LoadOptions load = new LoadOptions();
+
+    @Mixin
     private ConfigOptions source = new ConfigOptions();
 
     @Mixin

@@ -39,6 +39,10 @@ final class InitCommand extends LaunchingCommand {
     private ProgramOptions program = new ProgramOptions();
 
     @Mixin
+    @SuppressWarnings("UnusedVariable") // ProgramOptions finds it through picocli
+    private LoadOptions load = new LoadOptions();
+
+    @Mixin
     private JvmOptions jvmOptions = new JvmOptions();
 
     @Parameters(

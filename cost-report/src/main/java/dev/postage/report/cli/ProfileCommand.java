@@ -2,6 +2,7 @@ package dev.postage.report.cli;
 
 import dev.postage.report.cli.session.Console;
 import dev.postage.report.cli.session.FlameOutput;
+import dev.postage.report.cli.session.GraphSubject;
 import dev.postage.report.cli.session.Requests;
 import dev.postage.report.cli.session.UsageException;
 import dev.postage.report.config.ConfigurationException;
@@ -101,10 +102,18 @@ final class ProfileCommand extends LaunchingCommand {
         new ProfileRun(event, Duration.ofSeconds(seconds), flightRecorder, !sampledOnly)
                 .write(
                         jvmOptions.session(console, cleanup),
-                        source.subject(arguments, program, console),
+                        withoutLoad(source.subject(arguments, program, console)),
                         messages,
                         file);
         console.err().println("Wrote " + output);
         return ExitCode.WITHIN_LIMITS.code();
+    }
+
+    private static GraphSubject withoutLoad(GraphSubject subject) {
+        if (subject.plan().isService()) {
+            throw new UsageException(
+                    "a service under load cannot be sampled. Use postage flame, which counts its call paths");
+        }
+        return subject;
     }
 }

@@ -1,10 +1,12 @@
 package dev.postage.report.cli;
 
 import dev.postage.report.cli.session.Console;
+import dev.postage.report.cli.session.Requests;
 import dev.postage.report.cli.session.UsageException;
 import dev.postage.report.launch.Clock;
 import dev.postage.report.launch.Inputs;
 import dev.postage.report.launch.LaunchException;
+import dev.postage.report.launch.Load;
 import dev.postage.report.launch.Program;
 import dev.postage.report.launch.ScenarioPlan;
 import dev.postage.report.launch.Secrets;
@@ -16,8 +18,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.Spec;
 
 /** The options for running and counting a program that is given after {@code --}. */
@@ -100,17 +104,43 @@ final class ProgramOptions {
                         "no main class or jar given. After '--', give the arguments that you would pass to 'java', as in: "
                                 + example()));
         Program program = new Program(words, console.directory(), inputs());
-        if (!program.mentions(ScenarioPlan.DELIVERIES)) {
+        Optional<Load> load = load(program);
+        if (load.isEmpty() && !program.mentions(ScenarioPlan.DELIVERIES)) {
             throw new UsageException(
                     "the program's arguments contain no {n}: put it where the program expects the number of messages");
         }
         checkAscending();
         checkInputs(program, console);
+        if (load.isPresent()) {
+            return service(name, program, load.get());
+        }
         if (follow && inside.isEmpty()) {
             throw new UsageException("--follow needs --inside to name the method whose tasks to follow, as in: --inside"
                     + " com.example.Import#row --follow");
         }
         return new ScenarioPlan(name, program, deliveryPoints, inside, excluded, chosenThreads(), Clock.WORK, follow);
+    }
+
+    /** Only the commands that can measure a service have its options. */
+    private Optional<Load> load(Program program) {
+        return command.mixins().values().stream()
+                .flatMap(mixin -> mixin.userObject() instanceof LoadOptions options
+                        ? options.of(program).stream()
+                        : Stream.empty())
+                .findFirst();
+    }
+
+    private ScenarioPlan service(String name, Program program, Load load) {
+        ParseResult given = command.commandLine().getParseResult();
+        for (String option : List.of("--inside", "--follow", "--threads", "--clock")) {
+            if (given.hasMatchedOption(option)) {
+                throw new UsageException(
+                        option
+                                + " cannot be combined with --load: a service runs on the real clock, and each request is counted in full");
+            }
+        }
+        at = given.hasMatchedOption("--at") ? at : Requests.deliveries(Load.MESSAGES);
+        return ScenarioPlan.ofService(name, program, deliveryPoints, excluded, load);
     }
 
     /** N, for runs whose last two sizes must be N and 2N. Call {@link #plan} first. */
@@ -127,8 +157,9 @@ final class ProgramOptions {
     /** Rejects these options for a command that has no program. */
     void requireNone() {
         command.commandLine().getParseResult().matchedOptions().stream()
-                .filter(option ->
-                        option.userObject() instanceof Field field && field.getDeclaringClass() == ProgramOptions.class)
+                .filter(option -> option.userObject() instanceof Field field
+                        && (field.getDeclaringClass() == ProgramOptions.class
+                                || field.getDeclaringClass() == LoadOptions.class))
                 .findFirst()
                 .ifPresent(option -> {
                     throw new UsageException(option.longestName()

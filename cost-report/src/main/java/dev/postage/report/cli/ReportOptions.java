@@ -9,6 +9,7 @@ import dev.postage.report.cli.session.Requests;
 import dev.postage.report.cli.session.Session;
 import dev.postage.report.cli.session.UsageException;
 import dev.postage.report.cost.MetricId;
+import dev.postage.report.launch.ScenarioPlan;
 import dev.postage.report.measure.LineRun;
 import dev.postage.report.verdict.ScopedLimit;
 import java.io.IOException;
@@ -117,10 +118,14 @@ final class ReportOptions {
     /**
      * Validates the options and reads the baseline.
      *
-     * @param scenarios the names of the scenarios that will be measured
+     * @param plans the scenarios that will be measured
      * @throws IOException if the baseline cannot be read
      */
-    Gate gate(Session session, Baselines baselines, Collection<String> scenarios) throws IOException {
+    Gate gate(Session session, Baselines baselines, List<ScenarioPlan> plans) throws IOException {
+        // the names of a service's results are only known once it has run
+        List<String> scenarios = plans.stream().anyMatch(ScenarioPlan::isService)
+                ? List.of()
+                : plans.stream().map(ScenarioPlan::name).toList();
         if (renewedBaseline.isPresent() && (baseline.isPresent() || savedBaseline.isPresent())) {
             throw new UsageException("--renew-baseline and " + (baseline.isPresent() ? "--baseline" : "--save-baseline")
                     + " cannot be combined: renewing already compares and saves");

@@ -1,5 +1,7 @@
 package dev.postage.report.cli;
 
+import dev.postage.report.launch.CommandSecrets;
+import dev.postage.report.launch.Load;
 import dev.postage.report.launch.NamedValue;
 import dev.postage.report.launch.Program;
 import dev.postage.report.launch.ScenarioPlan;
@@ -12,8 +14,8 @@ import java.util.regex.Pattern;
 
 /** A program's settings for a file that will be committed: environment variables take the place of possible {@link Secrets}. */
 final class SecretVariables {
-    /** The number of messages differs between runs, so it stays in the file. */
-    private static final Pattern AROUND_MESSAGES = Pattern.compile("(?=\\{n})|(?<=\\{n})");
+    /** The number of messages and the port differ between runs, so they stay in the file. */
+    private static final Pattern AROUND_PLACEHOLDERS = Pattern.compile("(?=\\{(n|port)})|(?<=\\{(n|port)})");
 
     private final Secrets secrets;
     private final List<String> names = new ArrayList<>();
@@ -49,8 +51,13 @@ final class SecretVariables {
         return arguments;
     }
 
+    /** A command or URL, or a variable in place of all of it: replacing only the secret would depend on how it is quoted. */
+    String command(String key, String text) {
+        return CommandSecrets.in(text).isEmpty() ? text : "{env:" + newName(key) + "}";
+    }
+
     private String variable(String name, String value) {
-        if (value.contains(ScenarioPlan.DELIVERIES) || !secrets.isSecret(name, value)) {
+        if (AROUND_PLACEHOLDERS.matcher(value).find() || !secrets.isSecret(name, value)) {
             return word(new NamedValue(name, name + "=", value));
         }
         names.add(name);
@@ -59,12 +66,14 @@ final class SecretVariables {
 
     private String word(NamedValue word) {
         if (word.value().matches("\\{env:\\w+}")
-                || !secrets.isSecret(word.name(), word.value().replace(ScenarioPlan.DELIVERIES, "1"))) {
+                || !secrets.isSecret(
+                        word.name(),
+                        word.value().replace(ScenarioPlan.DELIVERIES, "1").replace(Load.PORT, "1"))) {
             return word.prefix() + word.value();
         }
         StringBuilder text = new StringBuilder(word.prefix());
-        for (String part : AROUND_MESSAGES.split(word.value(), -1)) {
-            boolean secret = !part.equals(ScenarioPlan.DELIVERIES) && secrets.isSecret(word.name(), part);
+        for (String part : AROUND_PLACEHOLDERS.split(word.value(), -1)) {
+            boolean secret = !AROUND_PLACEHOLDERS.matcher(part).find() && secrets.isSecret(word.name(), part);
             text.append(secret ? "{env:" + newName(word.name()) + "}" : part);
         }
         return text.toString();

@@ -22,9 +22,9 @@ import java.util.Optional;
  * @param plan how the program was measured
  * @param messages N
  * @param clock the clock that the user chose, if any
- * @param cost the result, from which the limits are derived
+ * @param costs the results, from which the limits are derived; a service's endpoints come before its total
  */
-record StarterConfiguration(ScenarioPlan plan, long messages, Optional<Clock> clock, Cost cost) {
+record StarterConfiguration(ScenarioPlan plan, long messages, Optional<Clock> clock, List<Cost> costs) {
     /** For programs that might exceed the default time limit. */
     private static final String TIME_LIMIT = "10min";
 
@@ -40,7 +40,10 @@ record StarterConfiguration(ScenarioPlan plan, long messages, Optional<Clock> cl
         if (words.jar().isEmpty()) {
             lines.addAll(classPath(words));
         }
-        lines.add("messages: " + messages + "  # each scenario runs with 1, " + messages + " and " + 2 * messages);
+        lines.add("messages: " + messages
+                + (plan.isService()
+                        ? "  # the {n} of the load"
+                        : "  # each scenario runs with 1, " + messages + " and " + 2 * messages));
         if (slow) {
             lines.add("timeLimit: " + TIME_LIMIT + "  # per run");
         }
@@ -49,10 +52,42 @@ record StarterConfiguration(ScenarioPlan plan, long messages, Optional<Clock> cl
         lines.add("  - name: " + YamlScalars.text(name(words)));
         program(words).forEach(line -> lines.add("    " + line));
         counted().forEach(line -> lines.add("    " + line));
-        lines.add("    limits:  # per message, measured with Java "
+        Cost cost = costs.get(costs.size() - 1);
+        lines.add("    limits:  # " + (plan.isService() ? "for the whole service" : "per message")
+                + ", measured with Java "
                 + cost.runs().fingerprint().entries().getOrDefault("java.runtime.version", "of another version"));
-        SuggestedLimits.of(cost).forEach(limit -> lines.add("      - " + limit(limit)));
+        SuggestedLimits.of(cost).forEach(limit -> lines.add("      - " + limit(limit, cost)));
+        endpoints().forEach(line -> lines.add("    " + line));
         return String.join("\n", lines) + "\n";
+    }
+
+    /** The variables that the file refers to in place of possible secrets. */
+    List<String> variables() {
+        SecretVariables settings = new SecretVariables(plan.program());
+        var unused = load(settings);
+        return settings.names();
+    }
+
+    private List<String> load(SecretVariables settings) {
+        return plan.load()
+                .map(load -> List.of(
+                        "ready: " + YamlScalars.text(settings.command("ready", load.ready()))
+                                + "  # a URL, a port, or a text in the log",
+                        "load: " + YamlScalars.text(settings.command("load", load.command()))))
+                .orElse(List.of());
+    }
+
+    private List<String> endpoints() {
+        List<String> lines =
+                new ArrayList<>(plan.isService() ? List.of("endpoints:  # limits per request") : List.of());
+        for (Cost cost : costs) {
+            cost.serviceRow().filter(row -> row.isEndpoint() && !row.isFailed()).ifPresent(row -> {
+                // a route such as /* must not match the others
+                lines.add("  " + YamlScalars.text(row.name().replace('*', '?')) + ":");
+                SuggestedLimits.of(cost).forEach(limit -> lines.add("    - " + limit(limit, cost)));
+            });
+        }
+        return lines;
     }
 
     /** {@code com.acme.OrderImport} is {@code order-import}. */
@@ -91,22 +126,26 @@ record StarterConfiguration(ScenarioPlan plan, long messages, Optional<Clock> cl
     }
 
     private List<String> program(JavaArguments words) {
+        SecretVariables settings = new SecretVariables(plan.program());
         List<String> lines = new ArrayList<>();
         words.jar().ifPresent(jar -> lines.add("jar: " + YamlScalars.text(jar)));
         words.mainClass().ifPresent(main -> lines.add("main: " + YamlScalars.text(main)));
-        SecretVariables settings = new SecretVariables(plan.program());
         add(lines, "jvm", settings.options());
         if (!words.arguments().isEmpty()) {
-            lines.add("arguments: " + YamlScalars.list(settings.arguments()) + "  # {n} is the number of messages");
+            lines.add("arguments: " + YamlScalars.list(settings.arguments())
+                    + (plan.isService() ? "" : "  # {n} is the number of messages"));
         }
         add(lines, "env", settings.environment());
         plan.program().inputs().standardInput().ifPresent(file -> lines.add("stdin: " + YamlScalars.text(file)));
+        lines.addAll(load(settings));
         return lines;
     }
 
     private List<String> counted() {
         List<String> lines = new ArrayList<>();
-        if (plan.deliveryPoints().isEmpty()) {
+        if (plan.isService()) {
+            add(lines, "delivery", plan.deliveryPoints());
+        } else if (plan.deliveryPoints().isEmpty()) {
             lines.add(
                     "# delivery: com.example.Orders#handle  # the method that handles one message; without it whole runs");
             lines.add("#                                        are compared");
@@ -140,10 +179,10 @@ record StarterConfiguration(ScenarioPlan plan, long messages, Optional<Clock> cl
         return values.size() == 1 ? YamlScalars.text(values.get(0)) : YamlScalars.list(values);
     }
 
-    private String limit(SuggestedLimits.Start limit) {
+    private static String limit(SuggestedLimits.Start limit, Cost cost) {
         String measured = Numbers.perMessage(cost.steady(limit.metric()));
         String text = limit.metric().displayName() + "<=" + limit.atMost().toPlainString();
-        if (limit.metric().type().isBuiltIn()) {
+        if (limit.metric().type().isBuiltIn() || cost.serviceRow().isPresent()) {
             return text + "  # " + measured + " " + limit.metric().type().plural()
                     + ", plus the default limit's headroom";
         }

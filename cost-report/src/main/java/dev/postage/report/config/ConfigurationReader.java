@@ -1,6 +1,7 @@
 package dev.postage.report.config;
 
 import dev.postage.report.cost.Owners;
+import dev.postage.report.launch.Load;
 import dev.postage.report.launch.Program;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -27,6 +28,7 @@ final class ConfigurationReader {
             "scenarios");
     private static final long MESSAGES = 1_000;
     private static final Duration TIME_LIMIT = Duration.ofSeconds(60);
+    private static final Duration SERVICE_TIME_LIMIT = Duration.ofMinutes(10);
 
     private final Path file;
     private final Optional<String> classPath;
@@ -46,10 +48,14 @@ final class ConfigurationReader {
                         ? Optional.of(top.entries().get("classPath").value())
                         : Optional.empty(),
                 classPath);
+        List<Boolean> services = top.values(
+                "scenarios", node -> node instanceof YamlMapping section && ServiceReader.isService(section));
         return new Configuration(
                 file,
-                top.optional("messages", ConfigurationReader::messages).orElse(MESSAGES),
-                top.optional("timeLimit", ValueParsers::duration).orElse(TIME_LIMIT),
+                top.optional("messages", ConfigurationReader::messages)
+                        .orElse(services.contains(false) ? MESSAGES : Load.MESSAGES),
+                top.optional("timeLimit", ValueParsers::duration)
+                        .orElse(services.contains(true) ? SERVICE_TIME_LIMIT : TIME_LIMIT),
                 top.optional("jobs", ConfigurationReader::jobs).orElse(1),
                 top.optional("owners", ConfigurationReader::owners).orElseGet(Owners::standard),
                 brokers(top, programs),

@@ -5,6 +5,7 @@ import dev.postage.report.launch.Clock;
 import dev.postage.report.launch.ScenarioPlan;
 import dev.postage.report.measure.PlannedScenario;
 import dev.postage.report.verdict.Limit;
+import dev.postage.report.verdict.ScopedLimit;
 import java.util.List;
 import java.util.Optional;
 
@@ -16,12 +17,25 @@ import java.util.Optional;
  * @param limits in the order of the file
  * @param byDefault whether it is measured if no scenario is named; true unless it has {@code default: false}
  * @param clock the clock that the file sets for it, if any
+ * @param endpointLimits the limits on the rows of a service, by patterns for their names
  */
 public record ConfiguredScenario(
-        Scenario scenario, ScenarioPlan plan, List<Limit> limits, boolean byDefault, Optional<Clock> clock) {
+        Scenario scenario,
+        ScenarioPlan plan,
+        List<Limit> limits,
+        boolean byDefault,
+        Optional<Clock> clock,
+        List<ScopedLimit> endpointLimits) {
 
     public ConfiguredScenario {
         limits = List.copyOf(limits);
+        endpointLimits = List.copyOf(endpointLimits);
+    }
+
+    /** A scenario without limits on endpoints. */
+    public ConfiguredScenario(
+            Scenario scenario, ScenarioPlan plan, List<Limit> limits, boolean byDefault, Optional<Clock> clock) {
+        this(scenario, plan, limits, byDefault, clock, List.of());
     }
 
     /** A scenario for which the file sets no clock. */
@@ -36,6 +50,6 @@ public record ConfiguredScenario(
 
     /** This scenario in the form that the engine takes. */
     public PlannedScenario planned() {
-        return new PlannedScenario(scenario, plan, limits);
+        return new PlannedScenario(scenario, plan, limits, endpointLimits);
     }
 }

@@ -41,12 +41,16 @@ final class ScenarioReader {
                 "loop",
                 "group",
                 "limits",
+                "load",
                 "metrics",
                 "default"));
         return Set.copyOf(keys);
     }
 
     ConfiguredScenario scenario(YamlMapping section) throws ConfigurationException {
+        if (ServiceReader.isService(section)) {
+            return new ServiceReader(programs).scenario(section);
+        }
         section.allow(KEYS);
         String name = section.required("name", YamlMapping::text);
         Expectation expectation = section.optional("expect", node -> ValueParsers.constant(node, EXPECTATIONS))

@@ -4,6 +4,7 @@ import dev.postage.report.runs.Allocation;
 import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.MethodKey;
 import dev.postage.report.runs.RunSet;
+import dev.postage.report.runs.ServiceRow;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -194,6 +195,11 @@ public record Cost(
     /** The highest values measured. */
     public Amount highest(Measure measure) {
         return spread.highest(measure, figures);
+    }
+
+    /** The part of a service that it belongs to; empty for any other program. */
+    public Optional<ServiceRow> serviceRow() {
+        return ServiceRow.of(runs.fingerprint());
     }
 
     /** The JVMs that were discarded as outliers. */

@@ -5,6 +5,7 @@ import dev.postage.report.runs.MethodKey;
 import dev.postage.report.runs.OwnCode;
 import dev.postage.report.runs.Run;
 import dev.postage.report.runs.RunSet;
+import dev.postage.report.runs.ServiceRow;
 import dev.postage.report.runs.Tally;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -45,6 +46,9 @@ final class CostCalculator {
     }
 
     private Cost withoutRetainedMemory(Scenario scenario) {
+        if (isService()) {
+            return fromEachJvm(scenario, new Exactness.Once(), new PerJvmCosts(steady, false));
+        }
         Exactness exactness = new ExactnessCheck(measurements, steady).exactness();
         if (scenario.expectation() != Expectation.OPEN || exactness instanceof Exactness.Once) {
             return fromRunDifference(scenario, exactness);
@@ -73,9 +77,7 @@ final class CostCalculator {
         RunSet runs = measurements.get(median % measurements.size());
         Figures figures = time.priced(builtIn.figures(Figures.of(runs), tally.total()));
         SortedMap<MethodKey, Counts> methods = time.priced(tally.methods(), runs);
-        Exactness.Comparison comparison = perJvm.middle()
-                ? Exactness.Comparison.ofMiddle(measurements.size(), tallies.size(), runs.messages())
-                : new Exactness.Comparison(tallies.size(), 2 * tallies.size(), OptionalLong.empty());
+        Exactness.Comparison comparison = comparison(perJvm, runs.messages());
         Exactness exactness = ExactnessCheck.differing(comparison, runs.messages(), tallies)
                 .map(Exactness.class::cast)
                 .orElseGet(() -> dependsOnCount ? ofWholeRuns : new Exactness.Identical(comparison));
@@ -101,6 +103,21 @@ final class CostCalculator {
                                 .map(time::priced)
                                 .toList(),
                 spread(values));
+    }
+
+    private Exactness.Comparison comparison(PerJvmCosts perJvm, long messages) {
+        int compared = perJvm.tallies().size();
+        if (isService()) {
+            // its measurements share a JVM, so they never show that a cost is exact
+            return new Exactness.Comparison(compared, compared > 1 ? 1 : 0, OptionalLong.empty());
+        }
+        return perJvm.middle()
+                ? Exactness.Comparison.ofMiddle(measurements.size(), compared, messages)
+                : new Exactness.Comparison(compared, 2 * compared, OptionalLong.empty());
+    }
+
+    private boolean isService() {
+        return ServiceRow.of(measurements.get(0).fingerprint()).isPresent();
     }
 
     /** The larger run minus the smaller one, in the median measurement. */

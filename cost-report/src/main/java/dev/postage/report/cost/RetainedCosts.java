@@ -1,10 +1,14 @@
 package dev.postage.report.cost;
 
 import dev.postage.report.runs.Counts;
+import dev.postage.report.runs.Items;
 import dev.postage.report.runs.RetainedMemory;
 import dev.postage.report.runs.RunSet;
+import dev.postage.report.runs.ServiceRow;
 import java.util.Comparator;
 import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -23,8 +27,23 @@ final class RetainedCosts {
 
     private RetainedCosts(List<RunSet> measurements, List<String> labels) {
         this.byMeasurement = measurements.stream().map(RetainedMemory::of).toList();
-        this.all = byMeasurement.stream().flatMap(List::stream).toList();
+        List<Counts> each = byMeasurement.stream().flatMap(List::stream).toList();
+        this.all = ServiceRow.of(measurements.get(0).fingerprint()).isPresent() ? List.of(inEveryRound(each)) : each;
         this.labels = labels;
+    }
+
+    /** A running service fills pools and buffers at any time, so a type only counts as far as it grows in every round. */
+    private static Counts inEveryRound(List<Counts> rounds) {
+        Counts least = MethodSpreads.each(rounds, Math::min);
+        SortedMap<String, Long> values = new TreeMap<>(least.extra());
+        for (String label : List.of(MetricType.RETAINED_OBJECTS.key(), MetricType.RETAINED_BYTES.key())) {
+            values.put(
+                    label,
+                    Items.of(least, label).values().stream()
+                            .mapToLong(Long::longValue)
+                            .sum());
+        }
+        return new Counts(0, 0, 0, values);
     }
 
     /** The cost with the median of what its JVMs retained, and their spread. Unchanged unless every measurement has it. */

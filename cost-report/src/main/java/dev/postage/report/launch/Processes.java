@@ -27,8 +27,7 @@ public final class Processes {
      */
     public static ProcessResult run(Command command, PrintStream copy, Duration limit, Cleanup cleanup)
             throws LaunchException, InterruptedException {
-        try (Cleanup.Held<ChildProcess> child =
-                cleanup.hold(() -> start(() -> ChildProcess.start(command, copy)), ChildProcess::close)) {
+        try (Cleanup.Held<ChildProcess> child = start(command, copy, cleanup)) {
             return child.value().await(limit);
         }
     }
@@ -71,6 +70,10 @@ public final class Processes {
     @FunctionalInterface
     private interface Starter<T> {
         T start() throws ProcessException;
+    }
+
+    static Cleanup.Held<ChildProcess> start(Command command, PrintStream copy, Cleanup cleanup) throws LaunchException {
+        return cleanup.hold(() -> start(() -> ChildProcess.start(command, copy)), ChildProcess::close);
     }
 
     private static <T> T start(Starter<T> starter) throws LaunchException {

@@ -22,6 +22,7 @@ import java.util.stream.Stream;
  *     Postage's agent, and a baseline need not match them
  * @param metrics the labels of the metrics that the agent only counts on request, such as
  *     {@code calls(com.acme.Prices#lookUp)}
+ * @param load present if the program is a service that gets its requests from outside; it then always has the real clock
  */
 public record ScenarioPlan(
         String name,
@@ -33,7 +34,8 @@ public record ScenarioPlan(
         Clock clock,
         boolean follows,
         int inherited,
-        List<String> metrics) {
+        List<String> metrics,
+        Optional<Load> load) {
     /** The placeholder for the number of deliveries. */
     public static final String DELIVERIES = "{n}";
 
@@ -54,6 +56,33 @@ public record ScenarioPlan(
         inside = List.copyOf(inside);
         excluded = List.copyOf(excluded);
         metrics = metrics.stream().distinct().sorted().toList();
+        clock = load.isPresent() ? Clock.REAL : clock;
+    }
+
+    /** A scenario that is not a service. */
+    public ScenarioPlan(
+            String name,
+            Program program,
+            List<String> deliveryPoints,
+            List<String> inside,
+            List<String> excluded,
+            ThreadFilter threads,
+            Clock clock,
+            boolean follows,
+            int inherited,
+            List<String> metrics) {
+        this(
+                name,
+                program,
+                deliveryPoints,
+                inside,
+                excluded,
+                threads,
+                clock,
+                follows,
+                inherited,
+                metrics,
+                Optional.empty());
     }
 
     /** A scenario that requests no metrics. */
@@ -100,35 +129,57 @@ public record ScenarioPlan(
         this(name, program, deliveryPoints, List.of(), excluded, threads);
     }
 
+    /** A service. Its delivery points, if it has any, are its listeners. */
+    public static ScenarioPlan ofService(
+            String name, Program program, List<String> deliveryPoints, List<String> excluded, Load load) {
+        return new ScenarioPlan(
+                name,
+                program,
+                deliveryPoints,
+                List.of(),
+                excluded,
+                ThreadFilter.standard(),
+                Clock.REAL,
+                false,
+                0,
+                List.of(),
+                Optional.of(load));
+    }
+
+    /** Whether it is a service that is measured under load. */
+    public boolean isService() {
+        return load.isPresent();
+    }
+
     /** A copy that counts other threads. */
     public ScenarioPlan counting(ThreadFilter others) {
         return new ScenarioPlan(
-                name, program, deliveryPoints, inside, excluded, others, clock, follows, inherited, metrics);
+                name, program, deliveryPoints, inside, excluded, others, clock, follows, inherited, metrics, load);
     }
 
     /** A copy that runs another program. */
     public ScenarioPlan running(Program other) {
         return new ScenarioPlan(
-                name, other, deliveryPoints, inside, excluded, threads, clock, follows, inherited, metrics);
+                name, other, deliveryPoints, inside, excluded, threads, clock, follows, inherited, metrics, load);
     }
 
     /** A copy with another name. */
     public ScenarioPlan called(String other) {
         return new ScenarioPlan(
-                other, program, deliveryPoints, inside, excluded, threads, clock, follows, inherited, metrics);
+                other, program, deliveryPoints, inside, excluded, threads, clock, follows, inherited, metrics, load);
     }
 
     /** A copy with another clock. */
     public ScenarioPlan timed(Clock other) {
         return new ScenarioPlan(
-                name, program, deliveryPoints, inside, excluded, threads, other, follows, inherited, metrics);
+                name, program, deliveryPoints, inside, excluded, threads, other, follows, inherited, metrics, load);
     }
 
     /** The same scenario, with these metrics requested too. */
     public ScenarioPlan withMetrics(List<String> labels) {
         List<String> all = Stream.concat(metrics.stream(), labels.stream()).toList();
         return new ScenarioPlan(
-                name, program, deliveryPoints, inside, excluded, threads, clock, follows, inherited, all);
+                name, program, deliveryPoints, inside, excluded, threads, clock, follows, inherited, all, load);
     }
 
     /** The program with the number of deliveries filled in. */

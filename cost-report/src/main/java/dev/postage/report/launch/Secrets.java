@@ -60,6 +60,8 @@ public final class Secrets {
             } else if (option.startsWith("--env=")
                     && option.substring("--env=".length()).contains("=")) {
                 secrets.addArguments(List.of(option.substring("--env=".length())));
+            } else if (option.startsWith("--load=") || option.startsWith("--ready=")) {
+                secrets.found.addAll(CommandSecrets.in(option.substring(option.indexOf('=') + 1)));
             } else if (option.startsWith("--prepare=") || option.startsWith("--broker=")) {
                 secrets.addParts(option.substring(option.indexOf('=') + 1));
             }

@@ -68,22 +68,37 @@ public final class Engine implements AutoCloseable {
         begin(request.plans(), request.runs(), listener);
         PartialResults finished = new PartialResults(request);
         try (Cleanup.Held<Cleanup> call = cleanup.hold(Cleanup::new, Cleanup::close)) {
-            List<ScenarioRunner> workers = new ArrayList<>();
-            while (workers.size() < request.workers()) {
-                workers.add(runners.counting(request.plans(), call.value()));
+            Optional<Request> programs = request.withoutServices();
+            if (programs.isPresent()) {
+                Scheduler schedule = new Scheduler(
+                        programs.get(), judge, listener, result -> closed ? result : finished.add(result));
+                withLines(programs.get(), schedule.results(workers(programs.get(), call.value())), listener)
+                        .forEach(finished::add);
             }
-            if (hasSpareCapacity(workers.size())) {
-                workers.forEach(ScenarioRunner::startAhead);
+            // one at a time, because services tend to share a database or a port
+            for (PlannedScenario service : request.services()) {
+                requireOpen();
+                finished.addAll(
+                        service.scenario().name(),
+                        new ServiceMeasurement(runners, call.value(), service.plan(), listener)
+                                .results(service, request, judge));
             }
-            Scheduler schedule =
-                    new Scheduler(request, judge, listener, result -> closed ? result : finished.add(result));
-            List<ScenarioResult> results = withLines(request, schedule.results(workers), listener);
-            Report report = new Report(results, request.ratchet());
             requireOpen();
-            return report;
+            return finished.report();
         } catch (InterruptedException e) {
             throw finished.interrupted(e);
         }
+    }
+
+    private List<ScenarioRunner> workers(Request request, Cleanup call) throws LaunchException, InterruptedException {
+        List<ScenarioRunner> workers = new ArrayList<>();
+        while (workers.size() < request.workers()) {
+            workers.add(runners.counting(request.plans(), call));
+        }
+        if (hasSpareCapacity(workers.size())) {
+            workers.forEach(ScenarioRunner::startAhead);
+        }
+        return workers;
     }
 
     /** A JVM that starts ahead of its turn needs a processor of its own, and some memory. */
@@ -186,8 +201,11 @@ public final class Engine implements AutoCloseable {
      */
     public RecordedTree tree(ScenarioPlan plan, long messages, TreeShape shape, Listener listener)
             throws LaunchException, InterruptedException {
-        begin(List.of(plan), shape.wholeRun() ? 1 : 2, listener);
+        begin(List.of(plan), shape.wholeRun() || plan.isService() ? 1 : 2, listener);
         try (Cleanup.Held<Cleanup> call = cleanup.hold(Cleanup::new, Cleanup::close)) {
+            if (plan.isService()) {
+                return new ServiceMeasurement(runners, call.value(), plan, listener).tree(messages, shape);
+            }
             NotifyingRunner runs = new NotifyingRunner(runners.byPath(plan, shape, call.value()), plan, listener);
             return runs.runner().withOneDate(plan, () -> new TreeMeasurement(runs, shape).of(messages));
         }
@@ -201,7 +219,7 @@ public final class Engine implements AutoCloseable {
      */
     public RecordedTree treeSideBySide(ScenarioPlan plan, long messages, TreeShape shape, Listener listener)
             throws LaunchException, InterruptedException {
-        if (shape.wholeRun()) {
+        if (shape.wholeRun() || plan.isService()) {
             return tree(plan, messages, shape, listener);
         }
         begin(List.of(plan), 2, listener);

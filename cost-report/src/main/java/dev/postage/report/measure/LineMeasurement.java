@@ -74,7 +74,7 @@ record LineMeasurement(NotifyingRunner runs, Owners owners) {
         return priced(run, run.paths().measured(false).minus(fewer));
     }
 
-    private static CallTree priced(Run run, CallTree tree) {
+    static CallTree priced(Run run, CallTree tree) {
         return run.work().isKnown()
                 ? run.work().priced(tree)
                 : tree.map((method, counts) -> TimeEstimate.withoutWork(counts));

@@ -3,6 +3,7 @@ package dev.postage.report.measure;
 import dev.postage.report.verdict.Failed;
 import dev.postage.report.verdict.Report;
 import dev.postage.report.verdict.ScenarioResult;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -12,7 +13,7 @@ import java.util.concurrent.ConcurrentHashMap;
  */
 final class PartialResults {
     private final Request request;
-    private final Map<String, ScenarioResult> results = new ConcurrentHashMap<>();
+    private final Map<String, List<ScenarioResult>> results = new ConcurrentHashMap<>();
 
     PartialResults(Request request) {
         this.request = request;
@@ -20,8 +21,13 @@ final class PartialResults {
 
     /** Keeps a result. */
     ScenarioResult add(ScenarioResult result) {
-        results.put(result.scenario(), result);
+        results.put(result.scenario(), List.of(result));
         return result;
+    }
+
+    /** Keeps the results of a service. */
+    void addAll(String service, List<ScenarioResult> rows) {
+        results.put(service, rows);
     }
 
     /** What to throw when the measurement is interrupted. */
@@ -29,11 +35,12 @@ final class PartialResults {
         return results.isEmpty() ? cause : new StoppedException(report());
     }
 
-    private Report report() {
+    /** The results so far, in the order of the request. */
+    Report report() {
         return new Report(
                 request.scenarios().stream()
                         .map(planned -> planned.scenario().name())
-                        .map(name -> results.getOrDefault(name, missing(name)))
+                        .flatMap(name -> results.getOrDefault(name, List.of(missing(name))).stream())
                         .toList(),
                 request.ratchet());
     }

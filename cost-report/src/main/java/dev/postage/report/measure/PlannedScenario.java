@@ -1,9 +1,17 @@
 package dev.postage.report.measure;
 
+import dev.postage.report.cost.Cost;
 import dev.postage.report.cost.Scenario;
 import dev.postage.report.launch.ScenarioPlan;
+import dev.postage.report.runs.Glob;
+import dev.postage.report.runs.ServiceRow;
+import dev.postage.report.verdict.Failed;
 import dev.postage.report.verdict.Limit;
+import dev.postage.report.verdict.Report;
+import dev.postage.report.verdict.ScenarioResult;
+import dev.postage.report.verdict.ScopedLimit;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * A scenario to be measured.
@@ -11,16 +19,68 @@ import java.util.List;
  * @param scenario what the report needs to know about it
  * @param plan how it is run; the metrics that the limits need are added to it
  * @param limits its own limits, which apply in addition to the judge's
+ * @param endpointLimits the same for the rows of a service, by patterns for their names
  */
-public record PlannedScenario(Scenario scenario, ScenarioPlan plan, List<Limit> limits) {
+public record PlannedScenario(
+        Scenario scenario, ScenarioPlan plan, List<Limit> limits, List<ScopedLimit> endpointLimits) {
 
     public PlannedScenario {
         limits = List.copyOf(limits);
-        plan = plan.withMetrics(Limit.requestedMetrics(limits));
+        endpointLimits = List.copyOf(endpointLimits);
+        plan = plan.withMetrics(Limit.requestedMetrics(limits))
+                .withMetrics(Limit.requestedMetrics(
+                        endpointLimits.stream().map(ScopedLimit::limit).toList()));
+    }
+
+    /** A scenario without limits on endpoints. */
+    public PlannedScenario(Scenario scenario, ScenarioPlan plan, List<Limit> limits) {
+        this(scenario, plan, limits, List.of());
     }
 
     /** The same scenario, with these metrics requested too. */
     public PlannedScenario withMetrics(List<String> labels) {
-        return new PlannedScenario(scenario, plan.withMetrics(labels), limits);
+        return new PlannedScenario(scenario, plan.withMetrics(labels), limits, endpointLimits);
+    }
+
+    /** The limits that it sets for a cost; none if that belongs to another scenario. */
+    public List<Limit> limitsOf(Cost cost) {
+        if (cost.scenario().name().equals(scenario.name())) {
+            return limits;
+        }
+        return endpointLimits.stream()
+                .filter(limit -> ownRow(cost)
+                        .filter(row -> matches(limit.scenarios(), row))
+                        .isPresent())
+                .map(ScopedLimit::limit)
+                .toList();
+    }
+
+    /** A failure for each pattern of the {@link #endpointLimits} that matches no result, unless the service itself has failed. */
+    public List<Failed> unmatchedEndpoints(List<ScenarioResult> results) {
+        List<String> rows = new Report(results, false)
+                .judged().stream()
+                        .flatMap(judged -> ownRow(judged.cost()).stream())
+                        .map(ServiceRow::name)
+                        .toList();
+        return ScopedLimit.unmatched(endpointLimits, rows).stream()
+                .map(pattern -> new ServiceRow(scenario.name(), pattern).scenario())
+                .filter(name -> !rows.isEmpty()
+                        && results.stream()
+                                .noneMatch(result -> result.scenario().equals(name)))
+                .map(name -> new Failed(
+                        name,
+                        "it has limits, but the load did not reach it. Check the load, or use one of these names: "
+                                + String.join(", ", rows)))
+                .toList();
+    }
+
+    private Optional<ServiceRow> ownRow(Cost cost) {
+        return cost.serviceRow().filter(row -> row.service().equals(scenario.name()) && !row.isTotal());
+    }
+
+    /** A limit for all endpoints is not meant for the background. */
+    private static boolean matches(Glob pattern, ServiceRow row) {
+        return pattern.matches(row.name())
+                && (row.isEndpoint() || !pattern.pattern().equals("*"));
     }
 }

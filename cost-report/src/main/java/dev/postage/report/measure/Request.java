@@ -6,6 +6,7 @@ import dev.postage.report.cost.Scenario;
 import dev.postage.report.launch.ScenarioPlan;
 import dev.postage.report.verdict.Judge;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The scenarios to measure, and how to judge them.
@@ -30,8 +31,10 @@ public record Request(
 
     public Request {
         scenarios = scenarios.stream()
-                .map(each ->
-                        each.withMetrics(judge.requestedMetrics(each.scenario().name())))
+                .map(each -> each.withMetrics(
+                        each.plan().isService()
+                                ? judge.requestedMetricsOfService()
+                                : judge.requestedMetrics(each.scenario().name())))
                 .toList();
         if (scenarios.isEmpty() || jobs < 1) {
             throw new IllegalArgumentException(
@@ -65,6 +68,19 @@ public record Request(
         return Math.min(jobs, scenarios.size());
     }
 
+    List<PlannedScenario> services() {
+        return scenarios.stream().filter(each -> each.plan().isService()).toList();
+    }
+
+    /** The same request without its services; empty if nothing else is left. */
+    Optional<Request> withoutServices() {
+        List<PlannedScenario> programs =
+                scenarios.stream().filter(each -> !each.plan().isService()).toList();
+        return programs.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new Request(programs, series, jobs, owners, judge, ratchet, independent));
+    }
+
     List<ScenarioPlan> plans() {
         return scenarios.stream().map(PlannedScenario::plan).toList();
     }
@@ -72,7 +88,9 @@ public record Request(
     /** The expected number of runs. */
     int runs() {
         return scenarios.stream()
-                .mapToInt(each -> Strategies.of(series, each).withoutRetries().expectedRuns())
+                .mapToInt(each -> each.plan().isService()
+                        ? series.measurements() + (series.lines() == LineRun.ALWAYS ? 1 : 0)
+                        : Strategies.of(series, each).withoutRetries().expectedRuns())
                 .sum();
     }
 }

@@ -10,6 +10,7 @@ import dev.postage.report.launch.ScenarioLauncher;
 import dev.postage.report.launch.ScenarioPlan;
 import dev.postage.report.launch.TempFolder;
 import dev.postage.report.measure.runner.ScenarioRunner;
+import dev.postage.report.measure.runner.ServiceRunner;
 import dev.postage.report.measure.runner.SharedJvms;
 import dev.postage.report.measure.runner.SharedRunState;
 import java.time.Duration;
@@ -51,6 +52,16 @@ final class RunnerFactory {
             throws LaunchException, InterruptedException {
         ChildJvm jvm = shape.wholeRun() ? setting.jvm().byPath() : setting.jvm().byPathOfDeliveries();
         return runner(jvm, List.of(plan), call);
+    }
+
+    /** A runner for a service. */
+    ServiceRunner service(boolean byPath, Cleanup call) throws LaunchException {
+        ScenarioLauncher launcher = new ScenarioLauncher(Optional.empty(), setting.timeLimit(), cleanup);
+        return new ServiceRunner(
+                shared(byPath ? setting.jvm().byPath() : setting.jvm()),
+                launcher,
+                setting.output(),
+                TempFolder.make(call));
     }
 
     /**

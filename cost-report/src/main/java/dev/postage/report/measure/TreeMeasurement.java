@@ -1,15 +1,10 @@
 package dev.postage.report.measure;
 
 import dev.postage.report.baseline.RecordedTree;
-import dev.postage.report.cost.MetricId;
 import dev.postage.report.launch.LaunchException;
 import dev.postage.report.measure.runner.ScenarioRunner.Start;
-import dev.postage.report.runs.CallPaths;
 import dev.postage.report.runs.CallTree;
-import dev.postage.report.runs.Observations;
 import dev.postage.report.runs.Run;
-import dev.postage.report.runs.TimeEstimate;
-import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -75,45 +70,7 @@ record TreeMeasurement(NotifyingRunner runs, TreeShape shape) {
                 larger.work().isKnown());
     }
 
-    /** @param timed whether the paths get an estimate of time, which only holds for a steady cost */
     private RecordedTree recorded(long messages, Run run, CallTree tree, boolean timed) {
-        CallTree folded = shape.foldRecursion() ? tree.withoutRecursion() : tree;
-        CallTree shown =
-                timed ? run.work().priced(folded) : folded.map((method, counts) -> TimeEstimate.withoutWork(counts));
-        List<String> metrics = new ArrayList<>(run.extraMetrics());
-        if (timed) {
-            metrics.add(TimeEstimate.LABEL);
-        }
-        if (shown.calls().stream().anyMatch(call -> call.method().equals(CallPaths.LIMIT_REACHED))) {
-            runs.listener()
-                    .note("The call paths were too many or too deep. Calls beyond the limit are counted per method,"
-                            + " without their path.");
-        }
-        noteWhatTheTreeCannotShow(run);
-        return new RecordedTree(
-                runs.plan().name(),
-                messages,
-                run.fingerprint().unit().label(),
-                "JDK " + run.fingerprint().javaVersion(),
-                shown,
-                MetricId.standardAnd(metrics));
-    }
-
-    private void noteWhatTheTreeCannotShow(Run run) {
-        String date = run.fingerprint().entries().getOrDefault(Observations.DATE, Observations.UNREAD);
-        if (date.equals(Observations.FIXED)) {
-            runs.listener().note("The program read a fixed date, " + Observations.FIXED_DATE + ".");
-        } else if (date.startsWith(Observations.REAL)) {
-            runs.listener().note("The program read the real date.");
-        }
-        if (run.fingerprint().entries().containsKey(Observations.RANDOM)) {
-            runs.listener()
-                    .note("It draws the same random numbers in every run. If it stores them as IDs, they collide.");
-        }
-        if (run.lacksHandedOverWork()) {
-            runs.listener()
-                    .note("Work handed to other threads is not included. Add --follow, and make the program wait for"
-                            + " that work before it exits.");
-        }
+        return new TreeRecorder(runs.plan().name(), shape, runs.listener()).recorded(messages, run, tree, timed);
     }
 }

@@ -45,6 +45,7 @@ public final class CallPaths {
     public CallTree measured(boolean byThread) {
         return window
                 ? tree(
+                        threads,
                         byThread,
                         (paths, path) ->
                                 at(paths, path, Mark.Kind.LAST_END).minus(at(paths, path, Mark.Kind.FIRST_BEGIN)))
@@ -57,12 +58,19 @@ public final class CallPaths {
      * @param byThread as in {@link #measured}
      */
     public CallTree whole(boolean byThread) {
-        return tree(byThread, (paths, path) -> at(paths, path, Mark.Kind.EXIT));
+        return tree(threads, byThread, (paths, path) -> at(paths, path, Mark.Kind.EXIT));
     }
 
-    private CallTree tree(boolean byThread, BiFunction<PathCounts, Integer, Counts> counts) {
+    /** The same for the threads with exactly this name. */
+    CallTree ofThread(String name) {
+        List<PathCounts> named =
+                threads.stream().filter(paths -> paths.thread().equals(name)).toList();
+        return tree(named, false, (paths, path) -> at(paths, path, Mark.Kind.EXIT));
+    }
+
+    private CallTree tree(List<PathCounts> selected, boolean byThread, BiFunction<PathCounts, Integer, Counts> counts) {
         CallTreeBuilder builder = new CallTreeBuilder();
-        for (PathCounts paths : threads) {
+        for (PathCounts paths : selected) {
             int root = byThread ? builder.call(-1, thread(paths.thread())) : -1;
             int[] indexes = new int[paths.size()];
             for (int i = 0; i < indexes.length; i++) {

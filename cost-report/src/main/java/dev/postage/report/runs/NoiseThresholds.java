@@ -123,6 +123,11 @@ public final class NoiseThresholds {
      */
     public static final int SHARED_JVM_OFFSET_PERCENT = 5;
 
+    // Services under load
+
+    /** How far an endpoint's counts may move between JVMs, beyond the spread of one JVM's rounds. */
+    public static final int ENDPOINT_NOISE_PERCENT = 2;
+
     // Test suites
 
     /**

@@ -7,6 +7,7 @@ import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BinaryOperator;
+import java.util.function.LongUnaryOperator;
 import java.util.function.UnaryOperator;
 
 /**
@@ -33,6 +34,23 @@ public record Tally(Counts total, SortedMap<MethodKey, Counts> methods, SortedMa
                 total.minus(earlier.total),
                 difference(methods, earlier.methods, Counts.ZERO, Counts::minus),
                 difference(types, earlier.types, Allocation.ZERO, Allocation::minus));
+    }
+
+    /** A total whose methods and types are unknown. */
+    static Tally of(Counts total) {
+        return new Tally(total, new TreeMap<>(), new TreeMap<>());
+    }
+
+    Tally plus(Tally other) {
+        return minus(other.scaled(value -> -value));
+    }
+
+    /** Applies a function to every number. It must map zero to zero. */
+    Tally scaled(LongUnaryOperator scale) {
+        TreeMap<String, Allocation> scaled = new TreeMap<>(types);
+        scaled.replaceAll(
+                (type, size) -> new Allocation(scale.applyAsLong(size.blocks()), scale.applyAsLong(size.bytes())));
+        return new Tally(total, methods, scaled).map(counts -> counts.map(scale));
     }
 
     /** This tally with only the {@linkplain Counts#exactPart() part that decides exactness}. */

@@ -10,6 +10,7 @@ import dev.postage.report.cost.lines.Actions;
 import dev.postage.report.cost.lines.LineCost;
 import dev.postage.report.cost.lines.LineGrowth;
 import dev.postage.report.cost.lines.MeasuredLine;
+import dev.postage.report.lines.RecordedLine;
 import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.Items;
 import dev.postage.report.runs.RetainedMemory;
@@ -42,7 +43,9 @@ final class CulpritSearch {
         return judged.comparable()
                 .filter(before -> !before.lines().isEmpty())
                 .filter(before -> before.figures().metrics().containsAll(broken))
-                .map(this::grown)
+                .map(before -> broken.isEmpty() && judged.cost().serviceRow().isPresent()
+                        ? withNewActions(before)
+                        : grown(before))
                 .filter(grown -> !grown.lines().isEmpty() || grown.incomplete())
                 .orElseGet(
                         () -> new Culprits(broken.isEmpty() ? allocatingRetainedTypes() : costliest(), false, false));
@@ -79,6 +82,25 @@ final class CulpritSearch {
                         .toList(),
                 true,
                 !comparable.isEmpty() && 2 * explained < share.applyAsDouble(growth));
+    }
+
+    /** Keeping an object takes far less work than a service's other lines vary by, so only new calls and allocations are suspects. */
+    private Culprits withNewActions(Recorded before) {
+        Set<String> known =
+                before.lines().stream().flatMap(CulpritSearch::actions).collect(Collectors.toSet());
+        Set<String> suspects = lines.stream()
+                .filter(line -> !actions(line.recorded()).allMatch(known::contains))
+                .map(line -> line.place().position())
+                .collect(Collectors.toSet());
+        List<LineCost> grown = LineGrowth.between(before.lines(), lines, Counts::instructions).stream()
+                .filter(line -> suspects.contains(line.position()))
+                .limit(MAX_LINES)
+                .toList();
+        return new Culprits(grown, true, false);
+    }
+
+    private static Stream<String> actions(RecordedLine line) {
+        return line.actions().keySet().stream().map(action -> line.method() + " " + action);
     }
 
     /** Without lines in the baseline, those of the methods that grew are the best guess. */

@@ -11,6 +11,7 @@ import dev.postage.report.cost.Measure;
 import dev.postage.report.cost.MetricId;
 import dev.postage.report.cost.Phase;
 import dev.postage.report.runs.Fingerprint;
+import dev.postage.report.runs.ServiceRow;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -64,6 +65,39 @@ public final class Judge {
         return Limit.requestedMetrics(Stream.concat(given, saved).toList());
     }
 
+    /** The same for a service, whose rows are not known before it has run. */
+    public List<String> requestedMetricsOfService() {
+        return Limit.requestedMetrics(
+                commandLine.stream().map(ScopedLimit::limit).toList());
+    }
+
+    /** A failure for each endpoint that the baseline has and the results lack, if they include its service. */
+    public List<Failed> vanishedEndpoints(List<ScenarioResult> results) {
+        List<String> names = results.stream().map(ScenarioResult::scenario).toList();
+        List<String> measured = results.stream()
+                .filter(Judged.class::isInstance)
+                .map(ScenarioResult::scenario)
+                .toList();
+        return baseline.stream()
+                .flatMap(file -> file.serviceRows().stream())
+                .filter(row -> measured.contains(row.service()) && !row.isFailed() && !names.contains(row.scenario()))
+                .map(
+                        row -> new Failed(
+                                row.scenario(),
+                                "it was measured in '" + baseline.orElseThrow().name()
+                                        + "', but handled no request successfully this time. Check the load, or renew the baseline if this is intended"))
+                .toList();
+    }
+
+    /** A failure for each pattern of the command line's limits that matches none of these names. */
+    public List<Failed> unmatchedLimits(List<String> names) {
+        return ScopedLimit.unmatched(commandLine, names).stream()
+                .map(pattern -> new Failed(
+                        "--limit " + pattern,
+                        "it matches no scenario or endpoint. Use one of: " + String.join(", ", names)))
+                .toList();
+    }
+
     /**
      * Judges one scenario.
      *
@@ -81,7 +115,7 @@ public final class Judge {
                 before.map(recorded -> DefaultLimits.applicable(recorded, cost)).orElseGet(Limit::builtIn);
         boolean withDefaults = known.filter(entry -> takesDefaults(cost, entry)).isPresent();
         AppliedLimits limits = AppliedLimits.choose(
-                List.of(cost.scenario().name()), configured, commandLine, withDefaults ? defaults : List.of());
+                List.of(cost.scenario().name()), configured, commandLineFor(cost), withDefaults ? defaults : List.of());
         List<Verdict.Obstacle> obstacles = ComparabilityCheck.between(before, cost, limits.applied());
         boolean canCheckLimits = obstacles.stream().allMatch(Verdict.Obstacle::ofAPart);
         Optional<Recorded> comparable = before.filter(recorded -> canCheckLimits);
@@ -103,6 +137,16 @@ public final class Judge {
                         .map(limit -> LimitChecker.unchecked(limit, cost, recorded)));
         return new Judged(
                 cost, known, build, Stream.concat(checks.stream(), skipped).toList(), limits.replaced(), verdict);
+    }
+
+    /** Only a service as a whole retains memory, so a pattern that includes it does not limit that of its parts. */
+    private List<ScopedLimit> commandLineFor(Cost cost) {
+        Optional<String> service =
+                cost.serviceRow().filter(row -> !row.isTotal()).map(ServiceRow::service);
+        return commandLine.stream()
+                .filter(scoped -> !scoped.limit().measure().id().type().isRetained()
+                        || service.filter(scoped.scenarios()::matches).isEmpty())
+                .toList();
     }
 
     /** Without their spread on both sides, numbers that vary would break the default limits by chance. */

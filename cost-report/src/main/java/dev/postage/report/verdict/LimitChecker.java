@@ -54,8 +54,10 @@ final class LimitChecker {
             Recorded now = Recorded.of(cost);
             allowed = DefaultLimits.allowance(limit, comparable.get(), now);
             outcome = allowed.permits(now.lowest(measure)) ? Outcome.HELD : Outcome.BROKEN;
-        } else if (cost.scenario().expectation() == Expectation.VARIES && limit.origin() instanceof Origin.BuiltIn) {
-            // the counts are declared to vary, so only growth beyond their spread fails, and nothing is undecided
+        } else if ((cost.scenario().expectation() == Expectation.VARIES
+                        || cost.serviceRow().isPresent())
+                && limit.origin() instanceof Origin.BuiltIn) {
+            // the counts are known to vary, so only growth beyond their spread fails, and nothing is undecided
             Recorded now = Recorded.of(cost);
             allowed = allowed.wider(Math.max(
                     now.spread().width(measure.id()), comparable.get().spread().width(measure.id())));

@@ -2,6 +2,7 @@ package dev.postage.report.verdict;
 
 import dev.postage.report.runs.Glob;
 import java.util.Collection;
+import java.util.List;
 
 /**
  * A limit for every scenario whose name matches a pattern, as given on the command line.
@@ -26,5 +27,14 @@ public record ScopedLimit(Glob scenarios, Limit limit) {
      */
     public boolean fitsNone(Collection<String> scenarioNames) {
         return scenarioNames.stream().noneMatch(scenarios::matches);
+    }
+
+    /** The patterns of these limits that match none of the names, each once. */
+    public static List<String> unmatched(List<ScopedLimit> limits, Collection<String> names) {
+        return limits.stream()
+                .filter(limit -> limit.fitsNone(names))
+                .map(limit -> limit.scenarios().pattern())
+                .distinct()
+                .toList();
     }
 }

@@ -7,12 +7,14 @@ import dev.postage.report.cost.Measure;
 import dev.postage.report.cost.Metric;
 import dev.postage.report.cost.MetricId;
 import dev.postage.report.cost.Phase;
+import dev.postage.report.runs.ServiceRow;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.math.RoundingMode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Suggests first limits from a measured cost. They pass today and fail as soon as a message allocates one more object.
@@ -40,6 +42,9 @@ public final class SuggestedLimits {
      * none for time, because new prices would break a fixed limit on it.
      */
     public static List<Start> of(Cost cost) {
+        if (cost.serviceRow().isPresent()) {
+            return ofService(cost, cost.serviceRow().get());
+        }
         List<Start> limits = new ArrayList<>();
         for (Metric metric : List.of(Metric.BLOCKS, Metric.BYTES, Metric.INSTRUCTIONS)) {
             Measure measure = new Measure(Phase.STEADY, metric);
@@ -55,6 +60,17 @@ public final class SuggestedLimits {
         return limits;
     }
 
+    /** What its default limits allow. Retained memory is limited even if it is zero, because that is what catches a leak. */
+    private static List<Start> ofService(Cost cost, ServiceRow row) {
+        Recorded today = Recorded.of(cost);
+        return Limit.of(today.defaultLimits()).stream()
+                .filter(usual -> cost.metrics().contains(usual.measure().id()))
+                .flatMap(usual -> row.isTotal() || !usual.measure().id().type().isBuiltIn()
+                        ? Stream.of(allowedBy(usual, today))
+                        : builtIn(cost, usual).stream())
+                .toList();
+    }
+
     /** What the default limit would allow after today's cost. */
     private static Optional<Start> builtIn(Cost cost, Limit usual) {
         MetricId metric = usual.measure().id();
@@ -64,16 +80,17 @@ public final class SuggestedLimits {
                 && !metric.type().isTime()
                 && value(cost.lowest(usual.measure()), 3).compareTo(least) > 0
                 && (!metric.type().isWaiting() || today.waitsRegularly());
-        if (!matters) {
-            return Optional.empty();
-        }
+        return matters ? Optional.of(allowedBy(usual, today)) : Optional.empty();
+    }
+
+    private static Start allowedBy(Limit usual, Recorded today) {
         Allowance allowed = DefaultLimits.allowance(usual, today, today);
-        return Optional.of(new Start(
-                metric,
+        return new Start(
+                usual.measure().id(),
                 allowed.total()
                         .divide(BigDecimal.valueOf(allowed.messages()), THREE_DIGITS)
                         .stripTrailingZeros(),
-                false));
+                false);
     }
 
     /** A count that barely varies gets half an object of headroom, so that one more object still breaks the limit. */

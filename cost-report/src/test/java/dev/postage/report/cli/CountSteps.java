@@ -41,7 +41,7 @@ public final class CountSteps {
                 .gate(
                         new JvmOptions().session(console, new Cleanup()),
                         new Baselines(console.directory().resolve("baselines")),
-                        List.of(cost.scenario().name()));
+                        List.of());
         Judge judge = new Judge(gate.baseline(), gate.limits());
         Report report = new Report(List.of(judge.judge(cost, List.of())), gate.ratchet());
         gate.writer().write(report);

@@ -49,7 +49,7 @@ final class StarterConfigurationTest {
         ScenarioPlan plan = new ScenarioPlan(
                 "shop", program, List.of(), List.of(), List.of(), ThreadFilter.standard(), Clock.WORK, false);
         return new StarterConfiguration(
-                        plan.withMetrics(metrics), 1000, Optional.empty(), cost("shop", consumer(1, 1, 16)))
+                        plan.withMetrics(metrics), 1000, Optional.empty(), List.of(cost("shop", consumer(1, 1, 16))))
                 .text(false);
     }
 }

@@ -10,12 +10,13 @@ import java.util.stream.Stream;
 public final class ExternalInputs {
     private ExternalInputs() {}
 
-    /** Whether it needs only the configuration and this class path: no other file, inherited variable or broker. */
+    /** Whether it needs only the configuration and this class path: no other file, inherited variable, broker or load. */
     public static boolean isSelfContained(ScenarioPlan plan, String classPath) {
         Program program = plan.program();
         Stream<String> values = program.inputs().variables().values().stream().flatMap(Optional::stream);
         return program.words().contains(classPath)
                 && !plan.needsBroker()
+                && !plan.isService()
                 && program.referencedVariables().isEmpty()
                 && program.inputs().standardInput().isEmpty()
                 && program.inputs().variables().values().stream().allMatch(Optional::isPresent)

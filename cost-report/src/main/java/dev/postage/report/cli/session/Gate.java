@@ -21,9 +21,11 @@ import dev.postage.report.measure.timing.SecondOpinion;
 import dev.postage.report.runs.Fingerprint;
 import dev.postage.report.verdict.Judge;
 import dev.postage.report.verdict.Report;
+import dev.postage.report.verdict.ScenarioResult;
 import dev.postage.report.verdict.ScopedLimit;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -97,12 +99,22 @@ public record Gate(
         Engine engine = session.engine(timeLimit, broker, request.judge().condition(Fingerprint.MODE));
         Report report;
         try {
-            report = session.report(engine, request);
+            report = withUnmatchedLimits(session.report(engine, request));
         } catch (StoppedException e) {
             // the scenarios that are done are written like a complete report, and the signal decides the exit code
             return writer.write(e.report());
         }
         return writer.write(report, timed ? timings(engine, request, report) : List.of());
+    }
+
+    /** Only the limits on a service can still turn out to match nothing. After a failure, its results are missing anyway. */
+    private Report withUnmatchedLimits(Report report) {
+        List<ScenarioResult> results = new ArrayList<>(report.results());
+        if (report.judged().size() == results.size()) {
+            results.addAll(judge().unmatchedLimits(
+                            results.stream().map(ScenarioResult::scenario).toList()));
+        }
+        return new Report(results, report.ratchet());
     }
 
     private List<Timing> timings(Engine engine, Request request, Report report) {
@@ -122,9 +134,13 @@ public record Gate(
         if (prove && scenario.expectation() == Expectation.OPEN) {
             scenario = new Scenario(scenario.name(), Expectation.EXACT, scenario.placement());
         }
+        if (planned.plan().isService() && scenario.expectation() == Expectation.EXACT) {
+            throw new UsageException("the counts of the service '" + scenario.name()
+                    + "' depend on timing, so they cannot be exact: leave out " + (prove ? "--prove" : "--exact"));
+        }
         ScenarioPlan plan = new BaselineConditions(baseline)
                 .in(planned.plan(), session.settings().clock().or(() -> configuredClock));
-        return new PlannedScenario(scenario, plan.withMetrics(metrics), planned.limits());
+        return new PlannedScenario(scenario, plan.withMetrics(metrics), planned.limits(), planned.endpointLimits());
     }
 
     private RunSeries series(List<Long> deliveries) {

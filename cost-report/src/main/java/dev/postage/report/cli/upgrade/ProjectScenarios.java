@@ -92,6 +92,11 @@ final class ProjectScenarios {
                     results.add(
                             result instanceof Judged judged ? judged(judged.cost(), module, configuration) : result);
                 }
+                results.addAll(new Judge(Optional.ofNullable(baselines.get(module.name())), limits)
+                        .vanishedEndpoints(results));
+                configuration
+                        .scenarios()
+                        .forEach(scenario -> results.addAll(scenario.planned().unmatchedEndpoints(results)));
                 Report report = new Report(results, false);
                 all.put(
                         module.label("scenarios"),
@@ -139,8 +144,7 @@ final class ProjectScenarios {
         Optional<BaselineFile> baseline = Optional.ofNullable(baselines.get(module.name()))
                 .filter(file -> file.scenarios().containsKey(name));
         List<Limit> configured = configuration.scenarios().stream()
-                .filter(scenario -> scenario.name().equals(name))
-                .flatMap(scenario -> scenario.limits().stream())
+                .flatMap(scenario -> scenario.planned().limitsOf(cost).stream())
                 .toList();
         if (baseline.isEmpty()) {
             notes.add(name + " was not measured with " + before + ": there is nothing to compare it with.");
@@ -160,9 +164,13 @@ final class ProjectScenarios {
 
     /** The meter checks no limits, so it has to be asked for the metrics that they name. */
     private ConfiguredScenario withLimitedMetrics(ConfiguredScenario scenario) {
-        ScenarioPlan plan = scenario.plan()
-                .withMetrics(Limit.requestedMetrics(scenario.limits()))
-                .withMetrics(new Judge(Optional.empty(), limits).requestedMetrics(scenario.name()));
+        Judge judge = new Judge(Optional.empty(), limits);
+        ScenarioPlan plan = scenario.planned()
+                .plan()
+                .withMetrics(
+                        scenario.plan().isService()
+                                ? judge.requestedMetricsOfService()
+                                : judge.requestedMetrics(scenario.name()));
         return new ConfiguredScenario(
                 scenario.scenario(), plan, scenario.limits(), scenario.byDefault(), scenario.clock());
     }

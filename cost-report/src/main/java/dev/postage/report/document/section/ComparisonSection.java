@@ -32,7 +32,8 @@ final class ComparisonSection {
     /** Whether this section can replace the cost table: it covers every scenario, and has numbers to show. */
     static boolean canLead(ReportDocument report) {
         return report.measured().stream().allMatch(measured -> measured.before().isPresent())
-                && (report.upgrade().isPresent() || report.measured().stream().anyMatch(ComparisonSection::hasChanged));
+                && (report.upgrade().isPresent()
+                        || report.measured().stream().anyMatch(measured -> hasChanged(report, measured)));
     }
 
     /** An upgrade shows every scenario; any other comparison shows those that changed, and names the rest. */
@@ -40,7 +41,7 @@ final class ComparisonSection {
         boolean upgrade = report.upgrade().isPresent();
         Map<Boolean, List<Measured>> byShown = report.measured().stream()
                 .filter(measured -> measured.before().isPresent())
-                .collect(Collectors.partitioningBy(measured -> upgrade || hasChanged(measured)));
+                .collect(Collectors.partitioningBy(measured -> upgrade || hasChanged(report, measured)));
         Content content = new Content().labelled("", table(byShown.get(true), !upgrade, Sides.now(report)));
 
         List<Measured> unchanged = byShown.get(false);
@@ -53,9 +54,12 @@ final class ComparisonSection {
                 : content.toSection("Before and after", Tone.STRONG, prominence).withRemark("per message");
     }
 
-    private static boolean hasChanged(Measured measured) {
+    private static boolean hasChanged(ReportDocument report, Measured measured) {
+        // some of a service's methods differ in every JVM
+        boolean byMethod = !ExactnessFormatter.isOfService(report, measured);
         return measured.metricDetails().movement().isPresent()
-                || ChangeSections.changes(measured).filter(Changes::any).isPresent()
+                || (byMethod
+                        && ChangeSections.changes(measured).filter(Changes::any).isPresent())
                 || (measured.verdict() == Word.BREACH
                         && !MetricFormatter.changed(measured).isEmpty());
     }

@@ -57,7 +57,8 @@ final class CostSection {
         table.groups()
                 .add(Cell.EMPTY)
                 .add(Cell.number("steady, per message").spanning(METRICS.size()))
-                .add(Cell.number("cold, start and first message").spanning(METRICS.size()));
+                .add(Cell.number(hasService() ? "cold, first message" : "cold, start and first message")
+                        .spanning(METRICS.size()));
         table.header()
                 .text("scenario")
                 .numbers(METRICS, MetricId::displayName)
@@ -78,6 +79,11 @@ final class CostSection {
         return table;
     }
 
+    /** The start of a service is in none of its endpoints. */
+    private boolean hasService() {
+        return report.measured().stream().anyMatch(measured -> ExactnessFormatter.isOfService(report, measured));
+    }
+
     private void addScenario(Measured measured, Text name) {
         long measurements = measured.certainty().proof().measurements();
         table.row()
@@ -85,7 +91,9 @@ final class CostSection {
                 .each(METRICS, metric -> steady(measured, metric))
                 .numbers(METRICS, metric -> cold(measured, metric))
                 .text(ExactnessFormatter.word(measured)
-                        + (measurements == 1 ? "" : " x" + measurements)
+                        + (measurements == 1 || ExactnessFormatter.isOfService(report, measured)
+                                ? ""
+                                : " x" + measurements)
                         + SpreadFormatter.byHowMuch(measured))
                 .add(Cell.of(
                         Cell.Kind.VERDICT,

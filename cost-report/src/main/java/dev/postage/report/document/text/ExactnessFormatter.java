@@ -11,6 +11,7 @@ import dev.postage.report.document.Judgement.Word;
 import dev.postage.report.document.Measured;
 import dev.postage.report.document.ReportDocument;
 import dev.postage.report.runs.Counts;
+import dev.postage.report.runs.ServiceRow;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -53,6 +54,11 @@ public final class ExactnessFormatter {
         }
         boolean repeatable = proof.repeated().equals(Optional.of(Sameness.IDENTICAL));
         return repeatable && grows(measured).isPresent() ? NOT_LINEAR : VARIES;
+    }
+
+    /** Whether it is a result of a service under load, whose measurements are rounds in one JVM. */
+    public static boolean isOfService(ReportDocument report, Measured measured) {
+        return report.condition(measured, ServiceRow.SERVICE_ENTRY).isPresent();
     }
 
     /** Whether only one JVM was measured, and all parts of its run cost the same. */
@@ -139,7 +145,9 @@ public final class ExactnessFormatter {
                 .filter(measured -> word(measured).equals(VARIES))
                 .allMatch(measured -> measured.verdict() == Word.NOT_EXACT);
         if (!named
-                && (report.upgrade().isPresent() || report.measured().stream().allMatch(Measured::comesFromTest))) {
+                && (report.upgrade().isPresent()
+                        || report.measured().stream()
+                                .allMatch(measured -> measured.comesFromTest() || isOfService(report, measured)))) {
             // there is no command that would measure the same again
             return report.measured().stream()
                     .flatMap(measured -> variesIn(measured).stream())

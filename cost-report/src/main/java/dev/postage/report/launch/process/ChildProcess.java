@@ -4,10 +4,11 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.time.Duration;
+import java.util.List;
 import java.util.OptionalInt;
 import java.util.concurrent.TimeUnit;
 
-/** A child process that is expected to exit by itself within a time limit. One thread waits for it; any may close it. */
+/** A child process that runs until it exits, is stopped or exceeds a time limit. One thread waits for it; any may close it. */
 public final class ChildProcess implements AutoCloseable {
     private static final long POLL_MS = 200;
 
@@ -79,6 +80,30 @@ public final class ChildProcess implements AutoCloseable {
             TerminalSignal.await(process.exitValue());
         }
         return new ProcessResult(command, exitCode, output.lastLines());
+    }
+
+    /** Waits for at most this long, and returns whether the process has exited. */
+    public boolean exitsWithin(Duration wait) throws InterruptedException {
+        tree.findDescendants();
+        return tree.process().waitFor(wait.toMillis(), TimeUnit.MILLISECONDS);
+    }
+
+    /** Whether it is still running. */
+    public boolean isAlive() {
+        return tree.process().isAlive();
+    }
+
+    /** The last lines that it has printed, oldest first. */
+    public List<String> linesSoFar() {
+        return output.linesSoFar();
+    }
+
+    /** Sends SIGTERM, and then does what {@link #close} does once the process has exited or the limit has passed. */
+    public void stop(Duration limit) throws InterruptedException {
+        tree.findDescendants();
+        tree.process().toHandle().destroy();
+        exitsWithin(limit);
+        tree.end();
     }
 
     /** Ends the process and its descendants, if they are still running. */

@@ -3,8 +3,10 @@ package dev.postage.report.launch.process;
 import dev.postage.report.files.SecretMask;
 import java.nio.file.Path;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -31,6 +33,13 @@ public record Command(
 
     public Command(List<String> words, SortedMap<String, String> environment, Path directory) {
         this(words, environment, directory, Optional.empty(), SecretMask.URLS);
+    }
+
+    /** A copy whose mask also hides these secrets. */
+    public Command hiding(Set<String> secrets) {
+        Set<String> all = new HashSet<>(mask.secrets());
+        all.addAll(secrets);
+        return new Command(words, environment, directory, input, new SecretMask(all));
     }
 
     ProcessBuilder builder() {

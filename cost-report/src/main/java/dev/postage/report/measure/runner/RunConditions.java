@@ -11,6 +11,7 @@ import dev.postage.report.runs.Redaction;
 import dev.postage.report.runs.Run;
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -39,7 +40,7 @@ final class RunConditions {
      *
      * @param plan with the program's placeholders
      * @param filled the program as it ran
-     * @param base the patched classes, whose folder has a different name each time
+     * @param base the patched classes, if any, whose folder has a different name each time
      * @param ownPackages the value for {@link Fingerprint#PACKAGES}
      * @throws IOException if standard input cannot be read, or if intrinsics may have replaced counted methods
      */
@@ -48,7 +49,7 @@ final class RunConditions {
             ChildJvm jvm,
             ScenarioPlan plan,
             Program filled,
-            PatchedJdk base,
+            Optional<PatchedJdk> base,
             String classPathDigest,
             String ownPackages)
             throws IOException {
@@ -76,14 +77,16 @@ final class RunConditions {
         }
         if (plan.clock() == Clock.WORK) {
             entries.put(
-                    Fingerprint.CLOCK, base.hasWorkClock(filled) ? plan.clock().word() : OWN_BASE);
+                    Fingerprint.CLOCK,
+                    base.orElseThrow().hasWorkClock(filled) ? plan.clock().word() : OWN_BASE);
         }
         entries.put("counted.without", patterns(plan.excluded().stream()));
         InheritedOptions inherited = new InheritedOptions(plan.inheritedOptions());
         entries.putAll(inherited.entries(run.fingerprint()));
         String flags = run.fingerprint().entries().get(FLAGS);
         if (flags != null) {
-            String same = base.withoutPaths(JvmCommands.withoutTuning(inherited.removedFromFlags(flags)));
+            String own = JvmCommands.withoutTuning(inherited.removedFromFlags(flags));
+            String same = base.map(jdk -> jdk.withoutPaths(own)).orElse(own);
             entries.put(FLAGS, shortened(unfilled(same, plan.program().words(), filled.words())));
         }
         String agents = run.fingerprint().entries().get(Fingerprint.AGENT_ARGUMENTS);

@@ -254,7 +254,7 @@ public final class ScenarioRunner {
                     shared.jvm(),
                     plan,
                     program,
-                    shared.jdk(plan.clock()),
+                    Optional.of(shared.jdk(plan.clock())),
                     shared.classPathDigest(program),
                     shared.ownPackages(plan));
         } catch (NoSuchFileException e) {

@@ -130,7 +130,7 @@ final class SharedJvm implements AutoCloseable {
                 shared.jvm(),
                 test,
                 test.program(),
-                shared.jdk(test.clock()),
+                Optional.of(shared.jdk(test.clock())),
                 shared.classPathDigest(test.program()),
                 shared.ownPackages(test));
     }

@@ -76,7 +76,9 @@ public final class SecondOpinion {
 
     private void addPair(TimedProgram program, Subject subject) throws InterruptedException {
         ScenarioPlan plan = subject.plan();
-        if (!plan.needsQueue() && !plan.program().mentions(ScenarioPlan.DELIVERIES)) {
+        if (plan.isService()) {
+            program.fail("a service under load can only be counted");
+        } else if (!plan.needsQueue() && !plan.program().mentions(ScenarioPlan.DELIVERIES)) {
             program.fail("the program's arguments contain no {n}, so it cannot be given more messages");
         }
         try {

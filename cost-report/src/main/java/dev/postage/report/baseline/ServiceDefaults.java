@@ -1,0 +1,49 @@
+package dev.postage.report.baseline;
+
+import dev.postage.agent.counts.LiveMemory;
+import dev.postage.report.cost.Cost;
+import dev.postage.report.cost.MetricId;
+import dev.postage.report.cost.MetricType;
+import dev.postage.report.runs.NoiseThresholds;
+import dev.postage.report.runs.ServiceRow;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** The default limits of a service that was measured under load. Each regression breaks the limits of only one row. */
+final class ServiceDefaults {
+
+    /** Timing decides how often a server parks, wakes a selector or finds a result ready, and each of those allocates. */
+    private static final Map<MetricType, String> OF_ENDPOINTS =
+            Map.of(MetricType.OBJECTS, "+" + NoiseThresholds.ENDPOINT_NOISE_PERCENT + "%+2", MetricType.TIME, "+50%+5");
+
+    /** A worker that takes requests from its own queue makes these calls in the background. */
+    private static final Set<String> REMOTE_CALLS = Set.of("sql.statements", "http.calls");
+
+    /** Calls that differ between rounds come from a timer, which makes more of them on a slower machine. */
+    private static final String OF_TIMERS = "+" + 100 * NoiseThresholds.SLOWER_MACHINE_FACTOR + "%+0.2";
+
+    private ServiceDefaults() {}
+
+    static List<DefaultLimit> of(ServiceRow row, Cost cost) {
+        List<MetricId> metrics = row.isTotal()
+                ? MetricId.standardAnd(List.of(LiveMemory.OBJECTS, LiveMemory.BYTES, LiveMemory.DIRECT))
+                : cost.metrics();
+        return DefaultLimit.parseAll(metrics.stream()
+                .flatMap(metric -> growth(row, metric, cost).map(growth -> metric.label() + "<=" + growth).stream())
+                .toList());
+    }
+
+    private static Optional<String> growth(ServiceRow row, MetricId metric, Cost cost) {
+        Optional<String> usual = metric.type().defaultLimit();
+        if (row.isEndpoint()) {
+            return usual.map(growth -> OF_ENDPOINTS.getOrDefault(metric.type(), growth));
+        }
+        if (row.isTotal()) {
+            return usual.filter(growth -> metric.type().isRetained());
+        }
+        return usual.filter(growth -> REMOTE_CALLS.contains(metric.label()))
+                .map(growth -> cost.spread().width(metric) == 0 ? growth : OF_TIMERS);
+    }
+}

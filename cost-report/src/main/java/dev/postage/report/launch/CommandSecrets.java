@@ -1,0 +1,65 @@
+package dev.postage.report.launch;
+
+import dev.postage.report.runs.Redaction;
+import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Finds possible secrets in a shell command or a URL, by the name that comes before them or by their shape. */
+public final class CommandSecrets {
+
+    private static final String VALUE = "((?<=')[^']+|(?<=\")[^\"\\\\]+|[^\\s'\"&;\\\\]+)";
+
+    /** A header, a parameter, a JSON field or an option. The value is only looked at, because it may hold further settings. */
+    private static final Pattern SETTING = Pattern.compile(
+            "(?<![\\w./-])(-[\\w.-]++(?=\\s)|[\\w.-]++(?=[\\\\'\"]*\\s*[=:]))(?=[\\\\'\"]*[\\s=:]+[\\\\'\"]*(?i:(?:bearer|basic|token|apikey) )?"
+                    + VALUE + ")");
+
+    private static final Pattern CREDENTIALS =
+            Pattern.compile("-[uUab]|--(proxy-)?user|(?i:.*(authorization|cookie|bearer|session(id)?|sig(nature)?))");
+
+    private static final Pattern USER = Pattern.compile("://([^\\s/]+)@");
+
+    /** A long word, or a shorter one that mixes letters and digits. */
+    private static final Pattern RANDOM =
+            Pattern.compile("(?<![\\w$])([A-Za-z]{24,}|(?=\\w*\\d)(?=\\w*[A-Za-z])\\w{8,})[\\w+-]*");
+
+    private static final Pattern VARIABLE = Pattern.compile("(?:\\$\\{?|\\{env:)(\\w+)}?");
+
+    private CommandSecrets() {}
+
+    /** Those that are written out in the text. */
+    public static Set<String> in(String text) {
+        String literal = VARIABLE.matcher(text).replaceAll("\0");
+        Stream<String> named = SETTING.matcher(literal)
+                .results()
+                .filter(setting -> Redaction.suggestsSecret(setting.group(1))
+                        || CREDENTIALS.matcher(setting.group(1)).matches())
+                .map(setting -> setting.group(2));
+        Stream<String> users = USER.matcher(literal).results().map(user -> user.group(1));
+        Stream<String> values = Stream.concat(named, users)
+                .filter(value -> !value.endsWith("\0"))
+                .flatMap(value -> Stream.of(value, value.replaceFirst("^[^:=]*[:=](?=[^=])", "")));
+        return Stream.concat(values, RANDOM.matcher(literal).results().map(MatchResult::group))
+                .collect(Collectors.toSet());
+    }
+
+    /** Those, and the ones in the variables that the command can read. */
+    static Set<String> in(String text, Map<String, String> environment, Path directory) {
+        Secrets inherited = Secrets.inEnvironment(environment, directory);
+        VARIABLE.matcher(text)
+                .results()
+                .map(variable -> variable.group(1))
+                .filter(environment::containsKey)
+                .forEach(name -> inherited.addArguments(List.of(name + "=" + environment.get(name))));
+        Set<String> all = new HashSet<>(in(text));
+        all.addAll(inherited.mask().secrets());
+        return all;
+    }
+}

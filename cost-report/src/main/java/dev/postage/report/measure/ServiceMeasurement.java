@@ -1,0 +1,191 @@
+package dev.postage.report.measure;
+
+import dev.postage.agent.counts.ServiceCounts;
+import dev.postage.agent.counts.SnapshotRequest;
+import dev.postage.report.baseline.RecordedTree;
+import dev.postage.report.cost.Cost;
+import dev.postage.report.cost.Expectation;
+import dev.postage.report.cost.LineCosts;
+import dev.postage.report.cost.Owners;
+import dev.postage.report.cost.Scenario;
+import dev.postage.report.document.text.PlainText;
+import dev.postage.report.launch.Cleanup;
+import dev.postage.report.launch.LaunchException;
+import dev.postage.report.launch.ScenarioPlan;
+import dev.postage.report.measure.runner.ServiceRunner;
+import dev.postage.report.measure.runner.ServiceRunner.Step;
+import dev.postage.report.runs.CallTree;
+import dev.postage.report.runs.LoadRound;
+import dev.postage.report.runs.OwnCode;
+import dev.postage.report.runs.Run;
+import dev.postage.report.runs.RunSet;
+import dev.postage.report.runs.ServiceRow;
+import dev.postage.report.runs.ServiceRuns;
+import dev.postage.report.runs.ServiceSnapshot;
+import dev.postage.report.verdict.Failed;
+import dev.postage.report.verdict.Judged;
+import dev.postage.report.verdict.Limit;
+import dev.postage.report.verdict.ScenarioResult;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.BiFunction;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Measures a service under load, with a result for each {@link ServiceRow}. A service takes long to start, so one JVM takes the
+ * place of all runs: the load is sent to it again and again, and the snapshots in between are subtracted.
+ *
+ * @param call deletes the temporary files
+ */
+record ServiceMeasurement(RunnerFactory runners, Cleanup call, ScenarioPlan plan, Listener listener) {
+
+    /** A second round shows how much the counts vary, and tells a leak from a buffer that grows once. */
+    private static final int ROUNDS = 2;
+
+    /** A failure is a result too, so that the other scenarios are still measured. */
+    List<ScenarioResult> results(PlannedScenario planned, Request request, BiFunction<Cost, List<Limit>, Judged> judge)
+            throws InterruptedException {
+        try {
+            List<ServiceRuns> jvms = new ArrayList<>();
+            while (jvms.size() < request.series().measurements()) {
+                jvms.add(count(request.series().deliveries()));
+            }
+            List<Judged> judged = new ArrayList<>();
+            for (ServiceRow row : rows(jvms)) {
+                List<RunSet> measurements = jvms.stream()
+                        .flatMap(jvm -> jvm.measurements(row).stream())
+                        .toList();
+                Cost cost = Cost.of(Scenario.of(row.scenario(), Expectation.OPEN), measurements, request.owners());
+                judged.add(judge.apply(cost, planned.limitsOf(cost)));
+            }
+            List<ScenarioResult> results = new ArrayList<>(withLines(judged, request));
+            results.addAll(request.judge().vanishedEndpoints(results));
+            results.addAll(planned.unmatchedEndpoints(results));
+            return results;
+        } catch (LaunchException e) {
+            listener.failed(plan.name(), e.lastLines());
+            return List.of(new Failed(plan.name(), e.getMessage()));
+        }
+    }
+
+    private ServiceRuns count(List<Long> sizes) throws LaunchException, InterruptedException {
+        long cold = sizes.get(0);
+        long warm = sizes.get(sizes.size() - 2);
+        List<Step> steps = new ArrayList<>(cold < warm ? List.of(new Step(cold, SnapshotRequest.ALL)) : List.of());
+        steps.add(new Step(cold < warm ? warm - cold : warm, SnapshotRequest.MEMORY));
+        steps.addAll(Collections.nCopies(ROUNDS, new Step(sizes.get(sizes.size() - 1) - warm, SnapshotRequest.MEMORY)));
+        List<ServiceSnapshot> snapshots = run(runners.service(false, call), steps, List.of());
+        List<LoadRound> rounds = new ArrayList<>();
+        for (int i = snapshots.size() - ROUNDS; i < snapshots.size(); i++) {
+            rounds.add(checked(new LoadRound(snapshots.get(i - 1), snapshots.get(i))));
+        }
+        return new ServiceRuns(snapshots.get(0), rounds);
+    }
+
+    private List<ServiceRow> rows(List<ServiceRuns> jvms) {
+        List<String> reached = jvms.stream()
+                .flatMap(jvm -> jvm.rows().stream())
+                .distinct()
+                .sorted()
+                .toList();
+        reached.stream()
+                .filter(ServiceMeasurement::isError)
+                .forEach(row -> listener.warning(plan.name()
+                        + ": some requests of the load did not succeed; see the row " + PlainText.printable(row)));
+        return Stream.concat(reached.stream(), Stream.of(ServiceRow.BACKGROUND, ServiceRow.TOTAL))
+                .map(row -> new ServiceRow(plan.name(), row))
+                .toList();
+    }
+
+    /** One further JVM gives the lines of all rows. If it fails, the verdicts stand without them. */
+    private List<Judged> withLines(List<Judged> rows, Request request) throws InterruptedException {
+        Predicate<Judged> wanted = judged -> request.series().lines().isFor(judged)
+                && !judged.cost().serviceRow().orElseThrow().name().equals(ServiceRow.BACKGROUND);
+        if (rows.stream().noneMatch(wanted)) {
+            return rows;
+        }
+        Cost any = rows.get(0).cost();
+        try {
+            LoadRound round = byPath(any.runs().lower().n(), any.figures().messages(), LineMeasurement.ownCode(any));
+            Owners owners = request.owners().with(OwnCode.of(any.runs().fingerprint()));
+            return rows.stream()
+                    .map(row -> wanted.test(row)
+                            ? row.withLines(lines(row.cost().serviceRow().orElseThrow(), round, owners))
+                            : row)
+                    .toList();
+        } catch (LaunchException e) {
+            listener.warning("The source lines could not be measured: " + e.getMessage());
+            return rows.stream()
+                    .map(row -> row.withLines(LineCosts.failed(e.getMessage())))
+                    .toList();
+        }
+    }
+
+    private static LineCosts lines(ServiceRow row, LoadRound round, Owners owners) {
+        if (row.isEndpoint() && !round.rows().contains(row.name())) {
+            return LineCosts.failed("the load did not reach this endpoint again");
+        }
+        CallTree tree = row.isEndpoint() ? round.tree(row.name()) : round.tree();
+        return LineCosts.of(LineMeasurement.priced(round.after().process(), tree), owners);
+    }
+
+    /**
+     * The call paths of all requests in one round.
+     *
+     * @throws LaunchException if the service or its load fails
+     */
+    RecordedTree tree(long messages, TreeShape shape) throws LaunchException, InterruptedException {
+        LoadRound round = byPath(messages, messages, List.of());
+        Run process = round.after().process();
+        listener.note("Background work is not included.");
+        return new TreeRecorder(plan.name(), shape, listener)
+                .recorded(messages, process, round.tree(), process.work().isKnown());
+    }
+
+    private LoadRound byPath(long warmUp, long messages, List<String> lineClasses)
+            throws LaunchException, InterruptedException {
+        List<Step> steps = List.of(new Step(warmUp, SnapshotRequest.ALL), new Step(messages, SnapshotRequest.ALL));
+        List<ServiceSnapshot> snapshots = run(runners.service(true, call), steps, lineClasses);
+        return checked(new LoadRound(snapshots.get(0), snapshots.get(1)));
+    }
+
+    private List<ServiceSnapshot> run(ServiceRunner runner, List<Step> steps, List<String> lineClasses)
+            throws LaunchException, InterruptedException {
+        long n = steps.get(steps.size() - 1).n();
+        Set<String> warnings = new TreeSet<>();
+        listener.runBegins(plan.name(), n);
+        List<ServiceSnapshot> snapshots = runner.run(plan, steps, lineClasses, warnings::add);
+        listener.runEnds(plan.name(), n);
+        warnings.forEach(warning -> listener.warning(plan.name() + ": " + warning));
+        return snapshots;
+    }
+
+    /** A request that fails skips most of its work, which must not pass for a low cost. */
+    private static LoadRound checked(LoadRound round) throws LaunchException {
+        String advice = ". Check the load, and add --show-output to see the service's log";
+        if (round.rows().stream().allMatch(ServiceMeasurement::isError)) {
+            throw new LaunchException("no request of the load succeeded"
+                    + round.rows().stream()
+                            .map(row -> "; " + round.requests(row) + " ended as " + row)
+                            .collect(Collectors.joining())
+                    + advice);
+        }
+        for (String row : round.rows()) {
+            // unlike an endpoint, a listener has no separate row for its failures
+            if (round.failures(row) > 0 && !isError(row)) {
+                throw new LaunchException(row + " threw an exception for " + round.failures(row) + " of "
+                        + round.requests(row) + " messages" + advice);
+            }
+        }
+        return round;
+    }
+
+    private static boolean isError(String row) {
+        return row.endsWith(ServiceCounts.FAILED) || row.endsWith(dev.postage.agent.library.request.Request.NO_ROUTE);
+    }
+}

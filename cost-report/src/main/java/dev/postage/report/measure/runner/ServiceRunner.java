@@ -1,0 +1,127 @@
+package dev.postage.report.measure.runner;
+
+import dev.postage.agent.counts.RawCounts;
+import dev.postage.agent.counts.SnapshotRequest;
+import dev.postage.report.launch.JvmCommands;
+import dev.postage.report.launch.LaunchException;
+import dev.postage.report.launch.Load;
+import dev.postage.report.launch.Program;
+import dev.postage.report.launch.RunningService;
+import dev.postage.report.launch.ScenarioLauncher;
+import dev.postage.report.launch.ScenarioPlan;
+import dev.postage.report.launch.classpath.JavaArguments;
+import dev.postage.report.launch.process.Command;
+import dev.postage.report.runs.Run;
+import dev.postage.report.runs.RunException;
+import dev.postage.report.runs.ServiceSnapshot;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/**
+ * Runs a service in a fresh JVM with the agent, and takes a snapshot after each run of its load. Its seeds and its clock are real,
+ * because it talks to the outside world.
+ *
+ * @param copy receives all output of the service and the load
+ * @param folder for the agent's files; no other runner may use it
+ */
+public record ServiceRunner(SharedRunState shared, ScenarioLauncher launcher, PrintStream copy, Path folder) {
+
+    /** The agent is to answer requests for snapshots, and to write none by itself. */
+    private static final long SNAPSHOT_SECONDS = 1_000_000;
+
+    /**
+     * One run of the load.
+     *
+     * @param n at least 1
+     * @param snapshot {@link SnapshotRequest#ALL} or {@link SnapshotRequest#MEMORY}
+     */
+    public record Step(long n, SnapshotRequest snapshot) {}
+
+    /**
+     * Starts the service, takes the steps, and stops it.
+     *
+     * @param lineClasses the packages and classes to split by source line
+     * @param warnings is told about work that may be missing
+     * @return a snapshot for each step
+     * @throws LaunchException if the service, the load or the agent fails
+     */
+    public List<ServiceSnapshot> run(
+            ScenarioPlan plan, List<Step> steps, List<String> lineClasses, Consumer<String> warnings)
+            throws LaunchException, InterruptedException {
+        files().deleteCounts();
+        files().deleteInstrumented();
+        ProgramClassCache cache = new ProgramClassCache(shared.jvm(), plan, files().instrumented());
+        cache.restore();
+        int port = RunningService.freePort();
+        Program program = plan.program().filled(Map.of(Load.PORT, Integer.toString(port)));
+        Command command = JvmCommands.measured(shared.jvm(), plan, program, List.of(), agentFlag(plan, lineClasses));
+        try (RunningService service = new RunningService(
+                command, plan.load().orElseThrow(), port, shared.jvm().environment(), launcher, copy)) {
+            service.awaitReady();
+            List<RawCounts> counts = load(service, steps, warnings);
+            service.stop();
+            return read(counts, steps, plan, program);
+        } finally {
+            cache.store();
+        }
+    }
+
+    private String agentFlag(ScenarioPlan plan, List<String> lineClasses) {
+        List<String> options = new ArrayList<>(List.of(
+                "out=" + files().counts(),
+                "woven=" + files().instrumented(),
+                "requests=threads",
+                "snapshots=" + SNAPSHOT_SECONDS,
+                shared.jvm().agent().byPath() ? "tree=on" : "retained=on"));
+        plan.deliveryPoints().forEach(point -> options.add("delivery=" + point));
+        plan.excluded().forEach(pattern -> options.add("exclude=" + pattern));
+        plan.metrics().forEach(label -> options.add("metrics=" + label));
+        lineClasses.forEach(name -> options.add("lines=" + name));
+        return JavaArguments.agentFlag(shared.jvm().agent().jar(), options);
+    }
+
+    private List<RawCounts> load(RunningService service, List<Step> steps, Consumer<String> warnings)
+            throws LaunchException, InterruptedException {
+        IdleWait idle = new IdleWait(service, files().counts(), warnings);
+        List<RawCounts> counts = new ArrayList<>();
+        for (Step step : steps) {
+            service.load(step.n());
+            idle.await(step.n());
+            counts.add(service.snapshot(files().counts(), step.snapshot()));
+        }
+        return counts;
+    }
+
+    private List<ServiceSnapshot> read(List<RawCounts> counts, List<Step> steps, ScenarioPlan plan, Program program)
+            throws LaunchException {
+        List<ServiceSnapshot> snapshots = new ArrayList<>();
+        long n = 0;
+        try {
+            for (RawCounts raw : counts) {
+                n += steps.get(snapshots.size()).n();
+                Run process = RunConditions.addTo(
+                        Run.whole(n, raw, plan.threads()),
+                        shared.jvm(),
+                        plan,
+                        program,
+                        Optional.empty(),
+                        shared.classPathDigest(program),
+                        shared.ownPackages(plan));
+                snapshots.add(ServiceSnapshot.of(raw, process));
+            }
+            return snapshots;
+        } catch (RunException | IOException e) {
+            throw new LaunchException(e.getMessage());
+        }
+    }
+
+    private AgentFiles files() {
+        return AgentFiles.in(folder);
+    }
+}

@@ -1,0 +1,61 @@
+package dev.postage.report.runs;
+
+import java.util.List;
+import java.util.function.LongUnaryOperator;
+import java.util.function.UnaryOperator;
+
+/** One run of a service's load, as the snapshots before and after it. */
+public record LoadRound(ServiceSnapshot before, ServiceSnapshot after) {
+
+    /** The endpoints and listeners that it reached, sorted. A listener that only requests call is part of their rows. */
+    public List<String> rows() {
+        return after.handled().keySet().stream()
+                .filter(row -> requests(row) > 0
+                        && !after.tally(row).total().equals(before.tally(row).total()))
+                .toList();
+    }
+
+    /** How many requests a row handled. */
+    public long requests(String row) {
+        return after.handled(row).requests() - before.handled(row).requests();
+    }
+
+    /** How many of them failed. */
+    public long failures(String row) {
+        return after.handled(row).failures() - before.handled(row).failures();
+    }
+
+    /** The <code>{n}</code> of the load. */
+    long n() {
+        return after.process().n() - before.process().n();
+    }
+
+    /** Converts the counts of one of the {@link #rows} to {@link #n} requests, because a load may send it any number. */
+    LongUnaryOperator scale(String row) {
+        double factor = (double) n() / requests(row);
+        return value -> Math.round(value * factor);
+    }
+
+    /** The call paths of {@link #n} requests to one of the {@link #rows}. */
+    public CallTree tree(String row) {
+        LongUnaryOperator scale = scale(row);
+        return difference(row).map((method, counts) -> counts.map(scale));
+    }
+
+    /** The call paths of all requests, each below a frame with the name of its row. */
+    public CallTree tree() {
+        CallTreeBuilder builder = new CallTreeBuilder();
+        for (String row : rows()) {
+            int root = builder.call(-1, new MethodKey("request", row, ""));
+            builder.addAll(
+                    difference(row),
+                    (caller, method) -> builder.call(caller < 0 ? root : caller, method),
+                    UnaryOperator.identity());
+        }
+        return builder.build();
+    }
+
+    private CallTree difference(String row) {
+        return after.tree(row).minus(before.tree(row));
+    }
+}
