@@ -1,11 +1,13 @@
 package dev.postage.report.cost.live;
 
 import dev.postage.agent.counts.RawCounts;
-import dev.postage.agent.counts.ServiceCounts;
 import dev.postage.report.runs.Counts;
+import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.LongUnaryOperator;
+import java.util.stream.LongStream;
 
 /**
  * How much work one or more JVMs do. The rates are per hour, so that whole numbers are precise enough. Idle rows are absent.
@@ -24,11 +26,16 @@ public record ServiceLoad(
     /** The period of the rates. */
     public static final long SECONDS = 3_600;
 
-    /** The average load in the period of a snapshot or a difference. */
-    public static ServiceLoad of(RawCounts counts) {
-        ServiceCounts service = counts.service().orElseThrow();
-        long periodMs = Math.max(1, service.untilMs() - service.sinceMs());
-        return of(ServiceTotals.of(counts), value -> Math.round(1_000.0 * SECONDS * value / periodMs));
+    /** The average load over the period that the snapshots or differences of one or more JVMs span. */
+    public static ServiceLoad of(List<RawCounts> jvms) {
+        LongSummaryStatistics timesMs = jvms.stream()
+                .map(counts -> counts.service().orElseThrow())
+                .flatMapToLong(service -> LongStream.of(service.sinceMs(), service.untilMs()))
+                .summaryStatistics();
+        long periodMs = Math.max(1, timesMs.getMax() - timesMs.getMin());
+        ServiceTotals totals =
+                jvms.stream().map(ServiceTotals::of).reduce(ServiceTotals::plus).orElseThrow();
+        return of(totals, value -> Math.round(1_000.0 * SECONDS * value / periodMs));
     }
 
     private static ServiceLoad of(ServiceTotals totals, LongUnaryOperator rate) {

@@ -7,6 +7,7 @@ import dev.postage.report.cost.live.SnapshotDifference;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 
 /** Follows the snapshots in one counts file, across restarts of its JVM. One thread at a time may use it. */
@@ -62,7 +63,9 @@ final class WatchedJvm {
         if (!found.equals(version)) {
             Optional<RawCounts> counts = instance.latest();
             counts.ifPresent(this::updateLoad);
-            writtenMs = version.isEmpty() ? instance.path().toFile().lastModified() : System.currentTimeMillis();
+            long nowMs = System.currentTimeMillis();
+            writtenMs =
+                    version.isEmpty() ? Math.min(nowMs, instance.path().toFile().lastModified()) : nowMs;
             latest = counts;
             version = found;
         }
@@ -77,7 +80,7 @@ final class WatchedJvm {
             load = Optional.empty();
             ranHere = false;
         } else if (before.get().untilMs() < now.untilMs()) {
-            load = Optional.of(ServiceLoad.of(SnapshotDifference.between(counts(), counts)));
+            load = Optional.of(ServiceLoad.of(List.of(SnapshotDifference.between(counts(), counts))));
         }
     }
 

@@ -75,10 +75,12 @@ public final class Watcher {
     }
 
     private ServiceLoad load(boolean current) {
-        return shown().stream()
-                .map(jvm -> current ? jvm.load().orElseThrow() : ServiceLoad.of(jvm.counts()))
-                .reduce(ServiceLoad::plus)
-                .orElseThrow();
+        return current
+                ? shown().stream()
+                        .flatMap(jvm -> jvm.load().stream())
+                        .reduce(ServiceLoad::plus)
+                        .orElseThrow()
+                : ServiceLoad.of(shown().stream().map(WatchedJvm::counts).toList());
     }
 
     /** JVMs that are gone may have run an older release, so they are only shown if none is running. */

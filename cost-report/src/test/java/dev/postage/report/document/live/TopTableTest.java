@@ -62,12 +62,12 @@ final class TopTableTest {
                 10, new Counts(6_000, 0, 80), new Counts(5_000, 0, 0), Optional.of(new Counts(5_100, 0, 8)));
 
         TopRow row = TopRow.ofRequests(
-                "GET /", new ServiceTotals.Row(false, true, 0, runs, runs), ServiceLoad.of(service.at(1)));
+                "GET /", new ServiceTotals.Row(false, true, 0, runs, runs), ServiceLoad.of(List.of(service.at(1))));
 
         assertThat(row.cells().values()).containsSequence("100", "*5,100", "8", "8");
     }
 
     private TopTable table(TopOrder order, int width) {
-        return new TopTable(ServiceTotals.of(service.at(100)), ServiceLoad.of(service.at(100)), order, width);
+        return new TopTable(ServiceTotals.of(service.at(100)), ServiceLoad.of(List.of(service.at(100))), order, width);
     }
 }

@@ -63,6 +63,14 @@ final class WatcherTest {
         assertThat(screen()).contains("JVMs: 1 not answering, 1 unreadable", "damaged.counts: ", "averages", "GET /");
     }
 
+    @Test
+    void doesNotAddTheRatesOfJvmsThatRanOneAfterTheOther() throws Exception {
+        new ServiceSample(0).row("GET /", 30, 100).write(10, folder.resolve("a.counts"));
+        new ServiceSample(10).row("GET /", 30, 100).write(20, folder.resolve("b.counts"));
+
+        assertThat(screen()).contains("% 3 60 0 100 ");
+    }
+
     private void serve(String jvm, long sinceSecond, long untilSecond, long requests) throws IOException {
         claim(jvm, sinceSecond);
         new ServiceSample(sinceSecond).row("GET /", requests, 100).write(untilSecond, folder.resolve(jvm + ".counts"));
