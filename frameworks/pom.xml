@@ -14,6 +14,9 @@
   <modules>
     <module>harness</module>
     <module>clients</module>
+    <module>quarkus</module>
+    <module>reactive</module>
+    <module>reactive-latest</module>
     <module>servlet</module>
   </modules>
 

@@ -1,9 +1,11 @@
 package dev.postage.agent.library.request;
 
-import dev.postage.agent.library.Libraries;
 import java.util.List;
 
-/** A continuation belongs to the request that created it, whichever thread resumes it. */
+/**
+ * A coroutine belongs to the request that started it, whichever thread resumes it. Kotlin intercepts a continuation only when it starts or
+ * suspends, so suspend functions that return at once need no owner.
+ */
 final class Coroutines implements Framework {
 
     @Override
@@ -14,22 +16,10 @@ final class Coroutines implements Framework {
     @Override
     public List<Hook> hooks() {
         return List.of(
-                new OfContinuation("<init>", Hook.Role.CREATES_CALLBACK),
-                new OfContinuation("invokeSuspend", Hook.Role.RUNS_CALLBACK),
+                Callback.boundIn("*kotlin/coroutines/jvm/internal/ContinuationImpl", "intercepted"),
+                Callback.runs("*kotlin/coroutines/jvm/internal/BaseContinuationImpl", "resumeWith"),
                 new Hook("*kotlinx/coroutines/DefaultExecutor", "run", Hook.Role.EVENT_LOOP),
                 new Hook(
                         "*kotlinx/coroutines/scheduling/CoroutineScheduler$Worker", "runWorker", Hook.Role.EVENT_LOOP));
-    }
-
-    private static final class OfContinuation extends Hook {
-
-        OfContinuation(String method, Role role) {
-            super("*", method, role);
-        }
-
-        @Override
-        public boolean appliesTo(String className, String superName) {
-            return Libraries.COROUTINES.isContinuation(superName);
-        }
     }
 }

@@ -35,11 +35,21 @@ public final class Hooks {
         return List.of(
                 new AnnotatedMethods(withListeners),
                 new Coroutines(),
+                new Grpc(),
                 new JdkConcurrency(),
                 new JdkHttpServer(),
                 new KafkaConsumers(),
+                new Mutiny(),
+                new NettyTasks(),
+                new QuarkusRest(),
+                new Reactor(),
+                new ReactorNetty(),
                 new SpringMvc(),
-                new Tomcat());
+                new Tomcat(),
+                new VertxServer(),
+                new VertxTasks(),
+                new VertxWeb(),
+                new WebFlux());
     }
 
     /** The numbers of the hooks that may match in a class. Names are internal, and the superclass may be null. */
