@@ -34,7 +34,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "read",
         description = {
-            "Reports the cost of each test and listener in JVMs that ran with -javaagent:postage.jar.",
+            "Reports the cost of each test, endpoint and listener in JVMs that ran with -javaagent:postage.jar.",
             "Counts from several files, such as a build's forked JVMs, are added up."
         },
         customSynopsis = "postage read [OPTIONS] [FILE|FOLDER...]",
@@ -53,6 +53,7 @@ import picocli.CommandLine.Parameters;
         footer = {
             "  postage read target/postage",
             "  postage read --limit '*OrderTest.*:objects<=2000' target/postage/*.counts",
+            "  postage read --limit 'POST /orders:sql.statements<=4'",
             "  postage read --save-baseline main && git add baselines"
         })
 final class ReadCommand implements Callable<Integer> {
@@ -66,7 +67,7 @@ final class ReadCommand implements Callable<Integer> {
 
     @Option(
             names = "--all",
-            description = "List every test, not only the " + ReportSections.MAX_TESTS + " most expensive.")
+            description = "List every test and request, not only the " + ReportSections.MAX_TESTS + " most expensive.")
     private boolean all;
 
     @Option(
@@ -74,8 +75,8 @@ final class ReadCommand implements Callable<Integer> {
             paramLabel = "GLOB:METRIC<=VALUE",
             completionCandidates = MetricIdConverter.Counted.class,
             description = {
-                "A limit on each run of the tests whose name (package.Class.method) matches the pattern; can be"
-                        + " repeated.",
+                "A limit on each run of the tests or requests whose name (package.Class.method, POST /orders)"
+                        + " matches the pattern; can be repeated.",
                 "METRIC: one of those listed below. It applies to a test's later runs if there are any; prefix it with"
                         + " 'cold.' for first runs. VALUE: a maximum (12), growth over the baseline (+5%%), or +5%%+50 for"
                         + " 5 %% or 50, whichever is more."
@@ -111,7 +112,7 @@ final class ReadCommand implements Callable<Integer> {
     @Option(
             names = "--flame",
             paramLabel = "FILE",
-            description = "Write a flame graph of the tests and listeners; requires the agent option tree=on. The"
+            description = "Write a flame graph of the tests and requests; requires the agent option tree=on. The"
                     + " extension selects the format: .html, .svg, .speedscope.json, .collapsed.")
     private Optional<String> flame = Optional.empty();
 

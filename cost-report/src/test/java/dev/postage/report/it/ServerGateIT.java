@@ -1,0 +1,103 @@
+package dev.postage.report.it;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.postage.report.launch.AgentJar;
+import dev.postage.report.sample.Sources;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The gate over a test that only sends requests to a server in its own JVM. */
+@Tag("ci")
+final class ServerGateIT {
+    @TempDir
+    private static Path folder;
+
+    @BeforeAll
+    static void saveBaseline() throws Exception {
+        run("saved", source -> source);
+        CommandLineRun.of(folder, "read", "saved.counts", "--save-baseline", "main", "--flame", "saved.collapsed")
+                .ends(0);
+    }
+
+    private static void run(String name, UnaryOperator<String> edit) throws Exception {
+        String source = Files.readString(Path.of("src/test/resources/suite/program/Kiosk.java.txt"));
+        Sources.compile(folder.resolve(name), "", Map.of("Kiosk", edit.apply(source)));
+        Path log = folder.resolve(name + ".txt");
+        Process process = new ProcessBuilder(
+                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                        "-XX:TieredStopAtLevel=1",
+                        "-XX:+UseSerialGC",
+                        "-javaagent:" + AgentJar.find() + "=out=" + name
+                                + ".counts,woven=cache,tree=on,test=Customer#buys",
+                        "-cp",
+                        name,
+                        "Kiosk")
+                .directory(folder.toFile())
+                .redirectErrorStream(true)
+                .redirectOutput(log.toFile())
+                .start();
+        try {
+            assertThat(process.waitFor(5, TimeUnit.MINUTES)).isTrue();
+            assertThat(process.exitValue()).as(Files.readString(log)).isZero();
+        } finally {
+            process.destroyForcibly();
+        }
+    }
+
+    @Test
+    void eachRowIsARootOfTheFlameGraph() throws IOException {
+        assertThat(Files.readAllLines(folder.resolve("saved.collapsed")))
+                .map(path -> path.replaceFirst(";.*| [0-9]+$", ""))
+                .containsOnly("GET_/papers", "Customer.buys(int)");
+    }
+
+    @Test
+    void aSlowerHandlerFailsWithItsLine() throws Exception {
+        run("slower", source -> source.replace("\"daily\"", "\"page,\".repeat(1_000).split(\",\")"));
+
+        assertThat(CommandLineRun.of(folder, "read", "slower.counts", "--baseline", "main")
+                        .ends(3)
+                        .out())
+                .contains(
+                        "Kiosk.sell(Kiosk.java:11) has changed, and GET /papers costs more",
+                        "1 test and 1 endpoint: 1 over a limit");
+    }
+
+    @Test
+    void harmlessEditsPassButOneOnABackgroundThreadIsNamed() throws Exception {
+        run(
+                "reworded",
+                source -> source.replace("daily", "weekly")
+                        .replace("swept", "clean")
+                        .replace("opened", "open"));
+        CommandLineRun result = CommandLineRun.of(
+                        folder,
+                        "read",
+                        "reworded.counts",
+                        "--baseline",
+                        "main",
+                        "--json",
+                        "-",
+                        "--markdown",
+                        "result.md")
+                .ends(0);
+
+        assertThat(result.err()).contains("changed code NOT CHECKED: Kiosk.sweep on thread 'sweeper' (exit code 0)");
+        assertThat(Files.readString(folder.resolve("result.md"))).contains("Some costs were not checked", "sweeper");
+        assertThat(new ObjectMapper()
+                        .readTree(result.out())
+                        .at("/notCompared/changes")
+                        .findValuesAsText("line"))
+                .containsExactly("17");
+    }
+}
