@@ -13,6 +13,7 @@
 
   <modules>
     <module>harness</module>
+    <module>messaging</module>
     <module>clients</module>
     <module>quarkus</module>
     <module>reactive</module>

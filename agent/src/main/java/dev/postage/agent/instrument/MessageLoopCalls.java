@@ -7,15 +7,16 @@ import net.bytebuddy.jar.asm.Opcodes;
 /** Emits the calls around each message in a method that handles polled messages. Its counters change in mid-method there. */
 final class MessageLoopCalls {
 
-    private final MethodVisitor mv;
+    /** Stands for any queue as the source of a message, because the queue itself may lie below other operands. */
+    private static final String QUEUE = "queue";
 
+    private final MethodVisitor mv;
     private final InstructionCounter count;
     private final CallPathEmitter paths;
     private final boolean wanted;
 
     MessageLoopCalls(MethodVisitor mv, MethodPlan plan, InstructionCounter count, CallPathEmitter paths) {
         this.mv = mv;
-
         this.count = count;
         this.paths = paths;
         this.wanted = plan.takesMessages();
@@ -24,23 +25,39 @@ final class MessageLoopCalls {
     /** Stack: the object that was cast, unchanged. */
     void afterCast(String type) {
         if (wanted && Libraries.isPolledMessage(type)) {
-            report("takesMessage", Opcodes.DUP);
+            pause();
+            mv.visitInsn(Opcodes.DUP); // message
+            report("takesMessage");
         }
     }
 
     /** Stack: the call's operands, unchanged. */
     void beforeCall(String owner, String name) {
         if (wanted && owner.equals("java/util/Iterator") && name.equals("hasNext")) {
-            report("advances", Opcodes.DUP);
+            pause();
+            mv.visitInsn(Opcodes.DUP); // iterator
+            report("advances");
         } else if (wanted && Libraries.polls(owner, name)) {
-            report("advances", Opcodes.ACONST_NULL);
+            pause();
+            mv.visitInsn(Opcodes.ACONST_NULL); // null
+            report("advances");
+        } else if (wanted && takesFromQueue(owner, name)) {
+            pause();
+            mv.visitLdcInsn(QUEUE); // source
+            report("advances");
         }
     }
 
-    private void report(String event, int pushArgument) {
+    private static boolean takesFromQueue(String owner, String name) {
+        return owner.startsWith("java/util/") && (name.equals("take") || name.equals("poll"));
+    }
+
+    private void pause() {
         count.flushAndRestart();
         paths.leave();
-        mv.visitInsn(pushArgument);
+    }
+
+    private void report(String event) {
         RequestCalls.call(mv, event, "Ljava/lang/Object;");
         paths.fetchCounters();
     }

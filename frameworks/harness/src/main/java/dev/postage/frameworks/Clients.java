@@ -24,7 +24,8 @@ public final class Clients {
     /** Where servers must listen. */
     public static final String HOST = "127.0.0.1";
 
-    private static final int THREADS = 8;
+    private static final int THREADS = 16;
+    private static final int TIME_LIMIT_MS = 60_000;
 
     private Clients() {}
 
@@ -54,6 +55,7 @@ public final class Clients {
 
     private static byte[] exchange(int expected, String method, URI uri, String body) throws IOException {
         HttpURLConnection connection = (HttpURLConnection) uri.toURL().openConnection(Proxy.NO_PROXY);
+        connection.setReadTimeout(TIME_LIMIT_MS);
         connection.setRequestMethod(method);
         connection.setRequestProperty("Accept", "*/*");
         if (!body.isEmpty()) {

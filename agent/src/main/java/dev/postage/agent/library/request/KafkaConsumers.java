@@ -8,18 +8,6 @@ import java.util.List;
  */
 final class KafkaConsumers implements Framework {
 
-    /** These only pass records on, to listeners that have rows of their own. */
-    private static final String[] FRAMEWORKS = {
-        "org/apache/kafka/",
-        "kafka/",
-        "org/springframework/",
-        "io/smallrye/",
-        "io/quarkus/",
-        "io/vertx/",
-        "io/opentelemetry/",
-        "reactor/"
-    };
-
     @Override
     public String name() {
         return "Kafka";
@@ -27,7 +15,19 @@ final class KafkaConsumers implements Framework {
 
     @Override
     public List<Hook> hooks() {
-        return List.of(new Handles());
+        return List.of(new Polls(), new Handles());
+    }
+
+    /** Notes that a request has become a consumer, as when an endpoint starts one on an executor. */
+    private static final class Polls extends Hook {
+        Polls() {
+            super("org/apache/kafka/clients/consumer/KafkaConsumer", "poll");
+        }
+
+        @Override
+        public void enter(Call call) {
+            call.current().own(Thread.currentThread());
+        }
     }
 
     private static final class Handles extends Hook {
@@ -37,28 +37,27 @@ final class KafkaConsumers implements Framework {
 
         @Override
         public boolean appliesTo(String className, String superName) {
-            for (String prefix : FRAMEWORKS) {
-                if (className.startsWith(prefix)) {
-                    return false;
-                }
-            }
-            return !Hooks.isJdk(className);
+            return !Hooks.isJdk(className) && !MessageRelays.contains(className);
         }
 
         @Override
         public void enter(Call call) {
-            if (!call.current().isFinished()) {
-                // a listener or an endpoint is going through a batch
-                return;
-            }
             Request earlier = call.ownerOf(call.argument(0));
             if (earlier != Request.NONE) {
-                call.resume(earlier);
-                return;
+                call.resume(earlier == call.current() ? Request.NONE : earlier);
+            } else if (isConsumer(call)) {
+                Request message = call.begin(Request.Kind.LISTENER);
+                message.route("Kafka " + Members.field(call.argument(0), "topic"), Request.SERVER);
+                message.own(call.argument(0));
             }
-            Request message = call.begin(Request.Kind.LISTENER);
-            message.route("Kafka " + Members.field(call.argument(0), "topic"), Request.SERVER);
-            message.own(call.argument(0));
+        }
+
+        /** A batch that a listener, job or endpoint goes through is part of its work. An interceptor sees the records of listeners too. */
+        private static boolean isConsumer(Call call) {
+            Request current = call.current();
+            boolean free = current == Request.NONE
+                    || (current.isFinished() && call.ownerOf(Thread.currentThread()) == current);
+            return free && !call.method().endsWith(".onConsume");
         }
 
         @Override

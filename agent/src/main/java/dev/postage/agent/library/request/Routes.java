@@ -10,14 +10,18 @@ final class Routes {
         return join(contextPath, "/".equals(pattern) ? "/*" : pattern);
     }
 
-    /** The context path as it was configured. The request's own method returns it as the client has spelled it. */
-    static String contextPath(Object servletRequest) {
-        return (String) Members.call(Members.call(servletRequest, "getServletContext"), "getContextPath");
+    /** The context path as it was configured. A request's own method returns it as the client has spelled it. */
+    static String contextPath(Object requestOrHandler) {
+        return (String) Members.call(Members.call(requestOrHandler, "getServletContext"), "getContextPath");
     }
 
-    /** What precedes the routes of a router in a servlet: the context path, and the servlet's prefix if it is mapped to one. */
-    static String base(Object servletRequest) {
-        boolean hasPrefix = Members.call(servletRequest, "getPathInfo") != null;
+    /**
+     * What precedes the routes of a router in a servlet: the context path, and the servlet's prefix if it is mapped to one.
+     *
+     * @param atRoot whether the request is for the router's root, so that nothing follows the prefix
+     */
+    static String base(Object servletRequest, boolean atRoot) {
+        boolean hasPrefix = atRoot || Members.call(servletRequest, "getPathInfo") != null;
         return join(
                 contextPath(servletRequest),
                 hasPrefix ? (String) Members.call(servletRequest, "getServletPath") : null);

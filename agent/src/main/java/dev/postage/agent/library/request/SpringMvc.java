@@ -27,14 +27,14 @@ final class SpringMvc implements Framework {
         public void exit(Call call) {
             Object request = call.argument(0);
             if (!call.current().isFinished() && !Routes.isErrorPage(request)) {
-                Object pattern = Members.call(request, "getAttribute", PATTERN);
-                call.current()
-                        .route(
-                                pattern == null
-                                        ? Request.NO_ROUTE
-                                        : Routes.join(Routes.base(request), pattern.toString()),
-                                Request.ROUTER);
+                call.current().route(route(request), Request.ROUTER);
             }
+        }
+
+        private static String route(Object request) {
+            return Members.call(request, "getAttribute", PATTERN) instanceof String pattern
+                    ? Routes.join(Routes.base(request, pattern.isEmpty() || pattern.equals("/")), pattern)
+                    : Request.NO_ROUTE;
         }
     }
 

@@ -25,8 +25,6 @@ class SpringShop {
     public static void main(String[] arguments) throws Exception {
         System.setProperty("server.address", Clients.HOST);
         System.setProperty("server.port", "0");
-        System.setProperty("logging.level.org", "off");
-        System.setProperty("logging.level.org.springframework.boot", "error");
         try (var context = SpringApplication.run(SpringShop.class, arguments)) {
             send(context.getEnvironment().getRequiredProperty("local.server.port", Integer.class), arguments[0]);
             RECEIPTS.acquire(Clients.TIMES);
@@ -60,12 +58,10 @@ class SpringShop {
     @Bean
     RouterFunction<ServerResponse> carts() {
         return RouterFunctions.route()
-                .path(
-                        "/carts/{id}",
-                        cart -> cart.GET("/total", request -> {
-                            Work.times(10);
-                            return ServerResponse.ok().body("7");
-                        }))
+                .GET("/carts/{id}/total", request -> {
+                    Work.times(10);
+                    return ServerResponse.ok().body("7");
+                })
                 .build();
     }
 

@@ -1,0 +1,39 @@
+package dev.postage.agent.library.request;
+
+/** The classes that only trace messages or pass them on, to listeners that have rows of their own. */
+final class MessageRelays {
+
+    private static final String[] PACKAGES = {
+        "brave/",
+        "com/rabbitmq/client/RpcClient",
+        "datadog/",
+        "io/micrometer/",
+        "io/opentelemetry/",
+        "io/quarkus/",
+        "io/smallrye/",
+        "io/vertx/",
+        "org/apache/kafka/",
+        "org/springframework/",
+        "reactor/"
+    };
+
+    /** Parts of the names of classes that Spring and Quarkus generate in a listener's package. */
+    private static final String[] GENERATED = {"CGLIB$$", "_SmallRyeMessagingInvoker_", "_Subclass$$"};
+
+    private MessageRelays() {}
+
+    /** @param className an internal name */
+    static boolean contains(String className) {
+        for (String prefix : PACKAGES) {
+            if (className.startsWith(prefix)) {
+                return true;
+            }
+        }
+        for (String part : GENERATED) {
+            if (className.contains(part)) {
+                return true;
+            }
+        }
+        return false;
+    }
+}

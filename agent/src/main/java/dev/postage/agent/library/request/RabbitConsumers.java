@@ -1,0 +1,105 @@
+package dev.postage.agent.library.request;
+
+import java.util.List;
+import java.util.Map;
+import java.util.WeakHashMap;
+
+/** The consumers of RabbitMQ's Java client, named by queue. A delivery does not name its queue, so that is noted on subscribing. */
+final class RabbitConsumers implements Framework {
+
+    private static final String CLIENT = "com/rabbitmq/client/impl/";
+
+    /** What brokers and applications generate to make the name of a temporary queue unique. */
+    private static final String GENERATED =
+            "(?<=\\.gen-).+|\\p{XDigit}{8}([-_]\\p{XDigit}{4}){3}[-_]\\p{XDigit}{12}|^$";
+
+    /** The names of rows, by channel and consumer tag. A channel holds on to a tag until its consumer is cancelled. */
+    private final Map<Object, Map<Object, String>> rows = new WeakHashMap<>();
+
+    @Override
+    public String name() {
+        return "RabbitMQ";
+    }
+
+    @Override
+    public List<Hook> hooks() {
+        return List.of(
+                new Subscribes(),
+                new Delivers(),
+                new Fails(),
+                new Hook(CLIENT + "AMQConnection$MainLoop", "run", Hook.Role.EVENT_LOOP));
+    }
+
+    private synchronized void subscribe(Object dispatcher, Object tag, String row) {
+        rows.putIfAbsent(dispatcher, new WeakHashMap<>());
+        // an equal tag of a cancelled consumer would otherwise remain the key
+        rows.get(dispatcher).remove(tag);
+        rows.get(dispatcher).put(tag, row);
+    }
+
+    private synchronized String rowOf(Object dispatcher, Object tag) {
+        Map<Object, String> ofChannel = rows.get(dispatcher);
+        return ofChannel == null ? null : ofChannel.get(tag);
+    }
+
+    /** Unlike the end of {@code basicConsume}, this is sure to precede the first delivery. */
+    private final class Subscribes extends Hook {
+        Subscribes() {
+            super(CLIENT + "ChannelN$*", "transformReply(Lcom/rabbitmq/client/impl/AMQCommand;)Ljava/lang/String;");
+        }
+
+        @Override
+        public void exit(Call call) {
+            Object consumer = Members.field(call.self(), "val$callback");
+            Object handler = Members.hasField(consumer, "val$deliverCallback")
+                    ? Members.field(consumer, "val$deliverCallback")
+                    : consumer;
+            if (!call.threw()
+                    && handler != null
+                    && !MessageRelays.contains(handler.getClass().getName().replace('.', '/'))) {
+                String queue = (String) Members.field(call.self(), "request", "queue");
+                subscribe(
+                        Members.field(call.self(), "this$0", "dispatcher"),
+                        call.result(),
+                        "RabbitMQ " + queue.replaceAll(GENERATED, "*"));
+            }
+        }
+    }
+
+    private final class Delivers extends Hook {
+        Delivers() {
+            super(CLIENT + "ConsumerDispatcher$*", "run");
+        }
+
+        @Override
+        public void enter(Call call) {
+            Object task = call.self();
+            String row = Members.hasField(task, "val$envelope")
+                    ? rowOf(Members.field(task, "this$0"), Members.field(task, "val$consumerTag"))
+                    : null;
+            if (row != null) {
+                call.begin(Request.Kind.LISTENER).route(row, Request.SERVER);
+                call.entered().attach(RabbitConsumers.this);
+            }
+        }
+
+        @Override
+        public void exit(Call call) {
+            call.entered().finish();
+        }
+    }
+
+    /** The client only asks for its exception handler after something has thrown. */
+    private static final class Fails extends Hook {
+        Fails() {
+            super(CLIENT + "AMQConnection", "getExceptionHandler");
+        }
+
+        @Override
+        public void enter(Call call) {
+            if (call.current().attachment() instanceof RabbitConsumers) {
+                call.current().fail();
+            }
+        }
+    }
+}
