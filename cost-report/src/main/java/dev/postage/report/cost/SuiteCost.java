@@ -20,6 +20,7 @@ import java.util.SortedMap;
  * @param metrics the metrics that were measured, the standard ones first
  * @param tests sorted by method; at least one
  * @param paths the cost by call path, starting at each test; empty unless the agent ran with {@code tree=on}
+ * @param runsInPaths how many runs the paths cover; the last snapshot of a killed JVM has no paths
  * @param failedClasses classes that could not be counted
  * @param unfinishedFiles the names of counts files that a JVM reserved but never wrote
  * @param metricProblems by label, a note on each metric whose class only some of the JVMs have
@@ -36,6 +37,7 @@ public record SuiteCost(
         List<MetricId> metrics,
         List<TestCost> tests,
         CallTree paths,
+        long runsInPaths,
         List<Coverage.Uncounted> failedClasses,
         List<String> unfinishedFiles,
         SortedMap<String, String> metricProblems,
@@ -63,11 +65,6 @@ public record SuiteCost(
                 .flatMap(test -> test.details().stream())
                 .forEach(details -> details.uses().forEach(use -> costs.merge(use.code(), use.cost(), Counts::plus)));
         return costs;
-    }
-
-    /** The number of runs of all tests together. */
-    public long runs() {
-        return tests.stream().map(TestCost::allRuns).mapToLong(RunCosts::runs).sum();
     }
 
     /** Whether any row is a test. */

@@ -182,11 +182,20 @@ public final class NoiseThresholds {
 
     // Requests in test suites
 
-    /** How many more objects a request may allocate, because pools and per-thread caches fill at different moments. */
+    /** How many more objects a request may allocate, because pools and per-thread caches fill at different moments. Observed: the mean of ten requests to Spring MVC varies by 0.3 %, and the cheapest by 2 %. */
     public static final int REQUEST_PERCENT = 5;
 
     /** With fewer later requests than this, even the cheapest one may still have been filling caches. */
     public static final int MIN_WARM_REQUESTS = 3;
+
+    /** What a rare event on a connection may add to one request. Observed: ten messages with one SQL statement each cost up to 30,000 instructions, 40 objects and 1,900 bytes more in one JVM than in another. */
+    public static final Counts CONNECTION_EVENT = new Counts(60_000, 100, 5_000);
+
+    /** A row may have one such event, and another for each this many requests. */
+    public static final int REQUESTS_PER_CONNECTION_EVENT = 10;
+
+    /** How far timing may move even the cheapest request that uses a socket. Observed: 600 instructions. */
+    public static final Counts SOCKET_JITTER = new Counts(2_000, 0, 0);
 
     private NoiseThresholds() {}
 }

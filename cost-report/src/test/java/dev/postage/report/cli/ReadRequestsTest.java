@@ -117,6 +117,19 @@ final class ReadRequestsTest extends ReadCommandFixture {
     }
 
     @Test
+    void aSmallRequestThatUsesASocketMayVary() throws IOException {
+        save(withSockets("same").orders(29_000, 11_800, 12_000, 12_000));
+        check(0, withSockets("heavier").orders(29_000, 12_400, 34_000, 12_400));
+        check(3, withSockets("heavier").orders(33_000, 16_000, 16_000, 16_000));
+    }
+
+    private static ServiceCountsFile withSockets(String version) {
+        ServiceCountsFile counts = service(version);
+        counts.operation = "socket.writes";
+        return counts;
+    }
+
+    @Test
     void aTestMayPollForLonger() throws IOException {
         save(service("same").orders(1_000).row(Kind.TEST, "polls", 10_000));
         assertThat(check(0, service("heavier").orders(1_000).row(Kind.TEST, "polls", 50_000)))

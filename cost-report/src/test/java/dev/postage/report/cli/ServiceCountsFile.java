@@ -30,6 +30,9 @@ final class ServiceCountsFile {
     private static final Cost NONE = new Cost(0, 0, 0);
 
     final SortedMap<String, String> conditions = new TreeMap<>(Map.of("java.runtime.version", "17.0.15+6"));
+    /** The metric of the operations that requests make. */
+    String operation = "sql.statements";
+
     boolean running;
     boolean tracksRequests = true;
 
@@ -46,7 +49,7 @@ final class ServiceCountsFile {
         this.orders = orders;
     }
 
-    /** Adds a row, given the instructions of each run. Each full 10,000 of them come with an SQL statement, or in a test with a wait. */
+    /** Adds a row, given the instructions of each run. Each full 10,000 of them come with an operation, or in a test with a wait. */
     ServiceCountsFile row(Kind kind, String name, long... runs) {
         MethodName method = kind == Kind.ENDPOINT ? new MethodName("", name, "") : new MethodName("Shop", name, "()V");
         LongSummaryStatistics later = LongStream.of(runs).skip(1).summaryStatistics();
@@ -108,7 +111,7 @@ final class ServiceCountsFile {
                         List.of(),
                         List.of(),
                         points,
-                        List.of(new CountedMetric("sql.statements", ""), new CountedMetric("waits", "")),
+                        List.of(new CountedMetric(operation, ""), new CountedMetric("waits", "")),
                         Optional.empty(),
                         List.of(),
                         Optional.of(code),

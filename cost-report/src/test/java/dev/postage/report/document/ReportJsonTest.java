@@ -87,7 +87,8 @@ final class ReportJsonTest {
 
     @Test
     void suitesFollowTheSchemaAloneAndMerged() throws Exception {
-        for (String file : List.of("golden/cli/read.json", "golden/cli/read-calls.json", "suite/bcf328e.json")) {
+        for (String file : List.of(
+                "golden/cli/read.json", "golden/cli/read-calls.json", "suite/bcf328e.json", "suite/requests.json")) {
             String text = Files.readString(Path.of("src/test/resources", file));
             ReportDocument merged = ReportDocument.merged(
                     Map.of("tests", ReportDocument.read(text), "loops", ReportDocument.of(SampleReports.loops())));

@@ -66,7 +66,7 @@ public final class SuiteFlame {
         Fingerprint conditions = suite.fingerprint();
         RecordedTree tree = new RecordedTree(
                 suite.process().isPresent() ? "requests and tests" : "tests and listeners",
-                suite.runs(),
+                Math.max(1, suite.runsInPaths()),
                 conditions.unit().label(),
                 "JDK " + conditions.javaVersion(),
                 suite.paths(),

@@ -5,6 +5,7 @@ import dev.postage.report.cost.code.MethodCode.SourceLine;
 import dev.postage.report.runs.MethodKey;
 import dev.postage.report.runs.SourceNames;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -20,6 +21,16 @@ import java.util.stream.Stream;
  * other tests may not have loaded it, and code that is really new is reached through a method that has changed.
  */
 public final class CodeDiff {
+    /** The tokens of the calls that a for-each loop compiles to. A new call in the loop's body says more than these. */
+    private static final Set<String> LOOP_CALLS = Stream.concat(
+                    Stream.of("java.lang.Iterable", "java.util.Collection", "java.util.List", "java.util.Set")
+                            .map(type -> new MethodKey(type, "iterator", "()Ljava/util/Iterator;")),
+                    Stream.of(
+                            new MethodKey("java.util.Iterator", "hasNext", "()Z"),
+                            new MethodKey("java.util.Iterator", "next", "()Ljava/lang/Object;")))
+            .map(MethodDigester::tokenOfCall)
+            .collect(Collectors.toUnmodifiableSet());
+
     /** The baseline's methods of one class that have no counterpart yet. */
     private final List<SavedMethod> unmatched;
 
@@ -111,8 +122,10 @@ public final class CodeDiff {
         before.callTokens().forEach(newCalls::remove);
         newCalls.removeIf(moved::isCallOfOne);
         List<SourceLine> newLines = newLines(before, now);
-        Stream<SourceLine> calling =
-                newLines.stream().filter(line -> line.calls().stream().anyMatch(newCalls::contains));
+        Stream<SourceLine> calling = newLines.stream()
+                .filter(line -> line.calls().stream().anyMatch(newCalls::contains))
+                .sorted(Comparator.comparing(
+                        line -> line.calls().stream().filter(newCalls::contains).allMatch(LOOP_CALLS::contains)));
         int line = firstNumber(
                 Stream.of(calling, newLines.stream(), now.lines().stream()).flatMap(lines -> lines));
         Kind kind = switch (now.key().name()) {

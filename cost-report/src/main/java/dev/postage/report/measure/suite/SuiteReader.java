@@ -20,8 +20,10 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -49,6 +51,7 @@ public final class SuiteReader {
     private final SortedMap<MethodKey, String> leftOut = new TreeMap<>();
     private final CodeReader code = new CodeReader();
     private final CallTreeBuilder paths = new CallTreeBuilder();
+    private final Map<MethodKey, Long> runsInPaths = new HashMap<>();
     private final List<ProcessCost> processes = new ArrayList<>();
     private final List<String> snapshots = new ArrayList<>();
     private final Set<String> libraryWarnings = new TreeSet<>();
@@ -133,6 +136,8 @@ public final class SuiteReader {
             int index = i;
             TestCost row = RowReader.read(counts, index, decoder, details.map(all -> all.get(index)));
             rows.add(row);
+            runsInPaths.merge(
+                    row.method(), counts.paths().isEmpty() ? 0 : row.allRuns().runs(), Long::sum);
             tests.merge(row.method(), row, TestCost::plus);
             counts.code()
                     .map(recorded -> recorded.points().get(index).problem())
@@ -193,6 +198,9 @@ public final class SuiteReader {
                 MetricId.standardAnd(metrics),
                 List.copyOf(tests.values()),
                 paths.build(),
+                tests.keySet().stream()
+                        .mapToLong(row -> runsInPaths.getOrDefault(row, 0L))
+                        .sum(),
                 failed.stream()
                         .sorted(Comparator.comparing(Coverage.Uncounted::className))
                         .toList(),

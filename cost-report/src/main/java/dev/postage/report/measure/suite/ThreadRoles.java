@@ -33,9 +33,16 @@ final class ThreadRoles {
 
     /** Whether it is none of the threads that start the program, set up and run tests, or stand for requests. */
     boolean isOther(ThreadCounts thread) {
-        return !LIFECYCLE.matcher(thread.name()).matches()
-                && !thread.name().startsWith(ServiceCounts.THREAD_PREFIX)
-                && !testPools.contains(pool(thread));
+        return !LIFECYCLE.matcher(thread.name()).matches() && !isInRows(thread) && !testPools.contains(pool(thread));
+    }
+
+    /** The thread that stands for all requests together also has those that never reached a row. */
+    private boolean isInRows(ThreadCounts thread) {
+        boolean someIncomplete = counts.service().stream()
+                .flatMap(service -> service.background().stream())
+                .anyMatch(row -> row.name().equals(ServiceCounts.INCOMPLETE));
+        return thread.name().startsWith(ServiceCounts.THREAD_PREFIX)
+                && !(someIncomplete && thread.name().equals(ServiceCounts.THREAD_PREFIX + "(all)"));
     }
 
     private boolean ranTest(ThreadCounts thread) {

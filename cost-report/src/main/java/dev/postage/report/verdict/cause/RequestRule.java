@@ -1,8 +1,11 @@
 package dev.postage.report.verdict.cause;
 
+import static dev.postage.report.runs.NoiseThresholds.CONNECTION_EVENT;
 import static dev.postage.report.runs.NoiseThresholds.FIRST_RUN_PERCENT;
 import static dev.postage.report.runs.NoiseThresholds.MIN_WARM_REQUESTS;
+import static dev.postage.report.runs.NoiseThresholds.REQUESTS_PER_CONNECTION_EVENT;
 import static dev.postage.report.runs.NoiseThresholds.SIMILAR_WORK_FACTOR;
+import static dev.postage.report.runs.NoiseThresholds.SOCKET_JITTER;
 
 import dev.postage.report.baseline.SavedSuite;
 import dev.postage.report.baseline.SuiteLimits;
@@ -61,7 +64,7 @@ final class RequestRule {
         boolean warm =
                 row.runs() >= MIN_WARM_REQUESTS && row.test().compared().later().isPresent();
         boolean everyRequest = (warm || SuiteLimits.isOperation(metric)) && cheapestGrew(row, check);
-        boolean sameWork = hasSameCount(row) && !mayHaveInherited(row, metric, warm);
+        boolean sameWork = hasSameCount(row) && !mayBeTiming(row, metric) && !mayHaveInherited(row, metric, warm);
         boolean same = hasSameClients(row) && (sameWork || (warm && everyRequest));
         boolean clear = everyRequest || (sameWork && isStriking(row, metric));
         return heavier ? same || clear : same && clear;
@@ -108,8 +111,18 @@ final class RequestRule {
         long missing = row.test().runsBefore() - row.test().cost().allRuns().runs();
         // if requests are missing, assume that they were the cheapest ones
         long excess = missing > 0 ? Math.max(0, mean.difference() - mean.messages() * cheapest) / row.runs() : 0;
+        long jitter = usesSockets(row) ? metric.of(SOCKET_JITTER) : 0;
         return !Allowance.of((Bound.Growth) check.limit().bound(), new Amount(cheapest + excess, 1))
-                .permits(new Amount(metric.of(row.test().cost().cheapest()), 1));
+                .permits(new Amount(metric.of(row.test().cost().cheapest()) - jitter, 1));
+    }
+
+    private static boolean mayBeTiming(OwnGrowth row, MetricId metric) {
+        long events = usesSockets(row) ? 1 + row.runs() / REQUESTS_PER_CONNECTION_EVENT : 0;
+        return row.growth(metric) * row.runs() <= events * (double) metric.of(CONNECTION_EVENT);
+    }
+
+    private static boolean usesSockets(OwnGrowth row) {
+        return row.test().cost().allRuns().total().extra(MetricType.SOCKET_WRITES.key()) > 0;
     }
 
     /** Whichever request comes first fills the caches, so in another order, or without some tests, that work moves. */

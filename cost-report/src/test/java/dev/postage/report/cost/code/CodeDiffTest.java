@@ -66,6 +66,14 @@ final class CodeDiffTest {
     }
 
     @Test
+    void namesTheBodyOfANewLoop() throws IOException {
+        String before = "class Till { void add(java.util.List<String> all) { } }";
+
+        assertThat(changes(before, before.replace("{ }", "{ for (String one : all)\none.trim(); }")))
+                .containsExactly("CHANGED Till#add:2 calls more");
+    }
+
+    @Test
     void rewordingATextIsAChangeWithoutANewCall() throws IOException {
         assertThat(changes(TILL, TILL.replace("rule + \" \"", "rule + \": \"")))
                 .containsExactly("CHANGED Till#lambda$fee$0:4");
