@@ -93,7 +93,7 @@ final class ServerGateIT {
                 .ends(0);
 
         assertThat(result.err()).contains("changed code NOT CHECKED: Kiosk.sweep on thread 'sweeper' (exit code 0)");
-        assertThat(Files.readString(folder.resolve("result.md"))).contains("Some costs were not checked", "sweeper");
+        assertThat(Files.readString(folder.resolve("result.md"))).contains("Kiosk.sweep(Kiosk.java:17)", "sweeper");
         assertThat(new ObjectMapper()
                         .readTree(result.out())
                         .at("/notCompared/changes")

@@ -5,7 +5,6 @@ import dev.postage.report.cost.code.MethodCode.SourceLine;
 import dev.postage.report.runs.MethodKey;
 import dev.postage.report.runs.SourceNames;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
