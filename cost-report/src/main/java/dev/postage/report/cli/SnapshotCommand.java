@@ -1,6 +1,7 @@
 package dev.postage.report.cli;
 
 import dev.postage.report.cli.session.Console;
+import dev.postage.report.cli.session.Progress;
 import dev.postage.report.cli.session.UsageException;
 import dev.postage.report.cost.live.ServiceTotals;
 import dev.postage.report.document.live.PrometheusText;
@@ -146,7 +147,10 @@ final class SnapshotCommand implements Callable<Integer> {
     }
 
     private ServiceSnapshot take(Instances instances) throws IOException, InterruptedException {
-        return ServiceSnapshot.take(instances, output.isPresent(), this::note);
+        Progress.Activity activity = console.progress().begin("waiting for a snapshot");
+        try (activity) {
+            return ServiceSnapshot.take(instances, output.isPresent(), this::note);
+        }
     }
 
     /** Even an empty text is written, so that the series of earlier JVMs end. */

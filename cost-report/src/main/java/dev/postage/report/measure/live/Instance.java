@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -27,8 +28,11 @@ record Instance(Path path) {
     /** How long a JVM may take to show that it is running; a little more than the agent's default interval. */
     private static final Duration SHORT_WAIT = Duration.ofSeconds(6);
 
-    /** How long a JVM that is known to be running may take for a snapshot. */
-    private static final Duration LONG_WAIT = Duration.ofMinutes(1);
+    /** How long a JVM that is known to be running may take to write its rows. */
+    private static final Duration ROWS_WAIT = Duration.ofMinutes(1);
+
+    /** The same for a detailed snapshot. A million call paths take minutes on a busy machine. */
+    private static final Duration DETAILS_WAIT = Duration.ofMinutes(10);
 
     private record Owner(long pid, long startMs) {}
 
@@ -102,9 +106,10 @@ record Instance(Path path) {
     }
 
     private Optional<RawCounts> requested(SnapshotRequest request) throws IOException, InterruptedException {
+        Duration timeout = request == SnapshotRequest.ROWS ? ROWS_WAIT : DETAILS_WAIT;
+        BooleanSupplier running = runsHere() ? this::runsHere : this::isClaimed;
         try {
-            return Optional.of(file().snapshot(request, LONG_WAIT, this::isClaimed))
-                    .filter(this::isCurrent);
+            return Optional.of(file().snapshot(request, timeout, running)).filter(this::isCurrent);
         } catch (IOException e) {
             if (isClaimed()) {
                 throw e;
