@@ -1,9 +1,9 @@
 package dev.postage.frameworks.quarkus;
 
 import dev.postage.frameworks.Work;
+import io.quarkus.virtual.threads.VirtualThreads;
 import io.smallrye.common.annotation.Blocking;
 import io.smallrye.common.annotation.NonBlocking;
-import io.smallrye.common.annotation.RunOnVirtualThread;
 import io.smallrye.mutiny.Multi;
 import io.smallrye.mutiny.Uni;
 import jakarta.ws.rs.GET;
@@ -12,6 +12,7 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
 import java.time.Duration;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.LinkedBlockingQueue;
 
@@ -30,6 +31,10 @@ public class ShopResource {
             }
         });
     }
+
+    /** The executor behind {@code @RunOnVirtualThread}. Quarkus rejects that annotation in a build on JDK 17. */
+    @VirtualThreads
+    ExecutorService virtualThreads;
 
     public record Order(String sku) {
         public Order {
@@ -76,10 +81,8 @@ public class ShopResource {
 
     @GET
     @Path("virtual")
-    @RunOnVirtualThread
-    public String virtual() throws InterruptedException {
-        Thread.sleep(1);
-        return step("tea");
+    public Uni<String> virtual() {
+        return Uni.createFrom().item("tea").emitOn(virtualThreads).map(ShopResource::step);
     }
 
     @GET

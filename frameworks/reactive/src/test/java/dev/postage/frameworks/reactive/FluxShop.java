@@ -25,6 +25,8 @@ import org.springframework.web.server.adapter.WebHttpHandlerBuilder;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Schedulers;
+import reactor.netty.Connection;
+import reactor.netty.ConnectionObserver;
 import reactor.netty.http.HttpProtocol;
 import reactor.netty.http.server.HttpServer;
 
@@ -101,9 +103,17 @@ final class FluxShop {
         return HttpServer.create()
                 .host(Clients.HOST)
                 .protocol(HttpProtocol.HTTP11, HttpProtocol.H2C)
+                .childObserve(FluxShop::keepReading)
                 .handle(new ReactorHttpHandlerAdapter(handler))
                 .bindNow()
                 .port();
+    }
+
+    /** Reactor Netty 1.2.18 can stop reading a connection if a request arrives before the previous one has been cleaned up. */
+    private static void keepReading(Connection connection, ConnectionObserver.State state) {
+        if (state == ConnectionObserver.State.DISCONNECTING) {
+            connection.channel().config().setAutoRead(true);
+        }
     }
 
     private static int tomcat(HttpHandler handler) throws LifecycleException {

@@ -9,7 +9,7 @@ class WebFluxIT {
 
     private final Rows rows = new Rows()
             .with(0, "POST /stock/{sku}")
-            .with(1, "POST /orders (failed)", "GET (no route) (failed)")
+            .with(1, "POST /orders (failed)")
             .with(
                     101,
                     "GET /products/{sku}",
@@ -26,7 +26,8 @@ class WebFluxIT {
 
     @Test
     void countsWholeRequestsOnReactorNetty() throws Exception {
-        rows.with(111, "POST /upload", "POST /http2")
+        rows.with(1, "GET (no route) (failed)")
+                .with(111, "POST /upload", "POST /http2")
                 .with(101, "GET /never (failed)")
                 .with(0, "GET /plain/{id}")
                 .assertIn(new ServiceRun(FluxShop.class, "netty").counts(folder));
@@ -34,15 +35,16 @@ class WebFluxIT {
 
     @Test
     void countsEachRequestOnceOnTomcatWithVirtualSchedulers() throws Exception {
-        rows.assertIn(new ServiceRun(FluxShop.class, "tomcat")
-                .onJdk(25)
-                .flag("-Dreactor.schedulers.defaultBoundedElasticOnVirtualThreads=true")
-                .flag("-Dreactor.schedulers.defaultBoundedElasticSize=1")
-                .counts(folder));
+        rows.with(1, "GET /* (failed)")
+                .assertIn(new ServiceRun(FluxShop.class, "tomcat")
+                        .onJdk(25)
+                        .flag("-Dreactor.schedulers.defaultBoundedElasticOnVirtualThreads=true")
+                        .flag("-Dreactor.schedulers.defaultBoundedElasticSize=1")
+                        .counts(folder));
     }
 
     @Test
     void countsTheRequestsOfAWebTestClientWithoutAServer() throws Exception {
-        rows.assertIn(new ServiceRun(FluxShop.class, "mock").counts(folder));
+        rows.with(1, "GET (no route) (failed)").assertIn(new ServiceRun(FluxShop.class, "mock").counts(folder));
     }
 }
