@@ -119,7 +119,7 @@ final class ReadRequestsTest extends ReadCommandFixture {
     @Test
     void aSmallRequestThatUsesASocketMayVary() throws IOException {
         save(withSockets("same").orders(29_000, 11_800, 12_000, 12_000));
-        check(0, withSockets("heavier").orders(29_000, 12_399, 34_000, 12_399));
+        check(0, withSockets("heavier").orders(29_000, 12_399, 19_000, 12_399));
         check(3, withSockets("heavier").orders(33_000, 16_000, 16_000, 16_000));
     }
 

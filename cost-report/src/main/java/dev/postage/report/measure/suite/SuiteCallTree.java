@@ -7,6 +7,7 @@ import dev.postage.agent.counts.PathCounts;
 import dev.postage.agent.counts.PointCounts;
 import dev.postage.agent.counts.RawCounts;
 import dev.postage.agent.counts.ServiceCounts;
+import dev.postage.report.runs.CallPaths;
 import dev.postage.report.runs.CallTreeBuilder;
 import dev.postage.report.runs.CountsDecoder;
 import dev.postage.report.runs.MethodKey;
@@ -48,6 +49,9 @@ final class SuiteCallTree {
                         nodes[i] = builder.call(caller == OUTSIDE ? -1 : caller, keys.get(found.method()));
                         builder.add(nodes[i], decoder.of(found));
                     }
+                } else if (root != OUTSIDE) {
+                    nodes[i] = builder.call(root, CallPaths.LIMIT_REACHED);
+                    builder.add(nodes[i], decoder.of(found));
                 }
             }
         }
