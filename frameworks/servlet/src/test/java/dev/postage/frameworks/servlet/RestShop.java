@@ -22,8 +22,17 @@ public final class RestShop extends Application {
     private static final Executor POOL = Executors.newFixedThreadPool(2);
 
     static void send(int port, boolean canSuspend) throws Exception {
-Clients.send(port, "200 GET /shop/api/orders", "200 GET /shop/api/orders/#", "200 GET /shop/api/orders/#/lines/#", "409 GET /shop/api/orders/#/refund", "404 GET /shop/api/missing/#");
-if (canSuspend) { Backlog.start(); Clients.send(port, "200 GET /shop/api/orders/#/receipt", "200 GET /shop/api/orders/#/news"); }
+        Clients.send(
+                port,
+                "200 GET /shop/api/orders",
+                "200 GET /shop/api/orders/#",
+                "200 GET /shop/api/orders/#/lines/#",
+                "409 GET /shop/api/orders/#/refund",
+                "404 GET /shop/api/missing/#");
+        if (canSuspend) {
+            Backlog.start();
+            Clients.send(port, "200 GET /shop/api/orders/#/receipt", "200 GET /shop/api/orders/#/news");
+        }
     }
 
     @Override

@@ -58,7 +58,8 @@ final class ServletShop {
                 (request, response) -> request.getRequestDispatcher("/orders").forward(request, response));
         map(context, "/async", (request, response) -> completeLater(request.startAsync()));
         map(context, "/dispatch", (request, response) -> dispatchLater(request.startAsync()));
-        map(context, "/timeout", (request, response) -> request.startAsync().setTimeout(20));
+        // Jetty loses a timeout that expires while it is still being scheduled
+        map(context, "/timeout", (request, response) -> request.startAsync().setTimeout(2_000));
         map(context, "/broken", (request, response) -> {
             throw new ServletException("out of stock");
         });
