@@ -26,7 +26,9 @@ final class EntryFactory {
                 varies ? spreadOfRepeats(cost) : spreadOfJvms(cost),
                 cost.serviceRow()
                         .map(row -> ServiceDefaults.of(row, cost))
-                        .orElseGet(() -> DefaultLimit.current(cost.metrics())),
+                        .orElseGet(() -> conditions.countsRequests()
+                                ? ServiceDefaults.ofTest(cost.metrics())
+                                : DefaultLimit.current(cost.metrics())),
                 TimeEstimate.pricesId(),
                 cost.lines().recorded());
     }

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 
 /** The default limits of a service that was measured under load. Each regression breaks the limits of only one row. */
 final class ServiceDefaults {
@@ -30,20 +31,33 @@ final class ServiceDefaults {
         List<MetricId> metrics = row.isTotal()
                 ? MetricId.standardAnd(List.of(LiveMemory.OBJECTS, LiveMemory.BYTES, LiveMemory.DIRECT))
                 : cost.metrics();
+        return limits(metrics, metric -> growth(row, metric, cost));
+    }
+
+    /** A test with {@code @MessageCost} that counts requests has the limits of an endpoint. */
+    static List<DefaultLimit> ofTest(List<MetricId> metrics) {
+        return limits(metrics, ServiceDefaults::ofEndpoint);
+    }
+
+    private static List<DefaultLimit> limits(List<MetricId> metrics, Function<MetricId, Optional<String>> allowed) {
         return DefaultLimit.parseAll(metrics.stream()
-                .flatMap(metric -> growth(row, metric, cost).map(growth -> metric.label() + "<=" + growth).stream())
+                .flatMap(metric -> allowed.apply(metric).map(growth -> metric.label() + "<=" + growth).stream())
                 .toList());
     }
 
     private static Optional<String> growth(ServiceRow row, MetricId metric, Cost cost) {
         Optional<String> usual = metric.type().defaultLimit();
         if (row.isEndpoint()) {
-            return usual.map(growth -> OF_ENDPOINTS.getOrDefault(metric.type(), growth));
+            return ofEndpoint(metric);
         }
         if (row.isTotal()) {
             return usual.filter(growth -> metric.type().isRetained());
         }
         return usual.filter(growth -> REMOTE_CALLS.contains(metric.label()))
                 .map(growth -> cost.spread().width(metric) == 0 ? growth : OF_TIMERS);
+    }
+
+    private static Optional<String> ofEndpoint(MetricId metric) {
+        return metric.type().defaultLimit().map(growth -> OF_ENDPOINTS.getOrDefault(metric.type(), growth));
     }
 }

@@ -1,11 +1,16 @@
 package dev.postage.report.measure;
 
+import dev.postage.report.cost.Amount;
 import dev.postage.report.cost.Cost;
+import dev.postage.report.cost.MetricId;
 import dev.postage.report.cost.OutlierFilter;
+import dev.postage.report.runs.Counts;
+import dev.postage.report.runs.NoiseThresholds;
 import dev.postage.report.runs.Run;
 import dev.postage.report.runs.RunException;
 import dev.postage.report.runs.RunSet;
 import dev.postage.report.verdict.Judged;
+import dev.postage.report.verdict.LimitCheck;
 import dev.postage.report.verdict.Verdict;
 import java.util.List;
 import java.util.Optional;
@@ -30,6 +35,9 @@ record RetryUntilDecided(
 
     /** If three JVMs do not expose a single outlier, the numbers are not exact. */
     private static final int MAX_JVMS_IF_EXACT = 3;
+
+    /** How much cheaper the later messages of a warm server may be. */
+    private static final int MAX_WARM_UP_PERCENT = 1;
 
     @Override
     public Step next(List<Run> made) throws RunException {
@@ -61,7 +69,7 @@ record RetryUntilDecided(
 
     /** Empty if another run is worthwhile. */
     private Optional<RunSet> result(RunSet all) {
-        if (OutlierFilter.agreed(all) || isConfirmedByBaseline(all)) {
+        if (OutlierFilter.agreed(all) || isConfirmedByBaseline(all) || isClearForServer(all)) {
             return Optional.of(all);
         }
         return OutlierFilter.of(all).or(() -> Optional.of(all).filter(this::isEnough));
@@ -70,6 +78,39 @@ record RetryUntilDecided(
     /** The JVMs that recorded the baseline take the place of a second one. */
     private boolean isConfirmedByBaseline(RunSet all) {
         return all.oneJvm() && all.controls().isEmpty() && judge.apply(all).repeatsBaseline();
+    }
+
+    /** A server is slow to start and hardly ever exact, so its test gets more JVMs only if noise could change the verdict. */
+    private boolean isClearForServer(RunSet all) {
+        if (!all.oneJvm() || !all.fingerprint().countsRequests()) {
+            return false;
+        }
+        Judged judged = judge.apply(all);
+        if (all.controls().isEmpty()) {
+            return judged.verdict() instanceof Verdict.Pass && isWarm(all);
+        }
+        return judged.verdict() instanceof Verdict.Breach breach
+                && breach.broken().stream().anyMatch(check -> isBeyondNoise(check, judged.cost()));
+    }
+
+    /** One JVM gives the cost of its second half, but a baseline may cover the middle. A saving between them would hide growth. */
+    private static boolean isWarm(RunSet all) {
+        Counts later = all.steady().total();
+        return all.upper()
+                .middle()
+                .map(middle -> middle.tally().total())
+                .filter(earlier -> MetricId.standard().stream()
+                        .allMatch(metric -> metric.of(later) * 100 >= metric.of(earlier) * (100 - MAX_WARM_UP_PERCENT)))
+                .isPresent();
+    }
+
+    private static boolean isBeyondNoise(LimitCheck check, Cost cost) {
+        Amount lowest = cost.lowest(check.limit().measure());
+        long noise = cost.highest(check.limit().measure()).minus(lowest).difference()
+                + lowest.difference() * NoiseThresholds.ENDPOINT_NOISE_PERCENT / 100;
+        return check.allowed()
+                .filter(allowed -> !allowed.permits(new Amount(lowest.difference() - noise, lowest.messages())))
+                .isPresent();
     }
 
     private boolean isEnough(RunSet all) {

@@ -1,5 +1,6 @@
 package dev.postage.report.runs;
 
+import dev.postage.agent.counts.ServiceCounts;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -184,5 +185,10 @@ public record Fingerprint(SortedMap<String, String> entries) {
             boolean both = before.isPresent() && (now.isPresent() || name.startsWith(INPUT));
             return (both || name.equals(INSIDE)) && !name.startsWith(PROGRAM) && !name.equals(AGENT_VERSION);
         }
+    }
+
+    /** Whether the work of a server's requests was counted, rather than that of threads. */
+    public boolean countsRequests() {
+        return entries.getOrDefault(THREADS, "").startsWith(ServiceCounts.THREAD_PREFIX);
     }
 }

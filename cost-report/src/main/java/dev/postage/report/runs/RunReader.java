@@ -3,12 +3,15 @@ package dev.postage.report.runs;
 import dev.postage.agent.counts.Handovers;
 import dev.postage.agent.counts.Mark;
 import dev.postage.agent.counts.RawCounts;
+import dev.postage.agent.counts.ServiceCounts;
 import dev.postage.agent.counts.Snapshot;
+import dev.postage.agent.counts.ThreadCounts;
 import dev.postage.report.runs.RunException.Reason;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** Turns the records of one counts file into a run and refuses those that cannot be trusted. */
 final class RunReader {
@@ -64,6 +67,7 @@ final class RunReader {
                         Reason.NO_WINDOW,
                         "delivery " + n
                                 + " was still running when the JVM exited. Let the scenario finish its last delivery"));
+        requireRequests(exit);
         Tally window = snapshots.window(begin, end);
         requireWork(window, exit, "between the start of the first delivery and the end of the last");
         Optional<Middle> middle = new MiddleReader(snapshots, filter).of(n, end, exit);
@@ -174,6 +178,29 @@ final class RunReader {
                 "expected " + n + (n == 1 ? " delivery" : " deliveries") + " but counted " + counts.deliveries() + ": "
                         + next,
                 counts.deliveries() == 0);
+    }
+
+    /** A misspelt pattern would otherwise go unnoticed next to one that matches. */
+    private void requireRequests(Snapshot exit) throws RunException {
+        List<String> seen = requestsAmong(exit.threads().stream().map(ThreadCounts::name));
+        for (String pattern : requestsAmong(filter.globs().stream().map(Glob::pattern))) {
+            if (seen.stream().noneMatch(new Glob(pattern)::matches)) {
+                throw new RunException(
+                        Reason.ZERO_COUNTS,
+                        seen.isEmpty()
+                                ? "the JVM handled no requests. The server must run in the measured JVM, on a framework that Postage supports"
+                                : "no request matches \"" + pattern + "\". Use \"*\" or one of these: "
+                                        + String.join(", ", seen));
+            }
+        }
+    }
+
+    private static List<String> requestsAmong(Stream<String> threads) {
+        return threads.filter(name -> name.startsWith(ServiceCounts.THREAD_PREFIX))
+                .map(name -> name.substring(ServiceCounts.THREAD_PREFIX.length()))
+                .distinct()
+                .sorted()
+                .toList();
     }
 
     private void requireWork(Tally tally, Snapshot exit, String where) throws RunException {

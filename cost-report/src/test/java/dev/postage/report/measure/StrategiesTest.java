@@ -16,6 +16,7 @@ import dev.postage.report.cost.Cost;
 import dev.postage.report.cost.Expectation;
 import dev.postage.report.cost.Owners;
 import dev.postage.report.cost.Scenario;
+import dev.postage.report.runs.Fingerprint;
 import dev.postage.report.runs.Run;
 import dev.postage.report.runs.RunException;
 import dev.postage.report.runs.RunSet;
@@ -27,6 +28,7 @@ import dev.postage.report.verdict.LimitException;
 import dev.postage.report.verdict.Origin;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.IntUnaryOperator;
 import org.junit.jupiter.api.Test;
@@ -194,6 +196,26 @@ final class StrategiesTest {
             made.add(notLinear(made.size()));
         }
         assertThat(made).hasSize(3);
+    }
+
+    @Test
+    void aServerGetsMoreJvmsOnlyForABaselineOrNearALimit() throws RunException, LimitException {
+        RunSeries series = RunSeries.inOneJvm(1_000);
+
+        assertThat(jvmsOfServer(series, "instructions<=200")).isEqualTo(1);
+        assertThat(jvmsOfServer(series, "instructions<=50")).isEqualTo(2);
+        assertThat(jvmsOfServer(series, "instructions<=99")).isEqualTo(3);
+        assertThat(jvmsOfServer(series.withConfirmation(), "instructions<=200")).isEqualTo(3);
+    }
+
+    private int jvmsOfServer(RunSeries series, String limit) throws RunException, LimitException {
+        limits = List.of(Limit.parse(limit, new Origin.CommandLine(limit)));
+        RunStrategy strategy = strategy(series, OPEN);
+        List<Run> made = new ArrayList<>();
+        while (strategy.next(made) instanceof RunStrategy.Next) {
+            made.add(notLinear(made.size()).withFingerprint(Map.of(Fingerprint.THREADS, "request: *")));
+        }
+        return made.size();
     }
 
     /** A run of 2,000 messages whose last quarter costs more than the others. */

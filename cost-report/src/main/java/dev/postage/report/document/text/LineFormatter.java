@@ -8,6 +8,8 @@ import dev.postage.report.cost.lines.LineCost;
 import dev.postage.report.document.Measured;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -18,6 +20,9 @@ public final class LineFormatter {
             List.of(MetricType.OBJECTS, MetricType.BYTES, MetricType.INSTRUCTIONS, MetricType.TIME);
 
     private static final int MAX_METRICS = 3;
+
+    /** A net change of at least this share of a line's growth would only repeat that line. */
+    private static final int SIMILAR_PERCENT = 90;
 
     private LineFormatter() {}
 
@@ -36,9 +41,38 @@ public final class LineFormatter {
         return line.description().isEmpty() ? "" : " " + line.description();
     }
 
+    /** The change of the whole message in the metrics that are shown for a line, if savings elsewhere offset much of its growth. */
+    public static Optional<String> netChange(Measured measured, LineCost line) {
+        return measured.before()
+                .filter(before -> measured.culprits().compared())
+                .flatMap(before -> {
+                    List<MetricId> metrics = shown(measured, line)
+                            .filter(before.metrics()::contains)
+                            .toList();
+                    Function<MetricId, Amount> net =
+                            metric -> measured.steady().of(metric).minus(before.of(metric));
+                    boolean offset = metrics.stream()
+                            .anyMatch(metric -> metric.of(line.counts()) > 0
+                                    && net.apply(metric).difference() * 100
+                                            < metric.of(line.counts()) * SIMILAR_PERCENT);
+                    return offset ? Optional.of(amounts(metrics.stream(), net, true)) : Optional.empty();
+                });
+    }
+
     private static String amounts(Measured measured, LineCost line) {
-        boolean signed = measured.culprits().compared();
         long messages = measured.culprits().cold() ? 1 : measured.messages();
+        return amounts(
+                shown(measured, line),
+                metric -> new Amount(metric.of(line.counts()), messages),
+                measured.culprits().compared());
+    }
+
+    private static String amounts(Stream<MetricId> metrics, Function<MetricId, Amount> cost, boolean signed) {
+        return metrics.map(metric -> amount(metric, cost.apply(metric), signed)).collect(Collectors.joining(", "));
+    }
+
+    private static Stream<MetricId> shown(Measured measured, LineCost line) {
+        boolean signed = measured.culprits().compared();
         MetricId leading = Breaches.leadingMetric(measured);
         return Stream.concat(
                         MetricFormatter.broken(measured).stream(),
@@ -48,9 +82,7 @@ public final class LineFormatter {
                 .sorted(Comparator.comparing((MetricId metric) -> !metric.equals(leading))
                         .thenComparingInt(metric -> LAST.indexOf(metric.type())))
                 .filter(metric -> !metric.type().isTime() || metric.equals(leading))
-                .limit(signed || MetricFormatter.broken(measured).contains(leading) ? MAX_METRICS : 1)
-                .map(metric -> amount(metric, new Amount(metric.of(line.counts()), messages), signed))
-                .collect(Collectors.joining(", "));
+                .limit(signed || MetricFormatter.broken(measured).contains(leading) ? MAX_METRICS : 1);
     }
 
     private static String amount(MetricId metric, Amount amount, boolean signed) {
