@@ -10,6 +10,25 @@ import org.junit.jupiter.api.extension.ExtensionConfigurationException;
 final class CountedMethods {
     private CountedMethods() {}
 
+    /**
+     * The methods to count; none if the test counts requests.
+     *
+     * @throws ExtensionConfigurationException if it asks for both, or for a method that does not exist
+     */
+    static List<String> of(MessageCost wanted, String body, ClassLoader loader) {
+        if (wanted.inside().length == 0) {
+            return wanted.requests().length == 0 ? List.of(body) : List.of();
+        }
+        if (wanted.requests().length > 0) {
+            throw new ExtensionConfigurationException(
+                    "@MessageCost has both 'requests' and 'inside'. Keep 'requests' to count whole requests, or 'inside' to"
+                            + " count only those methods.");
+        }
+        return Stream.of(wanted.inside())
+                .flatMap(method -> inside(method, loader).stream())
+                .toList();
+    }
+
     /** The test method itself, with its descriptor if the class has another method of the same name. */
     static String body(Method test) {
         boolean overloaded = Stream.of(test.getDeclaringClass().getDeclaredMethods())
@@ -25,7 +44,7 @@ final class CountedMethods {
      *
      * @throws ExtensionConfigurationException if there is no such method, which would count nothing
      */
-    static List<String> inside(String inside, ClassLoader loader) {
+    private static List<String> inside(String inside, ClassLoader loader) {
         if (inside.startsWith("@")) {
             // an annotation stands for the methods that have it
             return List.of(inside);

@@ -154,9 +154,6 @@ final class Measurement {
     private PostageCommand command(TestCommandLine program) {
         String body = CountedMethods.body(context.getRequiredTestMethod());
         ClassLoader loader = context.getRequiredTestClass().getClassLoader();
-        List<String> inside = Stream.of(wanted.inside())
-                .flatMap(method -> CountedMethods.inside(method, loader).stream())
-                .toList();
         PostageCommand command = new PostageCommand()
                 .with("name", name)
                 .with("labels", name.labels())
@@ -166,7 +163,8 @@ final class Measurement {
                 .with("messages", messages())
                 .withAll("word", program.words())
                 .with("inherited", program.inherited())
-                .withAll("inside", inside.isEmpty() ? List.of(body) : inside)
+                .withAll("inside", CountedMethods.of(wanted, body, loader))
+                .withAll("request", List.of(wanted.requests()))
                 .withAll("limit", limits())
                 .withAll("obsolete", run.obsolete())
                 .with(

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
  *
  * <p>It replaces {@code @Test}. Together with {@code @ParameterizedTest}, or in a {@code @ParameterizedClass}, each set of arguments
  * has its own cost. The test first runs once like any other. Then it runs once per message in a separate JVM, with its whole life
- * cycle and its extensions. Only the body is counted there, or the methods named in {@link #inside}. The numbers are the same on
+ * cycle and its extensions. Only the body is counted there, or what {@link #inside} or {@link #requests} names. The numbers are the same on
  * every machine.
  *
  * <p>A limit is a number, such as {@code "12"}, or growth against the baseline, such as {@code "+2%"}. A test with a limit on growth,
@@ -54,6 +54,14 @@ public @interface MessageCost {
 
     /** Whether to also count the tasks that the counted methods hand to executors and new threads. */
     boolean follow() default false;
+
+    /**
+     * For a test that calls a server in its own JVM: count the server's side of these requests, with the work that they hand over,
+     * instead of the test's body. Each is an endpoint such as {@code "GET /orders/{id}"} or a listener such as
+     * {@code "com.acme.Shipping.onOrder"}, and may contain {@code *}. So {@code "*"} counts all endpoints, listeners and scheduled
+     * jobs. It cannot be combined with {@link #inside}.
+     */
+    String[] requests() default {};
 
     /** How many messages the cost is averaged over: a power of ten from 10 to 100,000. The test runs twice as often. */
     int messages() default 100;

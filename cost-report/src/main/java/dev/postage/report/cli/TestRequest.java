@@ -1,5 +1,6 @@
 package dev.postage.report.cli;
 
+import dev.postage.agent.counts.ServiceCounts;
 import dev.postage.report.baseline.Baselines;
 import dev.postage.report.launch.Clock;
 import dev.postage.report.launch.Inputs;
@@ -65,15 +66,18 @@ final class TestRequest {
 
     /** How to run the test and count the metrics of its limits. Variables that would change the counts are not passed on. */
     ScenarioPlan plan(Map<String, String> environment) throws IOException {
+        ThreadFilter threads = ThreadFilter.of(
+                all("request").stream().map(ServiceCounts.THREAD_PREFIX::concat).toList());
         return new ScenarioPlan(
                 value("name"),
                 new Program(all("word"), directory(), Inputs.NONE.passingOn(environment)),
                 List.of(value("delivery")),
                 all("inside"),
                 List.of(),
-                ThreadFilter.standard(),
+                threads,
                 is("real.clock") ? Clock.REAL : Clock.WORK,
-                is("follow"),
+                // a request always includes the work that it hands over
+                is("follow") && !threads.namesRequests(),
                 Integer.parseInt(value("inherited")),
                 Limit.requestedMetrics(limits()));
     }

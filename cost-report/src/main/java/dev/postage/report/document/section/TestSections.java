@@ -14,9 +14,11 @@ import dev.postage.report.document.layout.Tone;
 import dev.postage.report.document.text.Breaches;
 import dev.postage.report.document.text.ExactnessFormatter;
 import dev.postage.report.document.text.FormattedLimitCheck;
+import dev.postage.report.document.text.LineFormatter;
 import dev.postage.report.document.text.MetricFormatter;
 import dev.postage.report.document.text.MetricWords;
 import dev.postage.report.document.text.Numbers;
+import dev.postage.report.document.text.ServerTestNotes;
 import dev.postage.report.verdict.LimitCheck;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,7 +36,9 @@ public final class TestSections {
     public static List<Section> of(ReportDocument report, boolean verbose) {
         Content content = new Content();
         report.measured().forEach(measured -> content.add(result(report, measured, verbose)));
-        content.indented(OtherMetrics.repeatedStatements(report).add(Notes.warnings(report)));
+        content.indented(OtherMetrics.repeatedStatements(report)
+                .items(Tone.WARNING, ServerTestNotes.notes(report))
+                .add(Notes.warnings(report)));
         List<Section> sections = new ArrayList<>(List.of(content.toUntitledSection("Result", Prominence.LEAD)));
         if (verbose) {
             sections.addAll(List.of(
@@ -62,6 +66,10 @@ public final class TestSections {
         Breaches.widened(strictest).ifPresent(content::paragraph);
         boolean breach = measured.verdict() == Word.BREACH;
         if (breach) {
+            measured.culprits().lines().stream()
+                    .flatMap(line -> LineFormatter.netChange(measured, line).stream())
+                    .findFirst()
+                    .ifPresent(net -> content.paragraph("Net change per message: " + net));
             content.add(FailureSection.where(report, measured, verbose)).paragraph(Advice.toAccept(report, measured));
         }
         if (!breach || verbose) {

@@ -68,7 +68,7 @@ public record TestEntry(String baseline, String name, Recorded recorded) {
             }
         });
         if (countsTheSame(now, body)) {
-            conditions.put(Fingerprint.INSIDE, now.entries().get(Fingerprint.INSIDE));
+            conditions.replace(Fingerprint.INSIDE, now.entries().get(Fingerprint.INSIDE));
         }
         return (countsBody(now, body) ? withBody(body) : recorded).with(new Fingerprint(conditions));
     }
@@ -91,10 +91,15 @@ public record TestEntry(String baseline, String name, Recorded recorded) {
         return steady.instructions() + " " + steady.blocks() + " " + steady.bytes();
     }
 
-    /** Whether both count the same methods, or both count the body of their test. */
+    /** Whether both count the same methods or requests, or both count the body of their test. */
     boolean countsTheSame(Fingerprint now, String body) {
         String before = inside(recorded.fingerprint());
         String after = inside(now);
+        if (now.countsRequests()) {
+            return now.entries()
+                    .get(Fingerprint.THREADS)
+                    .equals(recorded.fingerprint().entries().get(Fingerprint.THREADS));
+        }
         if (before.endsWith(FOLLOWING) != after.endsWith(FOLLOWING) || after.isEmpty()) {
             return false;
         }

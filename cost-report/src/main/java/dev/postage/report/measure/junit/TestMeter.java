@@ -56,7 +56,7 @@ public final class TestMeter implements TestCheck.Meter, Listener {
      * @throws IOException if the baseline cannot be read
      */
     public void prepare(BaselinePolicy policy) throws LaunchException, IOException, InterruptedException {
-        if (policy.mayShareJvm()) {
+        if (policy.mayShareJvm() && !plan.threads().namesRequests()) {
             engine.prepareSharedJvm(planWith(policy.settings(policy.entry())));
         }
     }
@@ -90,6 +90,11 @@ public final class TestMeter implements TestCheck.Meter, Listener {
 
     @Override
     public Optional<TestInputs> inputs() {
+        if (plan.threads().namesRequests()) {
+            // A request can run code that the test never refers to. Without inputs, it shares no JVM or cached result.
+            return Optional.empty();
+        }
+
         try {
             return Optional.of(inputs.of(plan.name().split("#", 2)[0], plan.program(), plan.inheritedOptions()));
         } catch (IOException e) {

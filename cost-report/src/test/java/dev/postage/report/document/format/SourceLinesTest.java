@@ -31,6 +31,16 @@ final class SourceLinesTest {
     }
 
     @Test
+    void theNetChangeComesBeforeALineThatReplacedOtherWork() throws Exception {
+        Judged replaced = regex.after(tariff().elsewhere(3_000, 10).cost(), LIMIT);
+
+        assertThat(TestOutput.render(report(replaced)))
+                .containsSubsequence("Net change per message: +5 objects, -600 instructions\n", POSITION + GROWTH);
+        assertThat(TestOutput.render(report(regex.after(tariff().cost(), LIMIT))))
+                .doesNotContain("Net change");
+    }
+
+    @Test
     void withoutLinesInTheBaselineTheLimitComesFirst() throws Exception {
         ReportDocument report = report(regex.after(tariff().cost().withLines(LineCosts.NONE), LIMIT));
 
