@@ -2,9 +2,7 @@ package dev.postage.report.measure;
 
 import dev.postage.report.cost.Amount;
 import dev.postage.report.cost.Cost;
-import dev.postage.report.cost.MetricId;
 import dev.postage.report.cost.OutlierFilter;
-import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.NoiseThresholds;
 import dev.postage.report.runs.Run;
 import dev.postage.report.runs.RunException;
@@ -35,9 +33,6 @@ record RetryUntilDecided(
 
     /** If three JVMs do not expose a single outlier, the numbers are not exact. */
     private static final int MAX_JVMS_IF_EXACT = 3;
-
-    /** How much cheaper the later messages of a warm server may be. */
-    private static final int MAX_WARM_UP_PERCENT = 1;
 
     @Override
     public Step next(List<Run> made) throws RunException {
@@ -87,21 +82,10 @@ record RetryUntilDecided(
         }
         Judged judged = judge.apply(all);
         if (all.controls().isEmpty()) {
-            return judged.verdict() instanceof Verdict.Pass && isWarm(all);
+            return judged.verdict() instanceof Verdict.Pass;
         }
         return judged.verdict() instanceof Verdict.Breach breach
                 && breach.broken().stream().anyMatch(check -> isBeyondNoise(check, judged.cost()));
-    }
-
-    /** One JVM gives the cost of its second half, but a baseline may cover the middle. A saving between them would hide growth. */
-    private static boolean isWarm(RunSet all) {
-        Counts later = all.steady().total();
-        return all.upper()
-                .middle()
-                .map(middle -> middle.tally().total())
-                .filter(earlier -> MetricId.standard().stream()
-                        .allMatch(metric -> metric.of(later) * 100 >= metric.of(earlier) * (100 - MAX_WARM_UP_PERCENT)))
-                .isPresent();
     }
 
     private static boolean isBeyondNoise(LimitCheck check, Cost cost) {

@@ -1,5 +1,6 @@
 package dev.postage.report.document.section;
 
+import dev.postage.agent.counts.ServiceCounts;
 import dev.postage.report.cost.Amount;
 import dev.postage.report.cost.Measure;
 import dev.postage.report.cost.MetricId;
@@ -19,6 +20,7 @@ import dev.postage.report.document.text.MetricFormatter;
 import dev.postage.report.document.text.MetricWords;
 import dev.postage.report.document.text.Numbers;
 import dev.postage.report.document.text.ServerTestNotes;
+import dev.postage.report.runs.Fingerprint;
 import dev.postage.report.verdict.LimitCheck;
 import java.util.ArrayList;
 import java.util.List;
@@ -73,9 +75,16 @@ public final class TestSections {
             content.add(FailureSection.where(report, measured, verbose)).paragraph(Advice.toAccept(report, measured));
         }
         if (!breach || verbose) {
+            // two windows of a server's run always differ a little
+            boolean ofServer = report.condition(measured, Fingerprint.THREADS)
+                    .filter(threads -> threads.startsWith(ServiceCounts.THREAD_PREFIX))
+                    .isPresent();
             content.paragraph(costLine(measured.name(), measured.metrics(), measured.steady()::of) + " ("
                             + ExactnessFormatter.word(measured) + ")")
-                    .labelled("", ExactnessFormatter.windows(measured).stream().toList());
+                    .labelled(
+                            "",
+                            ExactnessFormatter.windows(measured).filter(note -> verbose || !ofServer).stream()
+                                    .toList());
         }
         return content;
     }
