@@ -27,7 +27,7 @@ final class VertxTasks implements Framework {
                         .forArgument(2),
                 // a future with several listeners calls them directly
                 Callback.runs(
-                        "io/vertx/core/impl/future/*",
+                        "io/vertx/*",
                         "onSuccess(Ljava/lang/Object;)V",
                         "onFailure(Ljava/lang/Throwable;)V",
                         "complete(Ljava/lang/Object;Ljava/lang/Throwable;)V"));

@@ -1,7 +1,6 @@
 package dev.postage.agent.library.request;
 
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 
 /** Spring WebFlux names the requests of its server. A {@code WebTestClient} may have no server, and then its connector stands in for one. */
@@ -67,7 +66,10 @@ final class WebFlux implements Framework {
 
         @Override
         public void enter(Call call) {
-            route(call, ((Optional<?>) Members.call(call.argument(0), "attribute", FUNCTION_PATTERN)).orElse(null));
+            // depending on the version, the lambda captures the request or its exchange first
+            Object first = call.argument(0);
+            Object exchange = Members.hasField(first, "exchange") ? Members.field(first, "exchange") : first;
+            route(call, Members.call(exchange, "getAttribute", FUNCTION_PATTERN));
         }
     }
 

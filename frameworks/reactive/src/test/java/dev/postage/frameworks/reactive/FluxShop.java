@@ -2,6 +2,7 @@ package dev.postage.frameworks.reactive;
 
 import dev.postage.frameworks.Clients;
 import dev.postage.frameworks.Work;
+import jakarta.servlet.ServletContainerInitializer;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -120,10 +121,12 @@ final class FluxShop {
         Tomcat tomcat = new Tomcat();
         tomcat.setPort(0);
         tomcat.getConnector().setProperty("address", Clients.HOST);
-        var root = tomcat.addContext("", null);
-        var servlet = Tomcat.addServlet(root, "shop", new TomcatHttpHandlerAdapter(handler));
-        servlet.setAsyncSupported(true);
-        root.addServletMappingDecoded("/", "shop");
+        ServletContainerInitializer shop = (classes, context) -> {
+            var servlet = context.addServlet("shop", new TomcatHttpHandlerAdapter(handler));
+            servlet.setAsyncSupported(true);
+            servlet.addMapping("/");
+        };
+        tomcat.addContext("", null).addServletContainerInitializer(shop, null);
         tomcat.start();
         return tomcat.getConnector().getLocalPort();
     }
