@@ -22,7 +22,7 @@ import org.springframework.kafka.test.EmbeddedKafkaKraftBroker;
 class KafkaIT {
 
     private static final EmbeddedKafkaKraftBroker BROKER =
-            new EmbeddedKafkaKraftBroker(1, 1, "loop", "each", "stream", "nested", "failing", "pool", "queue");
+            new EmbeddedKafkaKraftBroker(1, 1, "loop", "each", "stream", "nested", "failing", "pool", "queue", "later");
 
     @TempDir
     Path folder;
@@ -50,7 +50,9 @@ class KafkaIT {
     void countsEachRecordOnceHoweverItIsRead(String option) throws Exception {
         ServiceRun run = new ServiceRun(PlainConsumers.class, BROKER.getBrokersAsString()).option(option);
 
-        assertThat(run.rows(folder))
+        Map<String, Row> rows = run.rows(folder);
+        assertThat(rows.remove(PlainConsumers.class.getName() + ".startLater")).isNotNull();
+        assertThat(rows)
                 .containsOnly(
                         entry("Kafka loop", Row.each(RECORDS, 10)),
                         entry("Kafka each", Row.each(RECORDS, 10)),
@@ -59,6 +61,7 @@ class KafkaIT {
                         entry("Kafka failing", Row.each(RECORDS / 2, 10)),
                         entry("Kafka failing (failed)", Row.each(RECORDS / 2, 10)),
                         entry("Kafka pool", Row.each(RECORDS, 100)),
+                        entry("Kafka later", Row.each(RECORDS, 10)),
                         entry("Kafka queue", Row.each(RECORDS, 10)));
     }
 

@@ -17,6 +17,7 @@ import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.StringDeserializer;
+import org.springframework.scheduling.annotation.Scheduled;
 
 /** Reads one topic in each common style. A record takes 10 units of work, a task 100, and the work between batches 1,000. */
 final class PlainConsumers {
@@ -36,7 +37,12 @@ final class PlainConsumers {
 
     public static void main(String[] arguments) throws Exception {
         new Thread(PlainConsumers::drainQueue).start();
-        new PlainConsumers(arguments[0]).readAll();
+        PlainConsumers consumers = new PlainConsumers(arguments[0]);
+        consumers.readAll();
+        ExecutorService thread = Executors.newSingleThreadExecutor();
+        thread.submit(() -> consumers.startLater(thread)).get();
+        thread.shutdown();
+        thread.awaitTermination(1, TimeUnit.MINUTES);
         DEQUEUED.acquire(RECORDS);
         POOL.shutdown();
         POOL.awaitTermination(1, TimeUnit.MINUTES);
@@ -70,6 +76,12 @@ final class PlainConsumers {
         read("failing", PlainConsumers::failOnOddOffsets);
         read("pool", batch -> batch.forEach(record -> POOL.execute(() -> Work.times(100))));
         read("queue", batch -> batch.forEach(QUEUE::add));
+    }
+
+    /** A job that starts a consumer does not own its records. */
+    @Scheduled
+    void startLater(ExecutorService thread) {
+        thread.execute(() -> read("later", batch -> batch.forEach(PlainConsumers::handle)));
     }
 
     private void loop() {
