@@ -66,7 +66,8 @@ final class Tomcat implements Framework {
                 return;
             }
             Object response = Members.field(call.self(), "response");
-            request.httpMethod((String) Members.call(call.self(), "getMethod"));
+            // a malformed request may have no method
+            request.httpMethod(String.valueOf(Members.call(call.self(), "getMethod")));
             request.route(route(call.self()), Request.SERVER);
             request.status((Integer) Members.field(response, "coyoteResponse", "status"));
             if ((Boolean) Members.call(response, "isError")) {
