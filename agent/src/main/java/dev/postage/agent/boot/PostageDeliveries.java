@@ -218,13 +218,14 @@ public final class PostageDeliveries {
     private static void end() {
         synchronized (LOCK) {
             long delivery = ++deliveries;
-            PostagePathBudget.delivered(delivery);
             if (delivery == 1 && PostageClock.on) {
                 PostageClock.firstDelivered();
             }
             if (delivery >= expected || isPowerOfTen(delivery)) {
                 mark(2, delivery);
             }
+            // after the mark, which waits for the work that the last warm-up message has handed over
+            PostagePathBudget.delivered(delivery);
         }
     }
 
