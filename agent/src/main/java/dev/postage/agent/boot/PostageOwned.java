@@ -28,6 +28,6 @@ final class PostageOwned extends WeakReference<Object> {
     }
 
     boolean hasLapsed() {
-        return untilFinished && owner.isFinished();
+        return untilFinished && owner.isFinished() && !owner.streaming;
     }
 }

@@ -70,6 +70,11 @@ final class TrackedRequest extends PostageRequest implements Request {
     }
 
     @Override
+    public void streaming(boolean underWay) {
+        streaming = underWay;
+    }
+
+    @Override
     public void own(Object object) {
         PostageRequests.owners.put(object, this, false);
     }

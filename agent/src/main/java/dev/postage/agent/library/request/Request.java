@@ -54,6 +54,9 @@ public interface Request {
     /** Says that the outcome is known. Work that comes later still counts. A request without a method or route gets no row. */
     default void finish() {}
 
+    /** Says whether the response is still being produced. If so, the request keeps its callbacks even after it has finished. */
+    default void streaming(boolean underWay) {}
+
     /** Whether {@link #finish} has been called. */
     boolean isFinished();
 

@@ -30,7 +30,11 @@ final class WebFlux implements Framework {
                 new MockResponses(),
                 // a long response is produced as the connection asks for more
                 Callback.created(RESPONSE_BODY),
-                Callback.runs(RESPONSE_BODY, "request", "onNext", "onError", "onComplete"));
+                Callback.runs(RESPONSE_BODY, "request", "onNext", "onError", "onComplete"),
+                new Streams("<init>"),
+                new Streams("onError"),
+                new Streams("onComplete"),
+                new Streams("cancel"));
     }
 
     /** The context path is left out, because a client can choose it with {@code X-Forwarded-Prefix}. */
@@ -87,6 +91,22 @@ final class WebFlux implements Framework {
         @Override
         public void enter(Call call) {
             call.begin(Request.Kind.ENDPOINT).httpMethod(call.argument(0).toString());
+        }
+    }
+
+    /** A mock request finishes with its status, because the test may never read the body. */
+    private static final class Streams extends Hook {
+        Streams(String method) {
+            super(RESPONSE_BODY, method);
+        }
+
+        @Override
+        public void enter(Call call) {
+            if (call.self() == null) {
+                call.current().streaming(true);
+            } else {
+                call.ownerOf(call.self()).streaming(false);
+            }
         }
     }
 
