@@ -21,6 +21,8 @@ final class JdkConcurrency implements Framework {
                 new Hook("java/util/concurrent/ForkJoinPool", "runWorker", Hook.Role.EVENT_LOOP),
                 new Hook("java/util/concurrent/DelayScheduler", "loop", Hook.Role.EVENT_LOOP),
                 new Hook("java/util/TimerThread", "mainLoop", Hook.Role.EVENT_LOOP),
+                // the JDK's own threads, such as the one that the first virtual thread starts
+                new Hook("jdk/internal/misc/InnocuousThread", "run", Hook.Role.EVENT_LOOP),
                 new Hook("sun/net/www/http/KeepAliveCache", "run", Hook.Role.EVENT_LOOP),
                 new Hook("sun/nio/ch/SelectorImpl", "lockAndDoSelect", Hook.Role.EVENT_LOOP));
     }
