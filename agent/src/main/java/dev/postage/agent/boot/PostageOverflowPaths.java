@@ -21,6 +21,12 @@ final class PostageOverflowPaths {
         this.tree = tree;
     }
 
+    /** @param parent has no children yet */
+    PostageOverflowPaths(PostageTree tree, PostageTreeNode parent) {
+        this.tree = tree;
+        this.parent = parent;
+    }
+
     /** Returns the node for a method, adding it if necessary. */
     PostageTreeNode node(int classNumber, int method, int slots) {
         PostageTreeNode node = table.length == 0 ? null : table[indexOf(table, classNumber, method)];

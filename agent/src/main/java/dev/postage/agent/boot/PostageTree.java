@@ -37,10 +37,18 @@ public final class PostageTree {
     /** The thread whose agent overhead includes this tree's memory; null for a sum. */
     private final PostageThread owner;
 
+    /** Finds the overflow paths of a sum, which are too many to search one by one. Null until it has any. */
+    private PostageOverflowPaths overflow;
+
     PostageTree(PostageThread owner) {
         this.owner = owner;
         chargeToAgent(treeBytes + PostageLayout.arrayBytes(nodes.length, 1));
         add(null, 0, 0, 0);
+    }
+
+    /** Ends any warm-up, however many deliveries have ended. */
+    public static void endWarmUp() {
+        PostagePathBudget.delivered(warmUp);
     }
 
     /** Returns an empty tree to which others can be added. */
@@ -84,6 +92,10 @@ public final class PostageTree {
 
     /** Returns the child of a node for a method, adding it if necessary. Ignores the budget, so it is for sums only. */
     public PostageTreeNode path(PostageTreeNode from, int classNumber, int method, int slots) {
+        if (from.classNumber == LIMIT_REACHED) {
+            overflow = overflow == null ? new PostageOverflowPaths(this, from) : overflow;
+            return overflow.node(classNumber, method, slots);
+        }
         PostageTreeNode existing = find(from, classNumber, method);
         return existing == null ? add(from, classNumber, method, slots) : existing;
     }
