@@ -15,9 +15,16 @@ import java.util.function.Function;
 /** The default limits of a service that was measured under load. Each regression breaks the limits of only one row. */
 final class ServiceDefaults {
 
-    /** Timing decides how often a server parks, wakes a selector or finds a result ready, and each of those allocates. */
-    private static final Map<MetricType, String> OF_ENDPOINTS =
-            Map.of(MetricType.OBJECTS, "+" + NoiseThresholds.ENDPOINT_NOISE_PERCENT + "%+2", MetricType.TIME, "+50%+5");
+    /** Timing decides how often a server parks, wakes a selector or finds a result ready, and which thread writes to a shared connection. */
+    private static final Map<MetricType, String> OF_ENDPOINTS = Map.of(
+            MetricType.OBJECTS,
+            "+" + NoiseThresholds.ENDPOINT_NOISE_PERCENT + "%+2",
+            MetricType.TIME,
+            "+50%+5",
+            MetricType.SOCKET_WRITES,
+            "+25%+0.5",
+            MetricType.SOCKET_BYTES_WRITTEN,
+            "+50%+64");
 
     /** A worker that takes requests from its own queue makes these calls in the background. */
     private static final Set<String> REMOTE_CALLS = Set.of("sql.statements", "http.calls");

@@ -21,6 +21,9 @@ final class RetainedCosts {
                     counts -> counts.extra(MetricType.RETAINED_BYTES.key()))
             .thenComparing(Counts.BY_COST);
 
+    /** Each metric of a Kafka client adds one of these every 30 seconds, until it has three. */
+    private static final String KAFKA_SAMPLES = "org.apache.kafka.common.metrics.stats.";
+
     private final List<List<Counts>> byMeasurement;
     private final List<Counts> all;
     private final List<String> labels;
@@ -34,7 +37,7 @@ final class RetainedCosts {
 
     /** A running service fills pools and buffers at any time, so a type only counts as far as it grows in every round. */
     private static Counts inEveryRound(List<Counts> rounds) {
-        Counts least = MethodSpreads.each(rounds, Math::min);
+        Counts least = MethodSpreads.each(rounds, Math::min).filter(key -> !key.contains(KAFKA_SAMPLES));
         SortedMap<String, Long> values = new TreeMap<>(least.extra());
         for (String label : List.of(MetricType.RETAINED_OBJECTS.key(), MetricType.RETAINED_BYTES.key())) {
             values.put(

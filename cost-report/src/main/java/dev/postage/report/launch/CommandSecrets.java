@@ -44,7 +44,7 @@ public final class CommandSecrets {
                 .map(setting -> setting.group(2));
         Stream<String> users = USER.matcher(literal).results().map(user -> user.group(1));
         Stream<String> values = Stream.concat(named, users)
-                .filter(value -> !value.endsWith("\0"))
+                .filter(value -> value.length() > 3 && !value.endsWith("\0"))
                 .flatMap(value -> Stream.of(value, value.replaceFirst("^[^:=]*[:=](?=[^=])", "")));
         return Stream.concat(values, RANDOM.matcher(literal).results().map(MatchResult::group))
                 .collect(Collectors.toSet());

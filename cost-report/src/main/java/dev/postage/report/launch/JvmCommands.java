@@ -11,9 +11,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 
 /** Builds the commands that start JVMs. The flags themselves, each with its reason, are in {@link MeasuredJvmFlags}. */
 public final class JvmCommands {
+    private static final Pattern HEAP_SIZE = Pattern.compile("^-(Xm[sx]|XX:\\w*(HeapSize|RAM))");
+
+    /** The usual heap leaves 256 MB for old objects, which is too little for a framework and its instrumented classes. */
+    private static final String SERVICE_HEAP = "-Xmx2g";
+
     private JvmCommands() {}
 
     /**
@@ -33,6 +39,9 @@ public final class JvmCommands {
                 new ArrayList<>(IndirectOptions.inVariables(program.inputs().environment(jvm.environment())));
         ownOptions.addAll(IndirectOptions.expanded(new JavaArguments(own).options(), program.directory()));
 
+        if (plan.isService() && ownOptions.stream().noneMatch(HEAP_SIZE.asPredicate())) {
+            ownOptions.add(SERVICE_HEAP);
+        }
         List<String> options = new ArrayList<>();
         MeasuredJvmFlags.of(jvm.mode().flags(jvm.java()), ownOptions).forEach(flag -> options.add(flag.word()));
         options.addAll(jvm.pages().words());

@@ -14,6 +14,7 @@ import dev.postage.report.launch.LaunchException;
 import dev.postage.report.launch.ScenarioPlan;
 import dev.postage.report.measure.runner.ServiceRunner;
 import dev.postage.report.measure.runner.ServiceRunner.Step;
+import dev.postage.report.runs.CallPaths;
 import dev.postage.report.runs.CallTree;
 import dev.postage.report.runs.LoadRound;
 import dev.postage.report.runs.OwnCode;
@@ -131,7 +132,11 @@ record ServiceMeasurement(RunnerFactory runners, Cleanup call, ScenarioPlan plan
             return LineCosts.failed("the load did not reach this endpoint again");
         }
         CallTree tree = row.isEndpoint() ? round.tree(row.name()) : round.tree();
-        return LineCosts.of(LineMeasurement.priced(round.after().process(), tree), owners);
+        CallTree withPaths = tree.without(CallPaths.LIMIT_REACHED);
+        if (2 * withPaths.total().instructions() < tree.total().instructions()) {
+            return LineCosts.failed("the requests had too many call paths. Send fewer kinds of request in one load");
+        }
+        return LineCosts.of(LineMeasurement.priced(round.after().process(), withPaths), owners);
     }
 
     /**

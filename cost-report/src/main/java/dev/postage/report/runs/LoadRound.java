@@ -49,7 +49,8 @@ public record LoadRound(ServiceSnapshot before, ServiceSnapshot after) {
             int root = builder.call(-1, new MethodKey("request", row, ""));
             builder.addAll(
                     difference(row),
-                    (caller, method) -> builder.call(caller < 0 ? root : caller, method),
+                    (caller, method) ->
+                            builder.call(caller < 0 && !method.equals(CallPaths.LIMIT_REACHED) ? root : caller, method),
                     UnaryOperator.identity());
         }
         return builder.build();

@@ -125,7 +125,7 @@ public final class NoiseThresholds {
 
     // Services under load
 
-    /** How far an endpoint's counts may move between JVMs, beyond the spread of one JVM's rounds. */
+    /** How far an endpoint's counts may move between JVMs, beyond the spread of one JVM's rounds. Observed: under 1 % in a Spring service. */
     public static final int ENDPOINT_NOISE_PERCENT = 2;
 
     // Test suites

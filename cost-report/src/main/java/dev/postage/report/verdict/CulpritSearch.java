@@ -10,7 +10,6 @@ import dev.postage.report.cost.lines.Actions;
 import dev.postage.report.cost.lines.LineCost;
 import dev.postage.report.cost.lines.LineGrowth;
 import dev.postage.report.cost.lines.MeasuredLine;
-import dev.postage.report.lines.RecordedLine;
 import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.Items;
 import dev.postage.report.runs.RetainedMemory;
@@ -86,21 +85,12 @@ final class CulpritSearch {
 
     /** Keeping an object takes far less work than a service's other lines vary by, so only new calls and allocations are suspects. */
     private Culprits withNewActions(Recorded before) {
-        Set<String> known =
-                before.lines().stream().flatMap(CulpritSearch::actions).collect(Collectors.toSet());
-        Set<String> suspects = lines.stream()
-                .filter(line -> !actions(line.recorded()).allMatch(known::contains))
-                .map(line -> line.place().position())
-                .collect(Collectors.toSet());
-        List<LineCost> grown = LineGrowth.between(before.lines(), lines, Counts::instructions).stream()
-                .filter(line -> suspects.contains(line.position()))
-                .limit(MAX_LINES)
-                .toList();
-        return new Culprits(grown, true, false);
-    }
-
-    private static Stream<String> actions(RecordedLine line) {
-        return line.actions().keySet().stream().map(action -> line.method() + " " + action);
+        return new Culprits(
+                LineGrowth.withNewActions(before.lines(), lines).stream()
+                        .limit(MAX_LINES)
+                        .toList(),
+                true,
+                false);
     }
 
     /** Without lines in the baseline, those of the methods that grew are the best guess. */

@@ -24,4 +24,15 @@ final class SecretVariablesTest {
         assertThat(settings.environment()).containsExactly("COLOUR", "MODE=fast");
         assertThat(settings.names()).containsExactly("COLOUR", "APP_DB_PASSWORD", "APP_ARGUMENT", "APP_ARGUMENT_2");
     }
+
+    @Test
+    void keepsThePortAndReplacesALoadWithASecret() {
+        SecretVariables settings = new SecretVariables(
+                new Program(List.of("-Dport={port}", "-jar", "a.jar", "--server.port={port}"), Path.of("")));
+
+        assertThat(settings.options()).containsExactly("-Dport={port}");
+        assertThat(settings.arguments()).containsExactly("--server.port={port}");
+        assertThat(settings.command("load", "./load {n} --token opal")).isEqualTo("{env:APP_LOAD}");
+        assertThat(settings.names()).containsExactly("APP_LOAD");
+    }
 }

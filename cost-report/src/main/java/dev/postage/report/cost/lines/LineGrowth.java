@@ -74,6 +74,15 @@ public final class LineGrowth {
                 .toList();
     }
 
+    /** The growth of the new or edited lines that call or allocate something that they did not before, the largest first. */
+    public static List<LineCost> withNewActions(List<RecordedLine> before, List<MeasuredLine> now) {
+        return LineMatcher.match(now, before).stream()
+                .filter(line -> line.changed() && line.newActions().findAny().isPresent())
+                .map(line -> line.growth(Counts::instructions))
+                .sorted(Comparator.comparingLong(line -> -line.counts().instructions()))
+                .toList();
+    }
+
     private static LineCost sum(List<Share> shares, ToDoubleFunction<Counts> weight) {
         Share most = Collections.max(
                 shares, Comparator.comparingDouble(share -> weight.applyAsDouble(share.growth.counts())));

@@ -62,7 +62,7 @@ record ClassCache(Optional<Path> folder) {
     private static final long MODULES_INDEX_BYTES = 4 << 20;
 
     private static final String PROGRAM = ".program";
-    private static final long MAX_BYTES_OF_PROGRAMS = 256L << 20;
+    private static final long MAX_BYTES_OF_PROGRAMS = 512L << 20;
 
     /** The checksums of the JDK's and the agent's files, which every key needs, by path, size and date. */
     private static final Map<String, String> SUMS = new ConcurrentHashMap<>();
