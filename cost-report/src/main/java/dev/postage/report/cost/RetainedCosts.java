@@ -2,6 +2,7 @@ package dev.postage.report.cost;
 
 import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.Items;
+import dev.postage.report.runs.NoiseThresholds;
 import dev.postage.report.runs.RetainedMemory;
 import dev.postage.report.runs.RunSet;
 import dev.postage.report.runs.ServiceRow;
@@ -37,7 +38,8 @@ final class RetainedCosts {
 
     /** A running service fills pools and buffers at any time, so a type only counts as far as it grows in every round. */
     private static Counts inEveryRound(List<Counts> rounds) {
-        Counts least = MethodSpreads.each(rounds, Math::min).filter(key -> !key.contains(KAFKA_SAMPLES));
+        Counts least =
+                withoutBuffers(MethodSpreads.each(rounds, Math::min).filter(key -> !key.contains(KAFKA_SAMPLES)));
         SortedMap<String, Long> values = new TreeMap<>(least.extra());
         for (String label : List.of(MetricType.RETAINED_OBJECTS.key(), MetricType.RETAINED_BYTES.key())) {
             values.put(
@@ -47,6 +49,13 @@ final class RetainedCosts {
                             .sum());
         }
         return new Counts(0, 0, 0, values);
+    }
+
+    /** If no type gains objects, arrays and direct buffers that have grown a little are no sign of a leak. */
+    private static Counts withoutBuffers(Counts retained) {
+        boolean gainsObjects =
+                !Items.of(retained, MetricType.RETAINED_OBJECTS.key()).isEmpty();
+        return retained.filter(key -> gainsObjects || retained.extra(key) >= NoiseThresholds.SERVICE_BUFFER_BYTES);
     }
 
     /** The cost with the median of what its JVMs retained, and their spread. Unchanged unless every measurement has it. */

@@ -128,6 +128,9 @@ public final class NoiseThresholds {
     /** How far an endpoint's counts may move between JVMs, beyond the spread of one JVM's rounds. Observed: under 1 % in a Spring service. */
     public static final int ENDPOINT_NOISE_PERCENT = 2;
 
+    /** How much a service's arrays of one type may grow in every round. Observed: 16 KB of bytes in a Spring service without a leak. */
+    public static final int SERVICE_BUFFER_BYTES = 64 * 1024;
+
     // Test suites
 
     /**

@@ -13,8 +13,11 @@ import dev.postage.report.runs.Items;
 import dev.postage.report.runs.Run;
 import dev.postage.report.runs.RunException;
 import dev.postage.report.runs.RunSet;
+import dev.postage.report.runs.ServiceRow;
 import dev.postage.report.sample.LiveRuns;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -51,6 +54,29 @@ final class RetainedCostsTest {
                         type("java.lang.PostageThread", 100, 9_600)));
 
         assertThat(steady.extra()).isEmpty();
+    }
+
+    @Test
+    void countsOnlyWhatAServiceKeepsInEveryRound() throws RunException {
+        LiveMemory.Type nodes = type("shop.Node", 100, 2_400);
+
+        assertThat(inService(nodes, nodes)).isEqualTo(2_400);
+        assertThat(inService(nodes, type("shop.Session", 100, 2_400))).isZero();
+        assertThat(inService(type("[B", 1, 140_000), type("[B", 1, 16_000))).isZero();
+        assertThat(inService(type("[B", 1, 140_000), type("[B", 1, 70_000))).isEqualTo(70_000);
+    }
+
+    private static long inService(LiveMemory.Type... growthByRound) throws RunException {
+        List<RunSet> rounds = new ArrayList<>();
+        for (LiveMemory.Type growth : growthByRound) {
+            rounds.add(RunSet.of(runs(heap(), heap(growth)).runs().stream()
+                    .map(run -> run.withFingerprint(Map.of(ServiceRow.SERVICE_ENTRY, "shop")))
+                    .toList()));
+        }
+        return Cost.of(Scenario.of("shop", Expectation.OPEN), rounds, Owners.standard())
+                .figures()
+                .steady()
+                .extra(BYTES);
     }
 
     @Test

@@ -3,7 +3,6 @@ package dev.postage.report.document.section;
 import dev.postage.report.cost.Amount;
 import dev.postage.report.cost.MetricId;
 import dev.postage.report.cost.MetricType;
-import dev.postage.report.document.ItemCost;
 import dev.postage.report.document.Measured;
 import dev.postage.report.document.ReportDocument;
 import dev.postage.report.document.layout.Cell;
@@ -16,6 +15,7 @@ import dev.postage.report.document.text.MetricFormatter;
 import dev.postage.report.document.text.MetricWords;
 import dev.postage.report.document.text.Numbers;
 import dev.postage.report.document.text.TimeNotes;
+import dev.postage.report.runs.ServiceRow;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -99,11 +99,16 @@ final class OtherMetrics {
                 report,
                 measured -> ItemTables.BRIEF.costs(
                         measured.metricDetails().items().stream()
-                                .filter(ItemCost::likelyNPlusOne)
+                                .filter(item -> item.likelyNPlusOne() && !isWholeService(report, measured))
                                 .filter(item ->
                                         !MetricFormatter.broken(measured).contains(item.metric()))
                                 .toList(),
                         measured.metrics()));
+    }
+
+    /** It adds up the requests of several endpoints, each of which may run a statement once. */
+    private static boolean isWholeService(ReportDocument report, Measured measured) {
+        return report.condition(measured, ServiceRow.SERVICE_ENTRY).equals(Optional.of(measured.name()));
     }
 
     /** @param verbose whether every item is listed, and not only the first SQL statements and retained types */
