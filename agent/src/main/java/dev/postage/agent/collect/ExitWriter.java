@@ -3,6 +3,7 @@ package dev.postage.agent.collect;
 import dev.postage.agent.boot.PostageDeliveries;
 import dev.postage.agent.boot.PostageThread;
 import dev.postage.agent.boot.PostageThreads;
+import dev.postage.agent.boot.PostageTree;
 import dev.postage.agent.counts.CountedMetric;
 import dev.postage.agent.counts.CountsWriter;
 import dev.postage.agent.counts.Coverage;
@@ -110,6 +111,11 @@ public final class ExitWriter implements Runnable {
                 CountsWriter.write(
                         request == SnapshotRequest.ROWS ? rows() : counts(true, request == SnapshotRequest.MEMORY),
                         out);
+                if (request != SnapshotRequest.ROWS) {
+                    // a service has no planned deliveries, so its warm-up ends with the snapshot that will be
+                    // subtracted
+                    PostageTree.endWarmUp();
+                }
             }
         } catch (IOException | RuntimeException | Error e) {
             if (!snapshotFailed) {

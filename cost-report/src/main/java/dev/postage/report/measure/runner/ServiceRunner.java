@@ -35,6 +35,9 @@ public record ServiceRunner(SharedRunState shared, ScenarioLauncher launcher, Pr
     /** The agent is to answer requests for snapshots, and to write none by itself. */
     private static final long SNAPSHOT_SECONDS = 1_000_000;
 
+    /** The warm-up lasts until the first snapshot. Without it, a framework's first request would use up all call paths. */
+    private static final List<String> BY_PATH = List.of("tree=on", "warmup=" + Integer.MAX_VALUE);
+
     /**
      * One run of the load.
      *
@@ -77,8 +80,8 @@ public record ServiceRunner(SharedRunState shared, ScenarioLauncher launcher, Pr
                 "out=" + files().counts(),
                 "woven=" + files().instrumented(),
                 "requests=threads",
-                "snapshots=" + SNAPSHOT_SECONDS,
-                shared.jvm().agent().byPath() ? "tree=on" : "retained=on"));
+                "snapshots=" + SNAPSHOT_SECONDS));
+        options.addAll(shared.jvm().agent().byPath() ? BY_PATH : List.of("retained=on"));
         plan.deliveryPoints().forEach(point -> options.add("delivery=" + point));
         plan.excluded().forEach(pattern -> options.add("exclude=" + pattern));
         plan.metrics().forEach(label -> options.add("metrics=" + label));
