@@ -24,9 +24,10 @@ public record SuiteJudge(Optional<SavedSuite> baseline, List<ScopedLimit> comman
     public JudgedSuite judge(SuiteCost suite) {
         List<Fingerprint.Difference> differences = differences(suite);
         Optional<SavedSuite> comparable = baseline.filter(saved -> differences.isEmpty());
+        List<ScopedLimit> ofEndpoints = limitsOfEndpoints(suite);
         List<JudgedTest> tests = suite.tests().stream()
                 .map(test -> JudgedTest.unchecked(test, comparable))
-                .map(test -> test.checked(limits(test, suite.metrics())))
+                .map(test -> test.checked(limits(test, suite.metrics(), ofEndpoints)))
                 .toList();
         return new JudgedSuite(
                 suite,
@@ -57,7 +58,19 @@ public record SuiteJudge(Optional<SavedSuite> baseline, List<ScopedLimit> comman
                 .toList();
     }
 
-    private List<Limit> limits(JudgedTest test, List<MetricId> metrics) {
+    /** A fixed limit that was chosen for tests says nothing about the server that they call. */
+    private List<ScopedLimit> limitsOfEndpoints(SuiteCost suite) {
+        List<String> tests = suite.tests().stream()
+                .filter(test -> !test.row().isRequest())
+                .flatMap(test -> test.names().stream())
+                .toList();
+        return commandLine.stream()
+                .filter(scoped -> scoped.limit().needsBaseline() || scoped.fitsNone(tests))
+                .toList();
+    }
+
+    private List<Limit> limits(JudgedTest test, List<MetricId> metrics, List<ScopedLimit> ofEndpoints) {
+        List<ScopedLimit> given = test.cost().method().className().isEmpty() ? ofEndpoints : commandLine;
         List<DefaultLimit> defaults = baseline.isEmpty()
                 ? List.of()
                 : test.before(Phase.STEADY)
@@ -67,7 +80,7 @@ public record SuiteJudge(Optional<SavedSuite> baseline, List<ScopedLimit> comman
                                 List.of(Metric.INSTRUCTIONS, Metric.BLOCKS),
                                 test.cost().available(Phase.STEADY),
                                 1));
-        return AppliedLimits.choose(test.cost().names(), List.of(), commandLine, Limit.of(defaults)).applied().stream()
+        return AppliedLimits.choose(test.cost().names(), List.of(), given, Limit.of(defaults)).applied().stream()
                 .filter(limit -> !isAbsentBuiltIn(limit.measure().id(), metrics))
                 .toList();
     }

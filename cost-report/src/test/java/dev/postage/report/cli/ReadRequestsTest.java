@@ -209,4 +209,11 @@ final class ReadRequestsTest extends ReadCommandFixture {
         run(0, "merge", "result.json");
         assertThat(output(0, counts, "--limit", "*:cold.objects<=1")).contains("1 not checked");
     }
+
+    @Test
+    void aFixedLimitOnTestsLeavesTheirServerAlone() throws IOException {
+        ServiceCountsFile counts = service("same").orders(5_000, 5_000).row(Kind.TEST, "buys", 100);
+        output(0, counts, "--limit", "*:instructions<=1000");
+        output(3, counts, "--limit", "* /*:instructions<=1000");
+    }
 }
