@@ -456,6 +456,10 @@
                     <includes>
                       <include>dev.postage</include>
                     </includes>
+                    <excludes>
+                      <!-- japicmp takes a new annotation element for an abstract method, although it has a default -->
+                      <exclude>dev.postage.junit.MessageCost#requests()</exclude>
+                    </excludes>
                     <!-- the released classes refer to others, which are not part of the API -->
                     <ignoreMissingClasses>true</ignoreMissingClasses>
                     <onlyModified>true</onlyModified>
