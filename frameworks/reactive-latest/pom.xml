@@ -81,16 +81,5 @@
 
   <build>
     <testSourceDirectory>../reactive/src/test/java</testSourceDirectory>
-    <plugins>
-      <plugin>
-        <artifactId>maven-compiler-plugin</artifactId>
-        <configuration>
-          <compilerArgs combine.children="append">
-            <!-- Vert.x uses annotations that it does not ship -->
-            <arg>-Xlint:-classfile</arg>
-          </compilerArgs>
-        </configuration>
-      </plugin>
-    </plugins>
   </build>
 </project>
