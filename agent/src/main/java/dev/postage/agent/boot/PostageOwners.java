@@ -33,13 +33,12 @@ public final class PostageOwners {
         Thread self = Thread.currentThread();
         try {
             lock.acquire();
-            PostageOwned first = unlink(object, entry.hash);
+            PostageOwned first = sweep(object, entry.hash);
             if (queued && first != null) {
                 first.last.behind = entry;
                 first.last = entry;
-                link(first);
             } else {
-                link(entry);
+                replace(first, entry);
             }
         } finally {
             if (lock.holder == self) {
@@ -83,8 +82,8 @@ public final class PostageOwners {
         Thread self = Thread.currentThread();
         try {
             lock.acquire();
-            PostageOwned first = unlink(task, hash);
-            return first == null ? null : relinkWithout(first, wanted == null ? first.owner : wanted);
+            PostageOwned first = sweep(task, hash);
+            return first == null ? null : remove(first, wanted == null ? first.owner : wanted);
         } finally {
             if (lock.holder == self) {
                 lock.holder = null;
@@ -92,15 +91,14 @@ public final class PostageOwners {
         }
     }
 
-    private PostageRequest relinkWithout(PostageOwned first, PostageRequest wanted) {
+    private PostageRequest remove(PostageOwned first, PostageRequest wanted) {
         if (first.owner == wanted) {
             if (first.behind != null) {
                 first.behind.last = first.last;
-                link(first.behind);
             }
+            replace(first, first.behind);
             return wanted;
         }
-        link(first);
         for (PostageOwned entry = first; entry.behind != null; entry = entry.behind) {
             if (entry.behind.owner == wanted) {
                 entry.behind = entry.behind.behind;
@@ -111,18 +109,31 @@ public final class PostageOwners {
         return null;
     }
 
-    private void link(PostageOwned entry) {
-        entry.next = buckets[entry.hash & BUCKETS - 1];
-        buckets[entry.hash & BUCKETS - 1] = entry;
+    /** Either may be null. The new entry goes in first, so that {@link #mayContain} never finds the bucket empty in between. */
+    private void replace(PostageOwned old, PostageOwned entry) {
+        int bucket = (old == null ? entry : old).hash & BUCKETS - 1;
+        if (entry != null) {
+            entry.next = buckets[bucket];
+            buckets[bucket] = entry;
+        }
+        if (old != null && buckets[bucket] == old) {
+            buckets[bucket] = old.next;
+        } else if (old != null) {
+            PostageOwned before = buckets[bucket];
+            while (before.next != old) {
+                before = before.next;
+            }
+            before.next = old.next;
+        }
     }
 
-    /** Removes the object's first entry and returns it, or null. Also drops the dead entries of its bucket. */
-    private PostageOwned unlink(Object object, int hash) {
+    /** Returns the object's first entry, or null. Also drops the dead entries of its bucket. */
+    private PostageOwned sweep(Object object, int hash) {
         PostageOwned found = null;
         PostageOwned kept = null;
         for (PostageOwned entry = buckets[hash & BUCKETS - 1]; entry != null; entry = entry.next) {
             found = entry.hash == hash && entry.refersTo(object) ? entry : found;
-            if (entry != found && !entry.hasLapsed() && !entry.refersTo(null)) {
+            if (entry == found || (!entry.hasLapsed() && !entry.refersTo(null))) {
                 kept = entry;
             } else if (kept == null) {
                 buckets[hash & BUCKETS - 1] = entry.next;
