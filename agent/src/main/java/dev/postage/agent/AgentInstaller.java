@@ -45,7 +45,6 @@ import java.io.IOException;
 import java.lang.instrument.Instrumentation;
 import java.lang.instrument.UnmodifiableClassException;
 import java.lang.reflect.Method;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -106,7 +105,7 @@ final class AgentInstaller {
         ClassInstrumenter instrumenter = new ClassInstrumenter(
                 deliveries, unit, options.tree(), options.timed(), options.tracksContacts(), probes);
         ConstantPatcher patcher = options.pinned() ? ConstantPatcher.on() : ConstantPatcher.off();
-        InstrumentedClassCache cache = openCache(options, unit);
+        InstrumentedClassCache cache = ClassCaches.open(options, unit);
 
         StartupClasses startup =
                 new StartupClasses(options.mayDeliverInJdk() ? options.cacheKey(unit) : options.jdkCacheKey(unit));
@@ -246,44 +245,6 @@ final class AgentInstaller {
             retransform(instrumentation, loaded);
             startup.switchOn();
         }
-    }
-
-    private static InstrumentedClassCache openCache(AgentOptions options, CountingUnit unit) {
-        InstrumentedClassCache cache = InstrumentedClassCache.NONE;
-        if (options.cacheFile().isPresent()) {
-            Path file = options.cacheFile().get();
-            try {
-                cache = InstrumentedClassCache.at(file, cacheKey(options, unit));
-            } catch (IOException e) {
-                notUsed(file, e);
-            }
-        }
-        if (options.jdkCacheFile().isPresent() && !options.mayDeliverInJdk()) {
-            Path file = options.jdkCacheFile().get();
-            try {
-                cache = cache.withJdkCache(file, options.jdkCacheKey(unit));
-            } catch (IOException e) {
-                notUsed(file, e);
-            }
-        }
-        return cache;
-    }
-
-    /** Postage gives each measurement its own cache file. A user's file may come from another agent or JDK. */
-    private static String cacheKey(AgentOptions options, CountingUnit unit) throws IOException {
-        String key = options.cacheKey(unit);
-        return options.pinned()
-                ? key
-                : key.concat(", by agent ")
-                        .concat(AgentClassGuard.stamp())
-                        .concat(", on JVM ")
-                        .concat(System.getProperty("java.vm.version"));
-    }
-
-    /** An unusable cache only costs time; the counts are the same. */
-    private static void notUsed(Path file, IOException reason) {
-        System.err.println("postage agent, note: ignoring the class cache " + file + " because " + reason.getMessage()
-                + "; delete the file");
     }
 
     private static void retransform(Instrumentation instrumentation, List<Class<?>> loaded)

@@ -28,11 +28,13 @@ public final class PostageCounters {
      * Like {@link #page}, for JVMs that compile in the background and may run for days, where inlining pays off. It is
      * just too long for C1 to inline, and C2 inlines it where it is hot; forcing it would double their work in a test run.
      */
-    public static long[] pageInlined(int classNumber) {
+    public static long[] markedPage(int classNumber, int methodBit) {
         Thread thread = Thread.currentThread();
         PostageThread state = PostageThreads.RECENT[PostageThreads.recentIndex(thread)];
         long[] page = state.thread == thread ? state.counts[classNumber] : null;
-        return page == null ? page(classNumber) : page;
+        page = page == null ? page(classNumber) : page;
+        page[0] |= 1L << methodBit;
+        return page;
     }
 
     /** Counts the single instruction of the uninstrumented {@code Object.<init>} if a method handle is about to call it. */

@@ -38,10 +38,9 @@ final class CostBuilder {
     /** Reads a sheet, and moves its counts to another. The pages that were used stay, since the next request probably needs them too. */
     CostBuilder drain(PostageSheet sheet, PostageSheet target) {
         for (int word = 0; word < sheet.open.length; word++) {
-            int number = word * Long.SIZE;
-            for (long bits = sheet.open[word]; bits != 0; bits >>>= 1, number++) {
-                if ((bits & 1) != 0
-                        && (sheet.pages[number] == null || !add(number, sheet.pages[number], target.page(number)))) {
+            for (long bits = sheet.open[word]; bits != 0; bits &= bits - 1) {
+                int number = word * Long.SIZE + Long.numberOfTrailingZeros(bits);
+                if (sheet.pages[number] == null || !add(number, sheet.pages[number], target.page(number))) {
                     sheet.close(number);
                 }
             }
@@ -59,7 +58,9 @@ final class CostBuilder {
             descending = new InvocationCost.Statement(number, slots.statement, page[0], descending);
         }
         long before = sums[0];
-        boolean used = addSlots(slots, page, number, target);
+        boolean used = (target != null && slots.hasMask())
+                ? addMarked(slots, page, number, target)
+                : addSlots(slots, page, number, target, 0, page.length);
         if (slots.location != null && !own) {
             int library = slots.location.number;
             libraries = library < libraries.length ? libraries : Arrays.copyOf(libraries, 2 * library + Long.SIZE);
@@ -68,9 +69,24 @@ final class CostBuilder {
         return used;
     }
 
-    private boolean addSlots(ClassSlots slots, long[] page, int number, long[] target) {
+    /** A request runs few of a class's methods, and reading the slots of the others would take longer than the request itself. */
+    private boolean addMarked(ClassSlots slots, long[] page, int number, long[] target) {
+        long mask = page[0];
+        page[0] = 0;
+        target[0] |= mask;
+        for (long bits = mask; bits != 0; bits &= bits - 1) {
+            for (int method = Long.numberOfTrailingZeros(bits);
+                    method < slots.instructions.length;
+                    method += Long.SIZE) {
+                addSlots(slots, page, number, target, slots.instructions[method], slots.end(method));
+            }
+        }
+        return mask != 0;
+    }
+
+    private boolean addSlots(ClassSlots slots, long[] page, int number, long[] target, int from, int to) {
         boolean used = false;
-        for (int slot = 0; slot < page.length; slot++) {
+        for (int slot = from; slot < to; slot++) {
             long count = page[slot];
             if (count != 0) {
                 used = true;

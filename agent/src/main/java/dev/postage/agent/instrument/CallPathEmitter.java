@@ -28,7 +28,7 @@ final class CallPathEmitter {
     /** Stack: unchanged. Stores the counters of the method's call path, or else the page of its class, in a local variable. */
     void fetchCounters() {
         if (!plan.byPath()) {
-            CounterCalls.openPage(mv, plan.pageLocal(), plan.outsideIntrinsics());
+            CounterCalls.openPage(mv, plan);
             return;
         }
         mv.visitLdcInsn(CounterCalls.CLASS_NUMBER); // class

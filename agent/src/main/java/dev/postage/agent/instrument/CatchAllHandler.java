@@ -104,8 +104,8 @@ final class CatchAllHandler {
         if (plan.findsTests()) {
             InvocationCalls.unwinds(mv);
         }
-        plan.threadEnds(mv);
-        plan.ends(mv, true);
+        plan.callbacks().threadEnds(mv);
+        plan.callbacks().ends(mv, true);
         mv.visitInsn(Opcodes.ATHROW);
     }
 }

@@ -51,6 +51,9 @@ final class ClassContext {
         this.clock = clock;
         this.hooks = deliveries.hooksIn(className, superName);
         this.sites = new SlotAllocator(byPath);
+        if (!byPath && unit == CountingUnit.OUTSIDE_INTRINSICS) {
+            sites.reserveMask();
+        }
     }
 
     /** Internal name with slashes. */
@@ -142,8 +145,8 @@ final class ClassContext {
     }
 
     /** The calls that track requests in a method; empty for most. */
-    Optional<RequestCalls> requestCalls(MethodPlan method) {
-        return hooks.length == 0 ? Optional.empty() : RequestCalls.of(method, deliveries.hooks(), hooks);
+    Optional<RequestCalls> requestCalls(MethodPlan method, boolean isPoint) {
+        return hooks.length == 0 ? Optional.empty() : RequestCalls.of(method, isPoint, deliveries.hooks(), hooks);
     }
 
     boolean findsTests() {

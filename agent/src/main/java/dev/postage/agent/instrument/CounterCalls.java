@@ -54,15 +54,16 @@ final class CounterCalls {
         }
     }
 
-    /**
-     * Stack: unchanged. Stores the thread's page for this class in a local variable.
-     *
-     * @param inlined whether the JIT compiler should inline the lookup
-     */
-    static void openPage(MethodVisitor mv, int pageLocal, boolean inlined) {
+    /** Stack: unchanged. Stores the thread's page for this class in a local variable. */
+    static void openPage(MethodVisitor mv, MethodPlan plan) {
         mv.visitLdcInsn(CLASS_NUMBER); // class
-        call(mv, COUNTERS, inlined ? "pageInlined" : "page", "(I)[J"); // page
-        mv.visitVarInsn(Opcodes.ASTORE, pageLocal); // (empty)
+        if (plan.outsideIntrinsics()) {
+            push(mv, plan.sites().methodBit()); // class, bit
+            call(mv, COUNTERS, "markedPage", "(II)[J"); // page
+        } else {
+            call(mv, COUNTERS, "page", "(I)[J"); // page
+        }
+        mv.visitVarInsn(Opcodes.ASTORE, plan.pageLocal()); // (empty)
     }
 
     /** Stack: unchanged. Adds a local variable to the slot, as an unsigned number if it may have overflowed. */

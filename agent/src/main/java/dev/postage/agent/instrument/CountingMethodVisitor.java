@@ -48,8 +48,8 @@ final class CountingMethodVisitor extends MethodVisitor {
     @Override
     public void visitCode() {
         mv.visitCode();
-        plan.prologue(mv, frames);
-        plan.begins(mv);
+        plan.callbacks().prologue(mv, frames);
+        plan.callbacks().begins(mv);
         lambdaTests.methodBegins();
         paths.fetchCounters();
         if (plan.local()) {
@@ -97,8 +97,8 @@ final class CountingMethodVisitor extends MethodVisitor {
         metrics.onExit(false);
         paths.leave();
         count.flushAtReturn();
-        plan.epilogue(mv);
-        plan.ends(mv, false);
+        plan.callbacks().epilogue(mv);
+        plan.callbacks().ends(mv, false);
     }
 
     // ---- labels and frames

@@ -19,7 +19,7 @@ final class MessageLoopCalls {
         this.mv = mv;
         this.count = count;
         this.paths = paths;
-        this.wanted = plan.takesMessages();
+        this.wanted = plan.callbacks().takesMessages();
     }
 
     /** Stack: the object that was cast, unchanged. */

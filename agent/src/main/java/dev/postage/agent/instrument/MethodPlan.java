@@ -1,15 +1,11 @@
 package dev.postage.agent.instrument;
 
-import dev.postage.agent.library.Libraries;
-import dev.postage.agent.sites.OneTimeMethods;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
-import net.bytebuddy.jar.asm.MethodVisitor;
 import net.bytebuddy.jar.asm.Opcodes;
 import net.bytebuddy.jar.asm.Type;
 
-/** Decides how one method is instrumented: which locals are added, and which callbacks run on entry and exit. */
+/** Decides how one method is instrumented: which locals and handlers are added. */
 final class MethodPlan {
     /** How many locals are added at most. */
     static final int MOST_INSERTED = 2;
@@ -20,15 +16,7 @@ final class MethodPlan {
     private final String name;
     private final String descriptor;
     private final boolean objectsOnly;
-    private final boolean delivery;
-    private final boolean test;
-    private final boolean generatedTest;
-    private final boolean oneTime;
-    private final boolean inside;
-    private final boolean task;
-    private final boolean acceptsTasks;
-    private final boolean coroutine;
-    private final Optional<RequestCalls> requests;
+    private final MethodCallbacks callbacks;
     private final int slot;
 
     /** @param objectsOnly whether to count only its {@code new} instructions, because the method is an intrinsic */
@@ -40,25 +28,7 @@ final class MethodPlan {
         this.name = name;
         this.descriptor = descriptor;
         this.objectsOnly = objectsOnly;
-        this.delivery = context.delivers(access, name, descriptor, facts);
-        this.test = !delivery && context.tests(access, name, descriptor, facts);
-        this.generatedTest = !delivery && !test && context.mayRunGeneratedTest(access, name, descriptor);
-        // a call tree needs no callback, because its paths show what ran below such a method
-        this.oneTime = context.findsTests()
-                && !context.byPath()
-                && !objectsOnly
-                && OneTimeMethods.contains(context.className(), name, descriptor);
-        this.inside = context.countsInside(access, name, descriptor, facts);
-        this.task = TaskCalls.isTask(access, name, descriptor);
-        this.acceptsTasks = (access & Opcodes.ACC_STATIC) == 0
-                && TaskHandover.of(context.className(), name, descriptor) != TaskHandover.NONE;
-        this.coroutine = context.isContinuation() && Libraries.COROUTINES.isBody(name, descriptor);
-        if (inside && direct()) {
-            throw new InstrumentationException("the constructor " + name + descriptor
-                    + " has unusual bytecode, and the agent cannot detect where it returns. Name a method that"
-                    + " calls it instead");
-        }
-        this.requests = objectsOnly || direct() ? Optional.empty() : context.requestCalls(this);
+        this.callbacks = new MethodCallbacks(context, this);
         this.slot = context.sites().method(name, descriptor, facts.mix);
     }
 
@@ -103,6 +73,10 @@ final class MethodPlan {
         return facts;
     }
 
+    MethodCallbacks callbacks() {
+        return callbacks;
+    }
+
     SlotAllocator sites() {
         return context.sites();
     }
@@ -145,117 +119,14 @@ final class MethodPlan {
         return name.equals("<init>");
     }
 
-    /** Emits the entry callbacks. They may switch the thread's counters, so they run before the page is fetched. */
-    void begins(MethodVisitor mv) {
-        if (oneTime) {
-            InvocationCalls.oneTimeBegins(mv);
-        }
-        if (task) {
-            TaskCalls.begins(mv, name);
-        }
-        if (requests.isPresent()) {
-            requests.get().begins(mv);
-        }
-        if (coroutine) {
-            CoroutineCalls.resumes(mv);
-        } else if ((access & Opcodes.ACC_STATIC) == 0 && Libraries.COROUTINES.takesResult(name, descriptor)) {
-            CoroutineCalls.receives(mv);
-        }
-        if (inside) {
-            CounterCalls.insideBegins(mv);
-        }
-
-        deliveryBegins(mv);
-    }
-
-    /** Emits the exit callbacks. They run after the method's count has been added to the page. */
-    void ends(MethodVisitor mv, boolean thrown) {
-        if (thrown && acceptsTasks) {
-            TaskCalls.rejected(mv);
-        }
-        if (!thrown && constructor() && context.isContinuation()) {
-            CoroutineCalls.created(mv);
-        }
-
-        if (inside) {
-            CounterCalls.insideEnds(mv);
-        }
-        deliveryEnds(mv, thrown);
-        if (coroutine) {
-            CoroutineCalls.pauses(mv);
-        }
-        if (requests.isPresent()) {
-            requests.get().ends(mv, thrown);
-        }
-        if (task) {
-            TaskCalls.ends(mv);
-        }
-        if (oneTime) {
-            InvocationCalls.oneTimeEnds(mv);
-        }
-    }
-
-    /** Whether the method reports the polled messages that it handles. */
-    boolean takesMessages() {
-        return requests.isPresent() && requests.get().takesMessages();
-    }
-
-    /** Whether the method is a delivery point or may be a test. */
-    boolean isPoint() {
-        return delivery || test || generatedTest;
-    }
-
-    private boolean suspendingPoint() {
-        return (delivery || test) && Libraries.COROUTINES.isSuspendFunction(descriptor);
-    }
-
     /** Whether tests are counted one by one in this JVM. */
     boolean findsTests() {
         return context.findsTests();
     }
 
-    private void deliveryBegins(MethodVisitor mv) {
-        if (test && !context.sourceName(name).equals(name)) {
-            CounterCalls.testNamed(mv, sites().methodStart(), context.sourceName(name));
-        }
-        if (suspendingPoint()) {
-            CoroutineCalls.callBegins(mv, access, descriptor, sites().methodStart(), delivery);
-        } else if (delivery) {
-            CounterCalls.deliveryBegins(mv, sites().methodStart());
-        } else if (test) {
-            // a constructor may not pass on what it has not initialised
-            boolean objectless = (access & Opcodes.ACC_STATIC) != 0 || constructor();
-            CounterCalls.testBegins(mv, objectless, sites().methodStart());
-            if (context.isNamedTest(name, descriptor)) {
-                InvocationCalls.arguments(mv, access, descriptor);
-            }
-        } else if (generatedTest) {
-            InvocationCalls.generatedTestBegins(mv, sites().methodStart());
-        }
-    }
-
-    private void deliveryEnds(MethodVisitor mv, boolean thrown) {
-        if (suspendingPoint()) {
-            CoroutineCalls.callEnds(mv, thrown);
-        } else if (delivery) {
-            CounterCalls.deliveryEnds(mv, thrown);
-        } else if (test || generatedTest) {
-            CounterCalls.testEnds(mv, thrown);
-        }
-    }
-
     /** Whether the method gets a {@link CatchAllHandler}. */
     boolean guarded() {
-        return (facts.throwing
-                        || isPoint()
-                        || oneTime
-                        || inside
-                        || task
-                        || acceptsTasks
-                        || coroutine
-                        || requests.isPresent())
-                && !direct()
-                && !objectsOnly;
+        return (facts.throwing || callbacks.needHandler()) && !direct() && !objectsOnly;
     }
 
     /**
@@ -303,42 +174,5 @@ final class MethodPlan {
 
     SuperCallDetector superCall() {
         return context.superCall(name);
-    }
-
-    /** Emits the {@link JdkHooks} that run on entry. */
-    void prologue(MethodVisitor mv, CounterCalls.EntryFrame frames) {
-        if (JdkHooks.loadsClass(access, name, descriptor)) {
-            JdkHooks.answerForLoader(mv, frames);
-        }
-        if (JdkHooks.checksPackage(context.className(), name, descriptor)) {
-            JdkHooks.allowCounters(mv, frames);
-        }
-        if (JdkHooks.makesThread(context.className(), access, name, descriptor)) {
-            JdkHooks.enlargeStack(mv, descriptor);
-        }
-        if (JdkHooks.definesHidden(context.className(), name, descriptor)) {
-            JdkHooks.instrumentHidden(mv);
-        }
-        if (JdkHooks.filtersMethods(context.className(), name, descriptor)) {
-            JdkHooks.orderMethods(mv);
-        }
-    }
-
-    /** Emits the {@link JdkHooks} that run on return. */
-    void epilogue(MethodVisitor mv) {
-        threadEnds(mv);
-        if (JdkHooks.clearsReferences(context.className(), name, descriptor)) {
-            JdkHooks.takeOverCounters(mv);
-        }
-    }
-
-    /**
-     * Emits the hook for the end of a thread. It also runs if {@code Thread.exit} throws, as it may when the heap is
-     * full.
-     */
-    void threadEnds(MethodVisitor mv) {
-        if (JdkHooks.endsThread(context.className(), name, descriptor)) {
-            JdkHooks.threadEnds(mv);
-        }
     }
 }

@@ -29,20 +29,20 @@ final class RequestCalls {
     }
 
     /** @param numbers those of the hooks that apply to the method's class */
-    static Optional<RequestCalls> of(MethodPlan plan, Hooks hooks, int[] numbers) {
+    static Optional<RequestCalls> of(MethodPlan plan, boolean isPoint, Hooks hooks, int[] numbers) {
         RequestCalls calls = null;
         for (int number : numbers) {
-            if (matches(hooks.get(number), plan)) {
+            if (matches(hooks.get(number), plan, isPoint)) {
                 calls = new RequestCalls(plan, hooks.get(number), number, calls);
             }
         }
         return Optional.ofNullable(calls);
     }
 
-    private static boolean matches(Hook hook, MethodPlan plan) {
+    private static boolean matches(Hook hook, MethodPlan plan, boolean isPoint) {
         if (hook.role() == Hook.Role.MESSAGES) {
             // the messages that a test or listener goes through are part of its own work
-            return plan.facts().takesMessages && !plan.constructor() && !plan.isPoint();
+            return plan.facts().takesMessages && !plan.constructor() && !isPoint;
         }
         boolean needsReceiver = hook.role() != Hook.Role.CALL && hook.role() != Hook.Role.EVENT_LOOP;
         return (!needsReceiver || plan.isThis(0))

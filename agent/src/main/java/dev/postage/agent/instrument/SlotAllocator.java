@@ -22,6 +22,16 @@ final class SlotAllocator {
         this.byPath = byPath;
     }
 
+    /** Keeps the first slot of the page for a bit mask of the methods that have run. To be called before any method is added. */
+    void reserveMask() {
+        slots = 1;
+    }
+
+    /** The bit of that mask for the current method. */
+    int methodBit() {
+        return (methods.size() - 1) % Long.SIZE;
+    }
+
     /** Assigns a method its slot. Sites that are added next belong to that method. */
     int method(String name, String descriptor, long mix) {
         methods.add(new MethodSite(name, descriptor, slots, mix));
