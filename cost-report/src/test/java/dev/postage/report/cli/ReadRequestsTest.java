@@ -72,6 +72,26 @@ final class ReadRequestsTest extends ReadCommandFixture {
         assertThat(run(0, "merge", "result.json").out()).contains("661,200", "this version of Jetty");
     }
 
+    @Test
+    void marksTheFailuresOfAListenerAndShortensItsThreads() throws IOException {
+        ServiceCountsFile counts = service("same");
+        counts.thrown = 2;
+        counts.threads = "org.springframework.kafka.KafkaListenerEndpointContainer#*-*-C-*";
+
+        assertThat(output(0, counts.row(Kind.LISTENER, "ship", 900, 300, 300)))
+                .contains("Shop.ship, 2 failed", "Container#*-*-C-*")
+                .doesNotContain(counts.threads);
+    }
+
+    @Test
+    void explainsASnapshotFromBeforeTheFirstRequest() throws IOException {
+        ServiceCountsFile counts = service("same");
+        counts.running = true;
+        counts.write(folder.resolve("a.counts"));
+
+        assertThat(read(1, "a.counts").err()).contains("had handled no request", "postage snapshot");
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"GET /a b/{id}", "GET /files/**", "POST /v1/{name:(a|b)+}:cancel", "GET / (failed)"})
     void limitsAndSavesAnyRoute(String route) throws IOException {

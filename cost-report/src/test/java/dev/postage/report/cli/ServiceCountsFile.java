@@ -33,13 +33,15 @@ final class ServiceCountsFile {
     /** The metric of the operations that requests make. */
     String operation = "sql.statements";
 
+    String threads = "<pool>-*";
     boolean running;
     boolean tracksRequests = true;
 
-    /** This and the next apply to the rows that are added afterwards. */
+    /** This and the next two apply to the rows that are added afterwards. */
     boolean continued;
 
     long handedOver;
+    long thrown;
 
     private final byte[] orders;
     private final List<PointCounts> points = new ArrayList<>();
@@ -58,7 +60,7 @@ final class ServiceCountsFile {
                 method.className(),
                 method,
                 runs.length,
-                0,
+                thrown,
                 cost(kind, runs[0]),
                 cost(kind, later.getSum(), operations),
                 runs.length == 1 ? NONE : cost(kind, later.getMin()),
@@ -99,7 +101,7 @@ final class ServiceCountsFile {
                 rows,
                 List.of(
                         new ServiceCounts.Background(ServiceCounts.STARTUP, new Cost(500_000, 900, 80_000)),
-                        new ServiceCounts.Background("<pool>-*", new Cost(20_000, 50, 1_600))));
+                        new ServiceCounts.Background(threads, new Cost(20_000, 50, 1_600))));
         CountsWriter.write(
                 new RawCounts(
                         conditions,
@@ -114,7 +116,7 @@ final class ServiceCountsFile {
                         List.of(new CountedMetric(operation, ""), new CountedMetric("waits", "")),
                         Optional.empty(),
                         List.of(),
-                        Optional.of(code),
+                        Optional.of(code).filter(any -> !points.isEmpty()),
                         Optional.of(service).filter(any -> tracksRequests)),
                 file);
     }

@@ -92,7 +92,7 @@ final class ServerGateIT {
                         "result.md")
                 .ends(0);
 
-        assertThat(result.err()).contains("changed code NOT CHECKED: Kiosk.sweep on thread 'sweeper' (exit code 0)");
+        assertThat(result.err()).contains("changed code NOT CHECKED: Kiosk.sweep (exit code 0)");
         assertThat(Files.readString(folder.resolve("result.md"))).contains("Kiosk.sweep(Kiosk.java:17)", "sweeper");
         assertThat(new ObjectMapper()
                         .readTree(result.out())

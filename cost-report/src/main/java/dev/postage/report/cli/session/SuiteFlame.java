@@ -40,7 +40,7 @@ public final class SuiteFlame {
     public void requireData(SuiteCost suite) throws IOException {
         if (suite.paths().calls().isEmpty()) {
             throw new IOException(
-                    "--flame needs call paths, which the counts files do not have. Run the tests again with"
+                    "--flame needs call paths, which the counts files do not have. Run the tests or the service again with"
                             + " the agent option tree=on");
         }
         if (metric.type().isBuiltIn() && !suite.metrics().contains(metric)) {

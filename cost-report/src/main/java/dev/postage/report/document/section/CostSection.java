@@ -2,6 +2,7 @@ package dev.postage.report.document.section;
 
 import dev.postage.report.cost.Amount;
 import dev.postage.report.cost.Loop;
+import dev.postage.report.cost.Metric;
 import dev.postage.report.cost.MetricId;
 import dev.postage.report.document.Measured;
 import dev.postage.report.document.ReportDocument;
@@ -30,10 +31,15 @@ final class CostSection {
     private static final List<MetricId> METRICS = MetricId.standard();
 
     private final ReportDocument report;
+
+    /** Services show only instructions, because their startup's long numbers would leave no room for the routes. */
+    private final List<MetricId> coldMetrics;
+
     private final Table table = Table.ruled();
 
     private CostSection(ReportDocument report) {
         this.report = report;
+        this.coldMetrics = onlyServices() ? List.of(Metric.INSTRUCTIONS) : METRICS;
     }
 
     static Section of(ReportDocument report, Prominence prominence) {
@@ -57,12 +63,12 @@ final class CostSection {
         table.groups()
                 .add(Cell.EMPTY)
                 .add(Cell.number("steady, per message").spanning(METRICS.size()))
-                .add(Cell.number(hasService() ? "cold, first message" : "cold, start and first message")
-                        .spanning(METRICS.size()));
+                .add(Cell.number(onlyServices() ? "cold" : "cold, start and first message")
+                        .spanning(coldMetrics.size()));
         table.header()
                 .text("scenario")
                 .numbers(METRICS, MetricId::displayName)
-                .numbers(METRICS, MetricId::displayName)
+                .numbers(coldMetrics, MetricId::displayName)
                 .text("stability", "verdict");
         for (int i = 0; i < report.scenarios().size(); i++) {
             ReportDocument.Entry entry = report.scenarios().get(i);
@@ -71,7 +77,7 @@ final class CostSection {
             } else {
                 table.row()
                         .add(Cells.scenario(entry.name()))
-                        .add(Cell.EMPTY.spanning(2 * METRICS.size() + 1))
+                        .add(Cell.EMPTY.spanning(METRICS.size() + coldMetrics.size() + 1))
                         .add(Cell.of(Cell.Kind.VERDICT, Text.of("failed").in(Tone.BAD)));
             }
         }
@@ -80,8 +86,9 @@ final class CostSection {
     }
 
     /** The start of a service is in none of its endpoints. */
-    private boolean hasService() {
-        return report.measured().stream().anyMatch(measured -> ExactnessFormatter.isOfService(report, measured));
+    private boolean onlyServices() {
+        return !report.measured().isEmpty()
+                && report.measured().stream().allMatch(measured -> ExactnessFormatter.isOfService(report, measured));
     }
 
     private void addScenario(Measured measured, Text name) {
@@ -89,7 +96,7 @@ final class CostSection {
         table.row()
                 .add(Cell.of(Cell.Kind.NAME, name))
                 .each(METRICS, metric -> steady(measured, metric))
-                .numbers(METRICS, metric -> cold(measured, metric))
+                .numbers(coldMetrics, metric -> cold(measured, metric))
                 .text(ExactnessFormatter.word(measured)
                         + (measurements == 1 || ExactnessFormatter.isOfService(report, measured)
                                 ? ""

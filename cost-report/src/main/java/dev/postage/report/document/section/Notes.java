@@ -35,12 +35,12 @@ final class Notes {
                 .items(Tone.WARNING, ofEach(report, SpreadFormatter::unknown))
                 .items(Tone.WARNING, UncountedMetrics.notes(report))
                 .items(Tone.WARNING, HandoverNotes.notes(report))
-                .items(Tone.WARNING, ofEach(report, measured -> unsupportedLibraries(report, measured)))
+                .items(Tone.WARNING, ofEachProgram(report, measured -> unsupportedLibraries(report, measured)))
                 .items(Tone.WARNING, SelfCheckSections.notes(report))
                 .items(Tone.WARNING, ClockNotes.warnings(report))
                 .items(Tone.WARNING, UnitNotes.notes(report))
-                .items(Tone.WARNING, ofEach(report, BaselineNotes::otherEnvironment))
-                .items(Tone.WARNING, ofEach(report, BaselineNotes::otherJavaBuild))
+                .items(Tone.WARNING, ofEachProgram(report, BaselineNotes::otherEnvironment))
+                .items(Tone.WARNING, ofEachProgram(report, BaselineNotes::otherJavaBuild))
                 .items(Tone.WARNING, UncheckedLimits.others(report))
                 .items(Tone.WARNING, ofEach(report, Notes::loosenedLimits))
                 .items(Tone.WARNING, UpgradeSections.warnings(report))
@@ -74,6 +74,13 @@ final class Notes {
 
     private static List<String> ofEach(ReportDocument report, Function<Measured, List<String>> notes) {
         return report.measured().stream().map(notes).flatMap(List::stream).toList();
+    }
+
+    /** The rows of a service share one JVM, so a note on it is given once. */
+    private static List<String> ofEachProgram(ReportDocument report, Function<Measured, List<String>> notes) {
+        return ofEach(
+                report,
+                measured -> ServiceRows.wholeOf(report, measured).isPresent() ? List.of() : notes.apply(measured));
     }
 
     private static List<String> sharedJvms(ReportDocument report) {

@@ -15,7 +15,6 @@ import dev.postage.report.document.text.MetricFormatter;
 import dev.postage.report.document.text.MetricWords;
 import dev.postage.report.document.text.Numbers;
 import dev.postage.report.document.text.TimeNotes;
-import dev.postage.report.runs.ServiceRow;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -99,16 +98,12 @@ final class OtherMetrics {
                 report,
                 measured -> ItemTables.BRIEF.costs(
                         measured.metricDetails().items().stream()
-                                .filter(item -> item.likelyNPlusOne() && !isWholeService(report, measured))
+                                // a whole service adds up several endpoints, each of which may run a statement once
+                                .filter(item -> item.likelyNPlusOne() && !ServiceRows.isWhole(report, measured))
                                 .filter(item ->
                                         !MetricFormatter.broken(measured).contains(item.metric()))
                                 .toList(),
                         measured.metrics()));
-    }
-
-    /** It adds up the requests of several endpoints, each of which may run a statement once. */
-    private static boolean isWholeService(ReportDocument report, Measured measured) {
-        return report.condition(measured, ServiceRow.SERVICE_ENTRY).equals(Optional.of(measured.name()));
     }
 
     /** @param verbose whether every item is listed, and not only the first SQL statements and retained types */

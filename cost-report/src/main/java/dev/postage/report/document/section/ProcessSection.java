@@ -71,7 +71,7 @@ final class ProcessSection {
                             Numbers.whole(cost.instructions()),
                             Numbers.share(new Amount(cost.instructions(), 1), total))
                     .numbers(MetricId.standard(), metric -> ongoing ? perSecond(metric.of(cost)) : "")
-                    .add(Cell.text(name));
+                    .add(Cell.of(Cell.Kind.NAME, name));
         }
     }
 

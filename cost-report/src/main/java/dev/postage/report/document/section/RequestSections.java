@@ -95,8 +95,16 @@ final class RequestSections {
                         mean(row, Metric.BYTES));
         operations.forEach(metric -> cells.numbers(mean(row, metric), max(row, metric)));
         comparedWith().ifPresent(baseline -> cells.numbers(change(row)));
+        cells.add(Cell.text(name(row)));
+    }
+
+    /** An annotated listener has no separate row for its failures. */
+    private Text name(Test row) {
         Text name = tables.name(row.name(), row.method().descriptor());
-        cells.add(Cell.text(row.later().isEmpty() ? name.then(", first only") : name));
+        if (row.endedByException() > 0 && !row.request().orElseThrow().failed()) {
+            name = name.then(", " + Numbers.whole(row.endedByException()) + " failed");
+        }
+        return row.later().isEmpty() ? name.then(", first only") : name;
     }
 
     private Optional<String> comparedWith() {

@@ -99,8 +99,8 @@ final class SuiteSummary {
         }
         List<String> changes = gaps.stream()
                 .flatMap(gap -> gap.changes().stream())
-                .map(change -> change.code().className() + "."
-                        + change.code().method().orElse("") + " on thread '" + change.thread() + "'")
+                .map(change ->
+                        change.code().className() + "." + change.code().method().orElse(""))
                 .distinct()
                 .toList();
         if (!changes.isEmpty()) {

@@ -43,7 +43,7 @@ public final class UnjudgedSections {
                 section(
                         report,
                         "Not comparable",
-                        measured -> measured.verdict() == Word.NOT_COMPARABLE,
+                        measured -> measured.verdict() == Word.NOT_COMPARABLE && !repeatsItsService(report, measured),
                         UnjudgedSections::notComparable),
                 new Content()
                         .indented(new Content().items(withoutBaseline))
@@ -58,6 +58,13 @@ public final class UnjudgedSections {
                 .filter(applies)
                 .forEach(measured -> content.subsection(measured.name(), explanation.apply(measured)));
         return content.toSection(title, Tone.WARNING, Prominence.PROBLEM);
+    }
+
+    private static boolean repeatsItsService(ReportDocument report, Measured row) {
+        return ServiceRows.wholeOf(report, row)
+                .filter(whole -> whole.verdict() == row.verdict()
+                        && whole.judgement().obstacles().equals(row.judgement().obstacles()))
+                .isPresent();
     }
 
     private static Content undecided(Measured measured) {

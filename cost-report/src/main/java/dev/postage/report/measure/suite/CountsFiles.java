@@ -59,7 +59,8 @@ final class CountsFiles {
     private static String advice(Path folder) throws IOException {
         return in(folder, new Glob("*" + ENDING + OWNER)).isEmpty()
                 ? ADVICE
-                : "A JVM started with the agent, but it is still running or was killed before it wrote its file";
+                : "A JVM started with the agent, but it is still running or was killed before it wrote its file."
+                        + " A service writes it a few seconds after its first request";
     }
 
     private List<String> defaultFolders() throws IOException {

@@ -174,6 +174,10 @@ public final class SuiteReader {
                     + CountsFiles.unfinished(files).get(0)
                     + " is missing because its JVM is still running or was killed. Run the tests again");
         }
+        if (tests.isEmpty() && !snapshots.isEmpty()) {
+            throw new NoTestsException("the service had handled no request when it last wrote " + snapshots.get(0)
+                    + ". Send one and wait a few seconds, or run 'postage snapshot' for the current counts");
+        }
         if (tests.isEmpty()) {
             throw new NoTestsException(
                     "the counts files contain no tests or listeners. Name yours with the agent option"

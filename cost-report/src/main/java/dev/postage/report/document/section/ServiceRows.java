@@ -1,0 +1,22 @@
+package dev.postage.report.document.section;
+
+import dev.postage.report.document.Measured;
+import dev.postage.report.document.ReportDocument;
+import dev.postage.report.runs.ServiceRow;
+import java.util.Optional;
+
+/** Relates the results of a service that was measured under load. */
+final class ServiceRows {
+    private ServiceRows() {}
+
+    static boolean isWhole(ReportDocument report, Measured row) {
+        return report.condition(row, ServiceRow.SERVICE_ENTRY).equals(Optional.of(row.name()));
+    }
+
+    /** The result of the whole service, if this one is a part of it. */
+    static Optional<Measured> wholeOf(ReportDocument report, Measured row) {
+        return report.condition(row, ServiceRow.SERVICE_ENTRY)
+                .filter(service -> !service.equals(row.name()))
+                .flatMap(report::measured);
+    }
+}
