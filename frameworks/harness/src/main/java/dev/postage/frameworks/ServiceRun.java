@@ -14,13 +14,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
 /** Runs a program with the agent, as a user would. The program starts a server, sends it requests, and exits. */
 public final class ServiceRun {
 
-    private static final long TIME_LIMIT_SECONDS = 300;
     private static final Path AGENT = Path.of(URI.create(CountsReader.class
             .getProtectionDomain()
             .getCodeSource()
@@ -91,7 +89,7 @@ public final class ServiceRun {
                 .redirectOutput(log.toFile())
                 .start();
         try {
-            boolean succeeded = process.waitFor(TIME_LIMIT_SECONDS, TimeUnit.SECONDS) && process.exitValue() == 0;
+            boolean succeeded = new ServiceEnd(process, out).await();
             assertThat(succeeded)
                     .withFailMessage("The program failed or hung:%n%s", Files.readString(log))
                     .isTrue();
