@@ -28,6 +28,8 @@ final class HookedCall implements Call {
 
     Request entered = Request.NONE;
 
+    private Request lastBegun = Request.NONE;
+
     private final RequestCosts costs;
     private final PostageThread state;
     private final String method;
@@ -42,6 +44,13 @@ final class HookedCall implements Call {
         this.arguments = arguments;
         this.around = (HookedCall) state.hookedCall;
         this.callDepth = state.callDepth;
+    }
+
+    /** Tells the thread's running calls that a request has begun inside them. */
+    static void begun(PostageThread state, Request request) {
+        for (HookedCall call = (HookedCall) state.hookedCall; call != null; call = call.around) {
+            call.lastBegun = request;
+        }
     }
 
     @Override
@@ -80,6 +89,11 @@ final class HookedCall implements Call {
     }
 
     @Override
+    public Request previous() {
+        return around == null ? Request.NONE : around.lastBegun;
+    }
+
+    @Override
     public Request ownerOf(Object object) {
         return object != null && PostageRequests.owners.find(object) instanceof TrackedRequest request
                 ? request
@@ -89,6 +103,7 @@ final class HookedCall implements Call {
     @Override
     public Request begin(Request.Kind kind) {
         entered = costs.begin(state, ServiceCounts.Kind.valueOf(kind.name()), null);
+        begun(state, entered);
         return entered;
     }
 

@@ -16,6 +16,14 @@ final class AnnotatedMethods implements Framework {
             "Lio/micronaut/scheduling/annotation/Scheduled;",
             "Ljakarta/ejb/Schedule;");
 
+    /** The methods of a class that is a listener as a whole, and those with a repeated annotation. They are never delivery points. */
+    private static final List<String> HANDLERS = List.of(
+            "Lorg/springframework/amqp/rabbit/annotation/RabbitHandler;",
+            "Lorg/springframework/amqp/rabbit/annotation/RabbitListeners;",
+            "Lorg/springframework/jms/annotation/JmsListeners;",
+            "Lorg/springframework/kafka/annotation/KafkaHandler;",
+            "Lorg/springframework/kafka/annotation/KafkaListeners;");
+
     private final boolean withListeners;
 
     AnnotatedMethods(boolean withListeners) {
@@ -29,11 +37,10 @@ final class AnnotatedMethods implements Framework {
 
     @Override
     public List<Hook> hooks() {
-        Hook jobs = new Annotated(Request.Kind.JOB);
-        return withListeners ? List.of(jobs, new Annotated(Request.Kind.LISTENER)) : List.of(jobs);
+        return List.of(new Annotated(Request.Kind.JOB), new Annotated(Request.Kind.LISTENER));
     }
 
-    private static final class Annotated extends Hook {
+    private final class Annotated extends Hook {
 
         private final Request.Kind kind;
 
@@ -52,9 +59,10 @@ final class AnnotatedMethods implements Framework {
             if (annotations.isEmpty() || (access & Opcodes.ACC_BRIDGE) != 0) {
                 return false;
             }
-            return kind == Request.Kind.JOB
-                    ? !Collections.disjoint(annotations, SCHEDULED)
-                    : Libraries.isListener(annotations);
+            if (kind == Request.Kind.JOB) {
+                return !Collections.disjoint(annotations, SCHEDULED);
+            }
+            return Libraries.isListener(annotations) ? withListeners : !Collections.disjoint(annotations, HANDLERS);
         }
 
         @Override
@@ -66,10 +74,7 @@ final class AnnotatedMethods implements Framework {
 
         @Override
         public void exit(Call call) {
-            if (call.threw()) {
-                call.entered().fail();
-            }
-            call.entered().finish();
+            call.finishEntered();
         }
     }
 }

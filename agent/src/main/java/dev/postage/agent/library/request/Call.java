@@ -24,6 +24,9 @@ public interface Call {
     /** The request that this very call has begun or resumed, or {@link Request#NONE}. */
     Request entered();
 
+    /** The last request that has begun inside the enclosing hooked call, or {@link Request#NONE}. */
+    Request previous();
+
     /** The request that {@linkplain Request#own owns} an object, or {@link Request#NONE}. The object may be null. */
     Request ownerOf(Object object);
 
@@ -35,4 +38,12 @@ public interface Call {
 
     /** On entry: makes the thread work for no request until the method ends. What it hands over meanwhile is not followed. */
     void detach();
+
+    /** On exit: finishes the {@linkplain #entered entered} request, which has failed if the method has thrown. */
+    default void finishEntered() {
+        if (threw()) {
+            entered().fail();
+        }
+        entered().finish();
+    }
 }

@@ -51,6 +51,7 @@ public final class Hooks {
                 new Resteasy(),
                 new SpringMvc(),
                 new Tomcat(),
+                new Transactions(),
                 new Undertow(),
                 new VertxServer(),
                 new VertxTasks(),

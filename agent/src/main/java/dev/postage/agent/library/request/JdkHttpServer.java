@@ -1,6 +1,7 @@
 package dev.postage.agent.library.request;
 
 import java.util.List;
+import java.util.ListIterator;
 
 /** The JDK's {@code HttpServer}. The route is the path of the context. */
 final class JdkHttpServer implements Framework {
@@ -72,16 +73,24 @@ final class JdkHttpServer implements Framework {
         }
     }
 
+    /** Filters may throw, or catch what the handler throws, so only the outermost call of their chain tells the outcome. */
     private static final class Filters extends Hook {
         Filters() {
-            super("sun/net/httpserver/ServerImpl$Exchange$LinkHandler", "handle");
+            super("com/sun/net/httpserver/Filter$Chain", "doFilter");
+        }
+
+        @Override
+        public void enter(Call call) {
+            if (Members.hasField(Members.field(call.self(), "handler"), "nextChain")
+                    && !((ListIterator<?>) Members.field(call.self(), "iter")).hasPrevious()) {
+                call.resume(call.current());
+            }
         }
 
         @Override
         public void exit(Call call) {
             if (call.threw()) {
-                call.current().fail();
-                call.current().finish();
+                call.finishEntered();
             }
         }
     }

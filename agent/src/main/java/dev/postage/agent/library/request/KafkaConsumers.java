@@ -8,6 +8,9 @@ import java.util.List;
  */
 final class KafkaConsumers implements Framework {
 
+    /** The request of the first record. It owns the requests of all records, which marks them without keeping them alive. */
+    private volatile Request first;
+
     @Override
     public String name() {
         return "Kafka";
@@ -18,6 +21,18 @@ final class KafkaConsumers implements Framework {
         return List.of(new Polls(), new Handles());
     }
 
+    private void markAsRecord(Request message) {
+        if (first == null) {
+            first = message;
+        }
+        first.own(message);
+    }
+
+    /** A coroutine or a chain of callbacks goes on consuming in a task that the previous record has handed over. */
+    private static boolean continuesRecord(Call call) {
+        return call.ownerOf(call.current()) != Request.NONE;
+    }
+
     /** Notes that a request has become a consumer, as when an endpoint starts one on an executor. */
     private static final class Polls extends Hook {
         Polls() {
@@ -26,11 +41,15 @@ final class KafkaConsumers implements Framework {
 
         @Override
         public void enter(Call call) {
-            call.current().own(Thread.currentThread());
+            if (continuesRecord(call)) {
+                call.detach();
+            } else {
+                call.current().own(Thread.currentThread());
+            }
         }
     }
 
-    private static final class Handles extends Hook {
+    private final class Handles extends Hook {
         Handles() {
             super("*", "", Role.MESSAGES);
         }
@@ -49,6 +68,7 @@ final class KafkaConsumers implements Framework {
                 Request message = call.begin(Request.Kind.LISTENER);
                 message.route("Kafka " + Members.field(call.argument(0), "topic"), Request.SERVER);
                 message.own(call.argument(0));
+                markAsRecord(message);
             }
         }
 
@@ -56,16 +76,14 @@ final class KafkaConsumers implements Framework {
         private static boolean isConsumer(Call call) {
             Request current = call.current();
             boolean free = current == Request.NONE
+                    || continuesRecord(call)
                     || (current.isFinished() && call.ownerOf(Thread.currentThread()) == current);
             return free && !call.method().endsWith(".onConsume");
         }
 
         @Override
         public void exit(Call call) {
-            if (call.threw()) {
-                call.entered().fail();
-            }
-            call.entered().finish();
+            call.finishEntered();
         }
     }
 }

@@ -20,13 +20,17 @@ final class MessageRelays {
     /** Parts of the names of classes that Spring and Quarkus generate in a listener's package. */
     private static final String[] GENERATED = {"CGLIB$$", "_SmallRyeMessagingInvoker_", "_Subclass$$"};
 
+    /** Spring Integration's adapter is itself the listener: the flow after it has no row of its own. */
+    private static final String ADAPTER =
+            "org/springframework/integration/kafka/inbound/KafkaMessageDrivenChannelAdapter$";
+
     private MessageRelays() {}
 
     /** @param className an internal name */
     static boolean contains(String className) {
         for (String prefix : PACKAGES) {
             if (className.startsWith(prefix)) {
-                return true;
+                return !className.startsWith(ADAPTER);
             }
         }
         for (String part : GENERATED) {

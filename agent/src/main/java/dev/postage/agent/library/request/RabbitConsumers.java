@@ -3,6 +3,7 @@ package dev.postage.agent.library.request;
 import java.util.List;
 import java.util.Map;
 import java.util.WeakHashMap;
+import java.util.regex.Pattern;
 
 /** The consumers of RabbitMQ's Java client, named by queue. A delivery does not name its queue, so that is noted on subscribing. */
 final class RabbitConsumers implements Framework {
@@ -11,10 +12,13 @@ final class RabbitConsumers implements Framework {
 
     /** What brokers and applications generate to make the name of a temporary queue unique. */
     private static final String GENERATED =
-            "(?<=\\.gen-).+|\\p{XDigit}{8}([-_]\\p{XDigit}{4}){3}[-_]\\p{XDigit}{12}|^$";
+            "(?<=\\.gen-|\\.anonymous\\.).+|\\p{XDigit}{8}([-_]\\p{XDigit}{4}){3}[-_]\\p{XDigit}{12}|^$";
 
     /** The names of rows, by channel and consumer tag. A channel holds on to a tag until its consumer is cancelled. */
     private final Map<Object, Map<Object, String>> rows = new WeakHashMap<>();
+
+    /** Compiled on first use, so that other programs do not load its classes. */
+    private volatile Pattern generated;
 
     @Override
     public String name() {
@@ -27,7 +31,15 @@ final class RabbitConsumers implements Framework {
                 new Subscribes(),
                 new Delivers(),
                 new Fails(),
+                new InContainer(),
                 new Hook(CLIENT + "AMQConnection$MainLoop", "run", Hook.Role.EVENT_LOOP));
+    }
+
+    private String rowName(String queue) {
+        if (generated == null) {
+            generated = Pattern.compile(GENERATED);
+        }
+        return "RabbitMQ " + generated.matcher(queue).replaceAll("*");
     }
 
     private synchronized void subscribe(Object dispatcher, Object tag, String row) {
@@ -58,10 +70,7 @@ final class RabbitConsumers implements Framework {
                     && handler != null
                     && !MessageRelays.contains(handler.getClass().getName().replace('.', '/'))) {
                 String queue = (String) Members.field(call.self(), "request", "queue");
-                subscribe(
-                        Members.field(call.self(), "this$0", "dispatcher"),
-                        call.result(),
-                        "RabbitMQ " + queue.replaceAll(GENERATED, "*"));
+                subscribe(Members.field(call.self(), "this$0", "dispatcher"), call.result(), rowName(queue));
             }
         }
     }
@@ -86,6 +95,27 @@ final class RabbitConsumers implements Framework {
         @Override
         public void exit(Call call) {
             call.entered().finish();
+        }
+    }
+
+    /** A container of Spring AMQP passes a message or a batch to its listener. Annotated methods have rows of their own. */
+    private final class InContainer extends Hook {
+        InContainer() {
+            super("org/springframework/amqp/rabbit/listener/AbstractMessageListenerContainer", "actualInvokeListener");
+        }
+
+        @Override
+        public void enter(Call call) {
+            Object message = call.argument(1) instanceof List<?> batch ? batch.get(0) : call.argument(1);
+            if (!Members.hasField(Members.field(call.self(), "messageListener"), "handlerAdapter")
+                    && Members.field(message, "messageProperties", "consumerQueue") instanceof String queue) {
+                call.begin(Request.Kind.LISTENER).route(rowName(queue), Request.SERVER);
+            }
+        }
+
+        @Override
+        public void exit(Call call) {
+            call.finishEntered();
         }
     }
 

@@ -21,8 +21,8 @@ import org.springframework.kafka.test.EmbeddedKafkaKraftBroker;
 
 class KafkaIT {
 
-    private static final EmbeddedKafkaKraftBroker BROKER =
-            new EmbeddedKafkaKraftBroker(1, 1, "loop", "each", "stream", "nested", "failing", "pool", "queue", "later");
+    private static final EmbeddedKafkaKraftBroker BROKER = new EmbeddedKafkaKraftBroker(
+            1, 1, "loop", "each", "stream", "nested", "failing", "pool", "queue", "later", "chain");
 
     @TempDir
     Path folder;
@@ -61,6 +61,7 @@ class KafkaIT {
                         entry("Kafka failing", Row.each(RECORDS / 2, 10)),
                         entry("Kafka failing (failed)", Row.each(RECORDS / 2, 10)),
                         entry("Kafka pool", Row.each(RECORDS, 100)),
+                        entry("Kafka chain", Row.each(RECORDS, 10)),
                         entry("Kafka later", Row.each(RECORDS, 10)),
                         entry("Kafka queue", Row.each(RECORDS, 10)));
     }
@@ -70,7 +71,10 @@ class KafkaIT {
         assertThat(new ServiceRun(SpringListeners.class, BROKER.getBrokersAsString()).rows(folder))
                 .containsOnly(
                         entry("single", Row.each(RECORDS, 110)),
+                        entry("Kafka stream", Row.each(RECORDS, 100)),
+                        entry("Kafka nested", Row.each(RECORDS, 100)),
+                        entry(SpringListeners.Typed.class.getName() + ".receive", Row.each(RECORDS, 100)),
                         entry("batch", Row.each(RECORDS / 4, 440)),
-                        entry(SpringListeners.class.getName() + ".clean", Row.each(2, 110)));
+                        entry(SpringListeners.class.getName() + ".clean (failed)", Row.each(2, 1_110)));
     }
 }

@@ -2,9 +2,11 @@ package dev.postage.frameworks.messaging;
 
 import dev.postage.frameworks.Work;
 import java.time.Duration;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -75,7 +77,16 @@ final class PlainConsumers {
         read("nested", PlainConsumers::nestedLoops);
         read("failing", PlainConsumers::failOnOddOffsets);
         read("pool", batch -> batch.forEach(record -> POOL.execute(() -> Work.times(100))));
+        read("chain", batch -> handleInTurn(batch.iterator()).join());
         read("queue", batch -> batch.forEach(QUEUE::add));
+    }
+
+    /** Like a coroutine that suspends, this takes each record in a task that the previous one has handed over. */
+    private static CompletableFuture<Void> handleInTurn(Iterator<ConsumerRecord<String, String>> records) {
+        return records.hasNext()
+                ? CompletableFuture.completedFuture(handle(records.next()))
+                        .thenComposeAsync(handled -> handleInTurn(records), POOL)
+                : CompletableFuture.completedFuture(null);
     }
 
     /** A job that starts a consumer does not own its records. */

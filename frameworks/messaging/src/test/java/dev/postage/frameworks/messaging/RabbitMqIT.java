@@ -59,6 +59,9 @@ class RabbitMqIT {
                         entry("RabbitMQ refunds", Row.each(MESSAGES, 110)),
                         entry("RabbitMQ tmp_*", Row.each(2 * MESSAGES, 110)),
                         entry("RabbitMQ broken (failed)", Row.each(MESSAGES, 110)),
+                        entry("RabbitMQ lambda", Row.each(MESSAGES, 110)),
+                        entry("RabbitMQ news.anonymous.* (failed)", Row.each(MESSAGES, 110)),
+                        entry(RabbitShop.Typed.class.getName() + ".receive", Row.each(MESSAGES, 110)),
                         entry("simple", Row.each(MESSAGES, 110)),
                         entry("direct", Row.each(MESSAGES, 110)));
     }

@@ -10,20 +10,26 @@ import com.rabbitmq.client.impl.ForgivingExceptionHandler;
 import dev.postage.frameworks.Clients;
 import dev.postage.frameworks.Work;
 import java.io.IOException;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Semaphore;
+import org.springframework.amqp.AmqpRejectAndDontRequeueException;
 import org.springframework.amqp.rabbit.annotation.EnableRabbit;
+import org.springframework.amqp.rabbit.annotation.RabbitHandler;
 import org.springframework.amqp.rabbit.annotation.RabbitListener;
 import org.springframework.amqp.rabbit.config.DirectRabbitListenerContainerFactory;
 import org.springframework.amqp.rabbit.config.SimpleRabbitListenerContainerFactory;
 import org.springframework.amqp.rabbit.connection.CachingConnectionFactory;
+import org.springframework.amqp.rabbit.listener.SimpleMessageListenerContainer;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Import;
 
 /** Plain consumers, and listeners in both of Spring's containers. A message takes 10 units of work, and its task 100. */
 @EnableRabbit
+@Import(RabbitShop.Typed.class)
 class RabbitShop {
 
     static final int MESSAGES = 12;
@@ -39,10 +45,11 @@ class RabbitShop {
         try (Connection connection = BROKER.newConnection()) {
             consumeWithOneObject(connection.createChannel());
             consumeWithLambdas(connection.createChannel());
-            fill(connection.createChannel(), "simple");
-            fill(connection.createChannel(), "direct");
+            for (String queue : List.of("simple", "direct", "typed", "lambda", "news.anonymous.x7Yz")) {
+                fill(connection.createChannel(), queue);
+            }
             var context = new AnnotationConfigApplicationContext(RabbitShop.class);
-            DONE.acquire(7 * MESSAGES);
+            DONE.acquire(10 * MESSAGES);
             context.close();
         }
     }
@@ -93,6 +100,27 @@ class RabbitShop {
         var factory = new DirectRabbitListenerContainerFactory();
         factory.setConnectionFactory(new CachingConnectionFactory(BROKER));
         return factory;
+    }
+
+    @Bean
+    static SimpleMessageListenerContainer withoutAnnotation() {
+        var container = new SimpleMessageListenerContainer(new CachingConnectionFactory(BROKER));
+        container.setQueueNames("lambda", "news.anonymous.x7Yz");
+        container.setMessageListener(message -> {
+            handle();
+            if (message.getMessageProperties().getConsumerQueue().startsWith("news")) {
+                throw new AmqpRejectAndDontRequeueException("out of date");
+            }
+        });
+        return container;
+    }
+
+    @RabbitListener(queues = "typed", containerFactory = "directContainers")
+    static class Typed {
+        @RabbitHandler(isDefault = true)
+        void receive(byte[] body) {
+            handle();
+        }
     }
 
     @RabbitListener(queues = "simple", containerFactory = "simpleContainers")

@@ -8,16 +8,30 @@ import java.util.concurrent.Semaphore;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Import;
+import org.springframework.integration.channel.FixedSubscriberChannel;
+import org.springframework.integration.kafka.inbound.KafkaMessageDrivenChannelAdapter;
 import org.springframework.kafka.annotation.EnableKafka;
+import org.springframework.kafka.annotation.KafkaHandler;
 import org.springframework.kafka.annotation.KafkaListener;
 import org.springframework.kafka.config.ConcurrentKafkaListenerContainerFactory;
 import org.springframework.kafka.core.DefaultKafkaConsumerFactory;
+import org.springframework.kafka.listener.ConcurrentMessageListenerContainer;
+import org.springframework.kafka.listener.MessageListener;
 import org.springframework.scheduling.annotation.EnableScheduling;
 import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.transaction.PlatformTransactionManager;
+import org.springframework.transaction.TransactionDefinition;
+import org.springframework.transaction.TransactionStatus;
+import org.springframework.transaction.annotation.EnableTransactionManagement;
+import org.springframework.transaction.annotation.Transactional;
+import org.springframework.transaction.support.SimpleTransactionStatus;
 
-/** Spring's Kafka listeners, and a scheduled job that runs twice. */
+/** Spring's Kafka listeners, and a scheduled job that runs twice. Ending a transaction takes 1,000 units of work. */
 @EnableKafka
 @EnableScheduling
+@EnableTransactionManagement
+@Import({SpringListeners.Typed.class, SpringListeners.Ledger.class})
 class SpringListeners {
 
     private static final Semaphore DONE = new Semaphore(0);
@@ -26,7 +40,7 @@ class SpringListeners {
     public static void main(String[] arguments) throws Exception {
         System.setProperty("broker", arguments[0]);
         var context = new AnnotationConfigApplicationContext(SpringListeners.class);
-        DONE.acquire(2 * PlainConsumers.RECORDS + 2);
+        DONE.acquire(6 * PlainConsumers.RECORDS + 4);
         context.close();
     }
 
@@ -38,7 +52,28 @@ class SpringListeners {
         return factory;
     }
 
+    @Bean
+    static ConcurrentMessageListenerContainer<String, String> withoutAnnotation() {
+        var container = container("stream");
+        container.setupMessageListener((MessageListener<String, String>) record -> task());
+        return container;
+    }
+
+    @Bean
+    static KafkaMessageDrivenChannelAdapter<String, String> integrationFlow() {
+        var adapter = new KafkaMessageDrivenChannelAdapter<>(container("nested"));
+        adapter.setOutputChannel(new FixedSubscriberChannel(message -> task()));
+        return adapter;
+    }
+
+    private static ConcurrentMessageListenerContainer<String, String> container(String topic) {
+        var container = kafkaListenerContainerFactory().createContainer(topic);
+        container.getContainerProperties().setGroupId(topic);
+        return container;
+    }
+
     @KafkaListener(topics = "loop", groupId = "single")
+    @Transactional
     void single(ConsumerRecord<String, String> record) {
         PlainConsumers.handle(record);
         POOL.execute(SpringListeners::task);
@@ -54,13 +89,41 @@ class SpringListeners {
 
     @Scheduled(initialDelay = 1)
     @Scheduled(initialDelay = 2)
+    @Transactional
     void clean() {
         Work.times(10);
         POOL.execute(SpringListeners::task);
+        throw new IllegalStateException("out of stock");
     }
 
     private static void task() {
         Work.times(100);
         DONE.release();
+    }
+
+    @KafkaListener(topics = "pool", groupId = "typed")
+    static class Typed {
+        @KafkaHandler
+        void receive(String value) {
+            task();
+        }
+    }
+
+    static class Ledger implements PlatformTransactionManager {
+        @Override
+        public TransactionStatus getTransaction(TransactionDefinition definition) {
+            return new SimpleTransactionStatus();
+        }
+
+        @Override
+        public void commit(TransactionStatus status) {
+            Work.times(1_000);
+            DONE.release();
+        }
+
+        @Override
+        public void rollback(TransactionStatus status) {
+            commit(status);
+        }
     }
 }

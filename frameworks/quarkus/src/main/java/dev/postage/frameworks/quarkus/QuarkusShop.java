@@ -4,12 +4,22 @@ import dev.postage.frameworks.Clients;
 import dev.postage.frameworks.Work;
 import io.quarkus.runtime.QuarkusApplication;
 import io.quarkus.runtime.annotations.QuarkusMain;
+import io.quarkus.scheduler.Scheduled;
+import jakarta.enterprise.context.BeforeDestroyed;
+import jakarta.enterprise.event.Observes;
+import jakarta.inject.Inject;
+import jakarta.inject.Singleton;
+import jakarta.transaction.TransactionScoped;
+import jakarta.transaction.Transactional;
 import org.eclipse.microprofile.config.ConfigProvider;
 import org.jboss.resteasy.reactive.server.ServerRequestFilter;
 
 /** Sends requests to its own resources. Its filter does one unit of work. */
 @QuarkusMain
 public class QuarkusShop implements QuarkusApplication {
+
+    @Inject
+    Jobs jobs;
 
     @Override
     public int run(String... arguments) throws Exception {
@@ -25,7 +35,24 @@ public class QuarkusShop implements QuarkusApplication {
                 "200 GET /api/shop/emitter",
                 "200 GET /api/shop/ticks",
                 "200 GET /api/shop/branches/#/hours");
+        for (int i = 0; i < Clients.TIMES; i++) {
+            jobs.clean();
+        }
         return 0;
+    }
+
+    /** The job does 10 units of work, and its commit 1,000. */
+    @Singleton
+    public static class Jobs {
+        @Scheduled(every = "${clean.every:off}")
+        @Transactional
+        void clean() {
+            Work.times(10);
+        }
+
+        void commits(@Observes @BeforeDestroyed(TransactionScoped.class) Object transaction) {
+            Work.times(1_000);
+        }
     }
 
     /** Runs before Quarkus knows the route. */

@@ -24,6 +24,7 @@ class QuarkusIT {
                 .containsOnly(
                         row("GET /api/shop/products/{sku}", 101),
                         row("POST /api/shop", 111),
+                        row(QuarkusShop.Jobs.class.getName() + ".clean", 1_010),
                         row("POST /api/shop (failed)", 1),
                         row("GET (no route) (failed)", 0),
                         row("GET /api/shop/error (failed)", 101),
