@@ -107,7 +107,9 @@ final class ProgramOptions {
         Optional<Load> load = load(program);
         if (load.isEmpty() && !program.mentions(ScenarioPlan.DELIVERIES)) {
             throw new UsageException(
-                    "the program's arguments contain no {n}: put it where the program expects the number of messages");
+                    program.mentions(Load.PORT)
+                            ? "a service needs a load: add --load with a shell command that sends {n} requests to {port}"
+                            : "the program's arguments contain no {n}: put it where the program expects the number of messages");
         }
         checkAscending();
         checkInputs(program, console);
