@@ -108,7 +108,7 @@ final class ProgramOptions {
         if (load.isEmpty() && !program.mentions(ScenarioPlan.DELIVERIES)) {
             throw new UsageException(
                     program.mentions(Load.PORT)
-                            ? "a service needs a load: add --load with a shell command that sends {n} requests to {port}"
+                            ? "a service needs a load: add --load with a shell command that sends {n} requests"
                             : "the program's arguments contain no {n}: put it where the program expects the number of messages");
         }
         checkAscending();
