@@ -103,7 +103,6 @@ final class HookedCall implements Call {
     @Override
     public Request begin(Request.Kind kind) {
         entered = costs.begin(state, ServiceCounts.Kind.valueOf(kind.name()), null);
-        begun(state, entered);
         return entered;
     }
 

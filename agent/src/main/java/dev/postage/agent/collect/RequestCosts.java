@@ -63,6 +63,7 @@ public final class RequestCosts {
             endStartup();
         }
         TrackedRequest request = new TrackedRequest(this, kind, point);
+        HookedCall.begun(state, request);
         PostageSlice slice = new PostageSlice(state, request, point);
         slice.initial = true;
         enter(state, slice);

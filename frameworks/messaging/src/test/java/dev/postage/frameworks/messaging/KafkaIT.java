@@ -70,7 +70,7 @@ class KafkaIT {
     void givesListenersAndJobsOneRowEach() throws Exception {
         assertThat(new ServiceRun(SpringListeners.class, BROKER.getBrokersAsString()).rows(folder))
                 .containsOnly(
-                        entry("single", Row.each(RECORDS, 110)),
+                        entry("single", Row.each(RECORDS, 1_110)),
                         entry("Kafka stream", Row.each(RECORDS, 100)),
                         entry("Kafka nested", Row.each(RECORDS, 100)),
                         entry(SpringListeners.Typed.class.getName() + ".receive", Row.each(RECORDS, 100)),
