@@ -27,6 +27,8 @@ public final class PostageCounters {
     /**
      * Like {@link #page}, for JVMs that compile in the background and may run for days, where inlining pays off. It is
      * just too long for C1 to inline, and C2 inlines it where it is hot; forcing it would double their work in a test run.
+     *
+     * @param methodBit 0 to 63; it is set in slot 0, so that only the slots of methods that have run need to be read
      */
     public static long[] markedPage(int classNumber, int methodBit) {
         Thread thread = Thread.currentThread();
