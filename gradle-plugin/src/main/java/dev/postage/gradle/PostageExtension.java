@@ -21,6 +21,9 @@ public interface PostageExtension {
     /** Counts the tests in every build, and makes {@code check} run {@code postageCheckTests}. Default: {@code false}. */
     Property<Boolean> getCountTests();
 
+    /** Whether small growth of a test fails the build, instead of getting a notice. Default: the choice that the baseline was saved with. */
+    Property<Boolean> getStrict();
+
     /** The names of the test tasks that are counted. Default: {@code test}. */
     ListProperty<String> getTestTasks();
 

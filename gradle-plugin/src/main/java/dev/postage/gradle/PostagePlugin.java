@@ -170,10 +170,11 @@ public final class PostagePlugin implements Plugin<Project> {
     }
 
     static Provider<Boolean> flag(Project project, String name, Provider<Boolean> inScript) {
-        return option(project, name)
-                .map(value -> value.isEmpty() || Boolean.parseBoolean(value))
-                .orElse(inScript)
-                .orElse(false);
+        return flag(project, name).orElse(inScript).orElse(false);
+    }
+
+    static Provider<Boolean> flag(Project project, String name) {
+        return option(project, name).map(value -> value.isEmpty() || Boolean.parseBoolean(value));
     }
 
     static Provider<List<String>> list(Project project, String name, Provider<List<String>> inScript) {

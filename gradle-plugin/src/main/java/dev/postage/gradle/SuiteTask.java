@@ -33,6 +33,10 @@ public abstract class SuiteTask extends DefaultTask {
     @Internal
     public abstract Property<String> getBaseline();
 
+    /** See {@link PostageExtension#getStrict}. */
+    @Internal
+    public abstract Property<Boolean> getStrict();
+
     /** See {@link PostageExtension#getTestArguments}. */
     @Internal
     public abstract ListProperty<String> getArguments();
@@ -71,6 +75,7 @@ public abstract class SuiteTask extends DefaultTask {
             SuiteOptions options = new SuiteOptions(
                     directory,
                     Optional.ofNullable(getBaseline().getOrNull()),
+                    Optional.ofNullable(getStrict().getOrNull()),
                     getArguments().get());
             run(new SuiteCommands(
                     EmbeddedCommand.in(getCacheDirectory().get(), directory, getLogger()), options, counts));

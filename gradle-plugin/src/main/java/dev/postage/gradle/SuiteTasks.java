@@ -45,6 +45,7 @@ final class SuiteTasks {
     private void configure(SuiteTask task) {
         task.setGroup(LifecycleBasePlugin.VERIFICATION_GROUP);
         task.getBaseline().convention(PostagePlugin.option(project, "baseline").orElse(extension.getBaseline()));
+        task.getStrict().convention(PostagePlugin.flag(project, "strict").orElse(extension.getStrict()));
         task.getArguments().convention(PostagePlugin.list(project, "testArguments", extension.getTestArguments()));
         task.getTestPaths()
                 .set(project.provider(() -> tests().stream().map(Task::getPath).toList()));

@@ -17,6 +17,10 @@ abstract class SuiteMojo extends PostageMojo {
     @Parameter(property = "postage.baseline")
     private String baseline;
 
+    /** Whether small growth of a test fails the build, instead of getting a notice. Default: the choice that the baseline was saved with. */
+    @Parameter(property = "postage.strict")
+    private Boolean strict;
+
     /** Extra arguments for {@code postage read} when the tests are checked, such as {@code --limit} and {@code *:objects<=900}. */
     @Parameter(property = "postage.testArguments")
     private List<String> testArguments;
@@ -35,6 +39,7 @@ abstract class SuiteMojo extends PostageMojo {
         SuiteOptions options = new SuiteOptions(
                 project().getBasedir().toPath(),
                 Optional.ofNullable(baseline),
+                Optional.ofNullable(strict),
                 testArguments == null ? List.of() : testArguments);
         run(new SuiteCommands(command(), options, List.of(counts())));
     }

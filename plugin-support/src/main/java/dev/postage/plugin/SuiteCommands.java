@@ -48,6 +48,7 @@ public record SuiteCommands(PostageCommand command, SuiteOptions options, List<C
     private CommandResult read(List<String> extra, List<String> arguments, Map<String, String> overrides)
             throws PostageException {
         List<String> all = new ArrayList<>(List.of("read", "--allow-empty"));
+        options.strict().ifPresent(strict -> all.add(strict ? "--strict" : "--no-strict"));
         all.addAll(extra);
         all.addAll(arguments);
         counts.forEach(folder -> all.add(folder.path().toString()));

@@ -10,9 +10,11 @@ import java.util.Optional;
  *
  * @param directory the project's directory
  * @param baseline the name of the baseline, if the user gave one
+ * @param strict whether small growth fails too; empty to do as the baseline says
  * @param arguments extra arguments for {@code postage read}
  */
-public record SuiteOptions(Path directory, Optional<String> baseline, List<String> arguments) {
+public record SuiteOptions(
+        Path directory, Optional<String> baseline, Optional<Boolean> strict, List<String> arguments) {
     public SuiteOptions {
         arguments = List.copyOf(arguments);
     }

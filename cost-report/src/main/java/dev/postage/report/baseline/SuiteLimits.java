@@ -10,11 +10,16 @@ import dev.postage.report.cost.MetricId;
 import dev.postage.report.cost.MetricType;
 import dev.postage.report.cost.Phase;
 import dev.postage.report.cost.TestCost;
+import dev.postage.report.runs.Counts;
 import java.math.BigDecimal;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
-/** Chooses the default limits that are saved with the rows of a suite. */
+/**
+ * The default limits of a suite's rows. The strict ones are saved with each row. Unless the gate is strict too, breaking them only
+ * earns a notice, and the wider {@link #failing} limits decide the verdict.
+ */
 public final class SuiteLimits {
     /**
      * A suite has no spread, so it only gets default limits on metrics that do not depend on timing or on which test ran before.
@@ -29,7 +34,50 @@ public final class SuiteLimits {
             MetricType.FILE_WRITES,
             MetricType.FILE_BYTES_WRITTEN);
 
+    /** A baseline does not list these, so other values need a new version of its format. */
+    private static final List<DefaultLimit> FAILING = DefaultLimit.parseAll(List.of(
+            "instructions<=+100%+10000",
+            "bytes<=+100%+10000",
+            "bytes.copied<=+100%+10000000",
+            "sql.statements<=+0%+0.2",
+            "sql.commits<=+0%+0.2",
+            "http.calls<=+0%+0.2",
+            "file.syncs<=+5%+0.1",
+            "socket.writes<=+100%+100",
+            "socket.connections<=+100%+10",
+            "file.writes<=+100%+100",
+            "waits.micros<=+100%+10000"));
+
     private SuiteLimits() {}
+
+    /** The limits on these metrics that fail a gate which is not strict. */
+    public static List<DefaultLimit> failing(List<MetricId> metrics) {
+        return FAILING.stream()
+                .filter(limit -> metrics.contains(limit.metric()))
+                .toList();
+    }
+
+    /**
+     * The cost that a renewed entry must remember, so that small steps add up. All counts are a run's own cost.
+     *
+     * @param before the cost that was last accepted
+     * @return empty if the row has not grown, or has grown so much that saving it is a decision to accept its cost
+     */
+    public static Optional<Counts> accepted(Counts before, Counts now) {
+        List<DefaultLimit> limits = failing(MetricId.standard());
+        boolean grew = limits.stream()
+                .anyMatch(limit -> limit.metric().of(now) > limit.metric().of(before));
+        return grew && limits.stream().noneMatch(limit -> isBroken(limit, before, now))
+                ? Optional.of(before.combine(now, Math::min))
+                : Optional.empty();
+    }
+
+    private static boolean isBroken(DefaultLimit limit, Counts before, Counts now) {
+        BigDecimal share = limit.percent()
+                .movePointLeft(2)
+                .multiply(BigDecimal.valueOf(limit.metric().of(before)));
+        return BigDecimal.valueOf(limit.metric().of(now.minus(before))).compareTo(share.max(limit.floor())) > 0;
+    }
 
     /** The limits of a row's first runs ({@link Phase#COLD}) or later runs. */
     static List<DefaultLimit> of(TestCost test, Phase phase, List<MetricId> metrics) {

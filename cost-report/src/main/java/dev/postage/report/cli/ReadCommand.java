@@ -86,8 +86,8 @@ final class ReadCommand implements Callable<Integer> {
     @Option(
             names = "--baseline",
             paramLabel = "NAME",
-            description = "Compare with this baseline. By default, a test that ran changed code may execute 5 %% more"
-                    + " instructions and allocate 5 %% more objects (none in later runs).")
+            description =
+                    "Compare with this baseline. A test that ran changed code fails if its cost has doubled, or if it makes more SQL or HTTP calls. Smaller growth gets a notice.")
     private Optional<String> baseline = Optional.empty();
 
     @Option(
@@ -95,6 +95,20 @@ final class ReadCommand implements Callable<Integer> {
             paramLabel = "NAME",
             description = "Save the costs as this baseline: the text file baselines/NAME.tests, to be committed.")
     private Optional<String> savedBaseline = Optional.empty();
+
+    @Option(
+            names = "--strict",
+            negatable = true,
+            description =
+                    "Also fail on small growth, such as 5 %% more instructions. A baseline remembers the choice that it was saved with.")
+    private Optional<Boolean> strict = Optional.empty();
+
+    @Option(
+            names = "--rerun",
+            paramLabel = "FILE|FOLDER",
+            description =
+                    "The counts of a second run of the same code. A test passes a default limit if it keeps it in either run.")
+    private List<String> rerun = new ArrayList<>();
 
     @Option(
             names = "--json",
@@ -158,7 +172,8 @@ final class ReadCommand implements Callable<Integer> {
                 console.directory(),
                 limits,
                 baseline.map(Requests::baselineName),
-                savedBaseline.map(Requests::baselineName));
+                savedBaseline.map(Requests::baselineName),
+                strict);
         gate.requireWritable();
 
         SuiteCost suite;
@@ -169,7 +184,9 @@ final class ReadCommand implements Callable<Integer> {
                 graph.get().requireData(suite);
             }
             activity.describe("checking the tests against their limits");
-            judged = gate.judge(suite);
+            judged = gate.judge(
+                    suite,
+                    rerun.isEmpty() ? Optional.empty() : Optional.of(SuiteReader.read(console.directory(), rerun)));
         }
         if (baseline.isPresent() && judged.baseline().isEmpty()) {
             console.note("growth was NOT CHECKED, because baseline " + baseline.get() + " does not exist yet");

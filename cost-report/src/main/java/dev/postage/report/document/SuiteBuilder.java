@@ -47,6 +47,7 @@ final class SuiteBuilder {
                 MetricDetails.metrics(Stream.concat(judged.unmeasured().stream(), judged.skippedDefaults().stream())
                         .toList()),
                 judged.causes().stream().map(SuiteBuilder::cause).toList(),
+                judged.notices().stream().map(SuiteBuilder::cause).toList(),
                 cost.leftOut().entrySet().stream()
                         .map(test -> new TestSuite.LeftOut(TestCost.nameOf(test.getKey()), test.getValue()))
                         .toList(),

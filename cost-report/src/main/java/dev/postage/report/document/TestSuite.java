@@ -18,6 +18,7 @@ import dev.postage.report.verdict.LimitCheck;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * The costs of the tests and listeners in JVMs that the user started, and the verdict on them. The JSON that
@@ -38,6 +39,7 @@ import java.util.Optional;
  * @param uncountedMetrics why metrics are missing from the result, by label
  * @param unmeasuredLimits metrics that have a limit but were not measured
  * @param causes the changes in the code that explain broken limits on growth, starting with the one that explains most
+ * @param notices the changes that explain growth which is too small to fail, in the same order
  * @param leftOut tests whose counts cannot be trusted, and which are not among {@code tests}
  * @param process all the work of the JVMs that handled requests; empty unless a row is that of a request
  * @param snapshots the names of the files that were written while their JVMs were still running
@@ -59,6 +61,7 @@ public record TestSuite(
         @OmittedIfEmpty Map<String, String> uncountedMetrics,
         @OmittedIfEmpty List<MetricId> unmeasuredLimits,
         @OmittedIfEmpty List<Cause> causes,
+        @OmittedIfEmpty List<Cause> notices,
         @OmittedIfEmpty List<LeftOut> leftOut,
         Optional<ProcessCost> process,
         @OmittedIfEmpty List<String> snapshots,
@@ -111,7 +114,7 @@ public record TestSuite(
     /**
      * A change in the code, with the tests whose growth it best explains.
      *
-     * @param tests each breaks a limit on growth, and is listed under no other cause; the largest growth first
+     * @param tests each exceeds a limit on growth, and is listed under no other cause; the largest growth first
      * @param alternatives other changes that all of these tests ran, the likeliest first
      */
     public record Cause(ChangedCode code, List<TestName> tests, List<ChangedCode> alternatives) {}
@@ -157,7 +160,12 @@ public record TestSuite(
             Optional<Amount> baseline,
             Optional<Allowance> allowed,
             Optional<Limit> limit,
-            Optional<String> waiver) {}
+            Optional<String> waiver) {
+        /** The test that was checked. */
+        public TestName test() {
+            return new TestName(name, descriptor);
+        }
+    }
 
     /**
      * The baseline that was asked for.
@@ -199,6 +207,16 @@ public record TestSuite(
         return limits.stream().filter(check -> check.outcome() == outcome).toList();
     }
 
+    /** The limits that the tests of a cause break, or that those of a notice exceed without failing. */
+    public List<Check> exceeded(Cause cause) {
+        Set<TestName> names = Set.copyOf(cause.tests());
+        boolean notice = notices.contains(cause);
+        return limits.stream()
+                .filter(check -> notice ? check.waiver().isPresent() : check.outcome() == LimitCheck.Outcome.BROKEN)
+                .filter(check -> names.contains(check.test()))
+                .toList();
+    }
+
     TestSuite labelled(String other) {
         return new TestSuite(
                 Optional.of(other),
@@ -216,6 +234,7 @@ public record TestSuite(
                 uncountedMetrics,
                 unmeasuredLimits,
                 causes,
+                notices,
                 leftOut,
                 process,
                 snapshots,

@@ -3,9 +3,11 @@ package dev.postage.report.verdict;
 import dev.postage.report.cost.MetricId;
 import dev.postage.report.cost.Phase;
 import dev.postage.report.cost.SuiteCost;
+import dev.postage.report.cost.TestCost;
 import dev.postage.report.runs.Fingerprint;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /**
  * The tests and listeners of a suite with their checked limits.
@@ -16,6 +18,7 @@ import java.util.Optional;
  * @param tests in the order of the cost
  * @param unmeasured the built-in metrics that a limit of the user names but that the counts files lack
  * @param causes the changes in the code that explain broken limits on growth, starting with the one that explains most
+ * @param notices the changes that explain growth which is too small to fail, in the same order
  */
 public record JudgedSuite(
         SuiteCost cost,
@@ -24,11 +27,25 @@ public record JudgedSuite(
         List<JudgedTest> tests,
         List<Verdict.Obstacle.UnmeasuredMetric> unmeasured,
         List<GrowthCause> causes,
+        List<GrowthCause> notices,
         SuiteGaps gaps) {
 
     /** The same suite after its growth has been explained, which may have waived some of its tests' limits. */
-    public JudgedSuite explained(List<JudgedTest> withWaivers, List<GrowthCause> found) {
-        return new JudgedSuite(cost, baseline, differences, withWaivers, unmeasured, found, gaps);
+    public JudgedSuite explained(List<JudgedTest> withWaivers, List<GrowthCause> found, List<GrowthCause> noticed) {
+        return new JudgedSuite(cost, baseline, differences, withWaivers, unmeasured, found, noticed, gaps);
+    }
+
+    /** The same suite with other checks, which have yet to be explained. */
+    public JudgedSuite map(UnaryOperator<JudgedTest> recheck) {
+        return explained(tests.stream().map(recheck).toList(), List.of(), List.of());
+    }
+
+    /** The rows that break a default limit, which a second run may clear. */
+    public List<TestCost> suspects() {
+        return tests.stream()
+                .filter(test -> test.checks().stream().anyMatch(LimitCheck::breaksDefault))
+                .map(JudgedTest::cost)
+                .toList();
     }
 
     /** Whether there is a baseline with the same conditions. */

@@ -85,7 +85,7 @@ public record JudgedTest(
         return with(limits.stream().map(this::check).toList());
     }
 
-    private LimitCheck check(Limit limit) {
+    LimitCheck check(Limit limit) {
         Measure measure = limit.measure();
         RunCosts runs = cost.runs(measure.phase());
         if (limit.bound() instanceof Bound.AtMost atMost && runs.runs() > 0) {
@@ -141,14 +141,11 @@ public record JudgedTest(
     /** The same test with its broken default limits waived. The user's own limits stay broken. */
     public JudgedTest waived(String reason) {
         return with(checks.stream()
-                .map(check -> check.outcome() == LimitCheck.Outcome.BROKEN
-                                && check.limit().origin() instanceof Origin.BuiltIn
-                        ? check.waived(reason)
-                        : check)
+                .map(check -> check.breaksDefault() ? check.waived(reason) : check)
                 .toList());
     }
 
-    private JudgedTest with(List<LimitCheck> others) {
+    JudgedTest with(List<LimitCheck> others) {
         return new JudgedTest(cost, firstBefore, laterBefore, others);
     }
 

@@ -41,6 +41,14 @@ public record LimitCheck(
         return outcome == Outcome.UNCHECKED && allowed.isPresent();
     }
 
+    boolean isDefault() {
+        return limit.origin() instanceof Origin.BuiltIn;
+    }
+
+    boolean breaksDefault() {
+        return outcome == Outcome.BROKEN && isDefault();
+    }
+
     /** A copy that passes for this reason, whatever its value. */
     LimitCheck waived(String reason) {
         return new LimitCheck(limit, actual, before, allowed, Outcome.HELD, Optional.of(reason));

@@ -36,6 +36,7 @@ public record SuiteJudge(Optional<SavedSuite> baseline, List<ScopedLimit> comman
                 tests,
                 unmeasured(suite),
                 List.of(),
+                List.of(),
                 comparable.map(saved -> SuiteGaps.of(suite, tests, saved)).orElse(SuiteGaps.NONE));
     }
 

@@ -73,7 +73,8 @@ record SuiteComparison(String base, CountedSuites before, CountedSuites now) {
                 applicable.add(limit);
             }
         }
-        return ReportDocument.of(new SuiteGate(folder, applicable, baseline, Optional.empty()).judge(suite), false);
+        return ReportDocument.of(
+                new SuiteGate(folder, applicable, baseline, Optional.empty(), Optional.empty()).judge(suite), false);
     }
 
     /** Returns the baseline's name; empty if the module had no tests. */
@@ -83,7 +84,7 @@ record SuiteComparison(String base, CountedSuites before, CountedSuites now) {
             return Optional.empty();
         }
         Optional<String> name = Optional.of(Baselines.isName(base) ? base : "base");
-        if (new SuiteGate(folder, List.of(), Optional.empty(), name)
+        if (new SuiteGate(folder, List.of(), Optional.empty(), name, Optional.empty())
                 .save(earlier)
                 .isEmpty()) {
             throw LaunchException.notComparable(

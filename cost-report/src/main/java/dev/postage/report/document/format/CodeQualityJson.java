@@ -12,11 +12,11 @@ import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.Map;
 
-/** Renders the lines that broke a limit as a code quality report, which GitLab shows in a merge request. */
+/** Renders the lines that broke a limit or earned a notice as a code quality report, which GitLab shows in a merge request. */
 public final class CodeQualityJson {
     private CodeQualityJson() {}
 
-    /** One issue for each line; an empty array if every limit holds. Ends with a line feed. */
+    /** One issue for each line; an empty array if there are none. Ends with a line feed. */
     public static String render(ReportDocument report, SourceLookup sources) {
         ArrayNode issues = JsonNodeFactory.instance.arrayNode();
         Map<String, Integer> occurrences = new HashMap<>();
@@ -26,7 +26,7 @@ public final class CodeQualityJson {
                     .put("description", String.join("; ", finding.sentences()))
                     .put("check_name", "postage")
                     .put("fingerprint", digest(identity + " " + occurrences.merge(identity, 1, Integer::sum)))
-                    .put("severity", finding.isCulprit() ? "major" : "minor");
+                    .put("severity", finding.level().severity);
             issue.putObject("location")
                     .put("path", path(finding.place(), sources))
                     .putObject("lines")

@@ -9,12 +9,29 @@ import java.util.stream.Stream;
  * A source line that a reviewer should look at.
  *
  * @param action what the line does, without numbers, such as {@code calls String.matches}; may be empty
- * @param subjects the scenarios and tests that failed
+ * @param subjects the scenarios and tests that it makes more expensive
  * @param details sentences about what it costs
- * @param isCulprit whether it is the most likely cause of a failure
  */
-record Finding(Place place, String action, List<String> subjects, List<String> details, boolean isCulprit) {
+record Finding(Place place, String action, List<String> subjects, List<String> details, Level level) {
     private static final int MOST_SUBJECTS = 3;
+
+    /** How serious a finding is, starting with the worst, and what GitHub and GitLab call that. */
+    enum Level {
+        /** The most likely cause of a failure. */
+        CULPRIT("error", "major"),
+        /** Another line that contributes to one. */
+        SUSPECT("warning", "minor"),
+        /** Growth that does not fail. */
+        NOTICE("notice", "info");
+
+        final String command;
+        final String severity;
+
+        Level(String command, String severity) {
+            this.command = command;
+            this.severity = severity;
+        }
+    }
 
     /**
      * @param file the name of the source file, without folders
@@ -26,8 +43,11 @@ record Finding(Place place, String action, List<String> subjects, List<String> d
         }
     }
 
-    /** Both findings of one line as one. */
+    /** Both findings of one line as one. A notice adds nothing to a failure, which must come first. */
     Finding plus(Finding other) {
+        if (other.level == Level.NOTICE && level != Level.NOTICE) {
+            return this;
+        }
         return new Finding(
                 place,
                 action,
@@ -37,12 +57,13 @@ record Finding(Place place, String action, List<String> subjects, List<String> d
                 Stream.concat(details.stream(), other.details.stream())
                         .distinct()
                         .toList(),
-                isCulprit || other.isCulprit);
+                other.level == Level.CULPRIT ? other.level : level);
     }
 
-    /** Says what failed, in one line. */
+    /** Says what failed or grew, in one line. */
     String title() {
-        return PlainText.printable("Cost limit broken in " + PlainText.abridged(subjects, ", ", MOST_SUBJECTS));
+        return PlainText.printable((level == Level.NOTICE ? "Higher cost in " : "Cost limit broken in ")
+                + PlainText.abridged(subjects, ", ", MOST_SUBJECTS));
     }
 
     /** The first few details, each without line breaks. */

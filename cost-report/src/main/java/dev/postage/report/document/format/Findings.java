@@ -9,13 +9,13 @@ import dev.postage.report.document.format.Finding.Place;
 import dev.postage.report.document.text.CauseFormatter;
 import dev.postage.report.document.text.LineFormatter;
 import dev.postage.report.document.text.MetricWords;
-import dev.postage.report.verdict.LimitCheck.Outcome;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** Collects the source lines behind the broken limits of a report. */
+/** Collects the source lines behind the broken limits and notices of a report. */
 final class Findings {
     private Findings() {}
 
@@ -25,6 +25,7 @@ final class Findings {
         Stream.concat(
                         report.measured().stream().flatMap(Findings::of),
                         report.suites().stream().flatMap(Findings::of))
+                .sorted(Comparator.comparing(finding -> finding.level() == Finding.Level.NOTICE))
                 .forEach(finding -> byPlace.merge(finding.place(), finding, Finding::plus));
         return List.copyOf(byPlace.values());
     }
@@ -42,16 +43,16 @@ final class Findings {
                 List.of(LineFormatter.culprit(measured, line)
                         + (measured.culprits().cold() ? " in the cold start of " : " per message in ")
                         + measured.name()),
-                line.equals(lines.get(0))));
+                line.equals(lines.get(0)) ? Finding.Level.CULPRIT : Finding.Level.SUSPECT));
     }
 
     /** A changed library has no source file, and so no finding. */
     private static Stream<Finding> of(TestSuite suite) {
-        return suite.causes().stream()
+        return Stream.concat(suite.causes().stream(), suite.notices().stream())
                 .filter(cause -> cause.code().file().isPresent())
                 .map(cause -> {
                     ChangedCode code = cause.code();
-                    String sentence = CauseFormatter.name(code) + CauseFormatter.afterName(cause);
+                    String sentence = CauseFormatter.name(code) + CauseFormatter.afterName(cause, List.of(suite));
                     return new Finding(
                             new Place(
                                     code.className(),
@@ -60,19 +61,17 @@ final class Findings {
                                     code.line().orElse(1)),
                             "",
                             cause.tests().stream().map(TestSuite.TestName::name).toList(),
-                            Stream.concat(
-                                            Stream.of(sentence),
-                                            cause.tests().stream().limit(1).flatMap(test -> growth(suite, test)))
+                            Stream.concat(Stream.of(sentence), growth(suite, cause))
                                     .toList(),
-                            true);
+                            suite.notices().contains(cause) ? Finding.Level.NOTICE : Finding.Level.CULPRIT);
                 });
     }
 
-    private static Stream<String> growth(TestSuite suite, TestSuite.TestName test) {
-        return suite.limits(Outcome.BROKEN).stream()
-                .filter(check -> test.equals(new TestSuite.TestName(check.name(), check.descriptor())))
+    private static Stream<String> growth(TestSuite suite, TestSuite.Cause cause) {
+        return suite.exceeded(cause).stream()
+                .filter(check -> check.test().equals(cause.tests().get(0)))
                 .flatMap(check -> check.baseline().stream()
-                        .map(before -> test.name() + ": "
+                        .map(before -> check.name() + ": "
                                 + MetricWords.change(check.measure().id(), before, check.actual())));
     }
 }

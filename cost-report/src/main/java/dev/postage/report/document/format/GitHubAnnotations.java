@@ -6,9 +6,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Renders the lines that broke a limit as workflow commands, which GitHub Actions shows in the diff of a pull request. */
+/** Renders the lines that broke a limit or earned a notice as workflow commands, which GitHub Actions shows in the diff of a pull request. */
 public final class GitHubAnnotations {
-    /** GitHub shows this many errors of a step, and as many warnings. */
+    /** GitHub shows this many errors of a step, and as many warnings and notices. */
     private static final int MOST = 10;
 
     /** The runner trims a line before it looks for the colons. */
@@ -19,14 +19,13 @@ public final class GitHubAnnotations {
 
     private GitHubAnnotations() {}
 
-    /** An error for the first line of each failure, and warnings for the others. Each command ends with a line feed. */
+    /** An error for the first line of each failure, warnings for the others, then the notices. Each command ends with a line feed. */
     public static String render(ReportDocument report, SourceLookup sources) {
         List<Finding> findings = Findings.of(report);
-        return Stream.concat(
-                        findings.stream().filter(Finding::isCulprit).limit(MOST),
-                        findings.stream()
-                                .filter(finding -> !finding.isCulprit())
-                                .limit(MOST))
+        return Stream.of(Finding.Level.values())
+                .flatMap(level -> findings.stream()
+                        .filter(finding -> finding.level() == level)
+                        .limit(MOST))
                 .map(finding -> command(finding, sources))
                 .collect(Collectors.joining());
     }
@@ -42,7 +41,7 @@ public final class GitHubAnnotations {
                 .map(path ->
                         "file=" + property(path) + ",line=" + finding.place().line() + ",")
                 .orElse("");
-        return (finding.isCulprit() ? "::error " : "::warning ") + place + "title=" + property(finding.title()) + "::"
+        return "::" + finding.level().command + " " + place + "title=" + property(finding.title()) + "::"
                 + message(String.join("\n", finding.sentences())) + "\n";
     }
 

@@ -36,7 +36,7 @@ public final class TerminalReport {
         List<Section> sections = page.sections().stream()
                 .filter(section -> shown.contains(section.prominence().inTerminal()))
                 .toList();
-        return failures == 0 || askedForMore
+        return (failures == 0 && !(report.hasOnlySuites() && ReportSections.hasNotices(report))) || askedForMore
                 ? new TerminalWriter(coloured)
                         .write(sections)
                         .write(ending(page, List.of()))

@@ -18,7 +18,7 @@ final class TextTable {
     private static final int GAP = 2;
     private static final int MAX_NAME_WIDTH = 40;
     private static final int MIN_TEXT_WIDTH = 12;
-    private static final int MAX_WIDTH = 140;
+    private static final int MAX_WIDTH = 120;
     private static final String HANGING_INDENT = "    ";
 
     /** An empty row stands for a rule. */

@@ -58,7 +58,7 @@ final class OtherMetrics {
             Optional<String> time = TimeNotes.estimate(measured);
             if (!words.isEmpty() || time.isPresent()) {
                 Table.Row row = table.row().add(Cells.scenario(measured.name()));
-                (timed ? row.numbers(time.orElse("")) : row).text(words);
+                (timed ? row.numbers(time.orElse("")) : row).add(Cell.of(Cell.Kind.CLAUSES, Text.of(words)));
             }
         }
         return table;

@@ -30,16 +30,17 @@ public final class ReportSections {
 
     private static Page page(
             ReportDocument report, Function<String, List<Text>> flameLinks, Verbosity verbosity, boolean withRest) {
-        List<Section> sections =
-                new ArrayList<>(List.of(Notes.warnings(report).toUntitledSection("Notes", Prominence.FINDING)));
+        List<Section> sections = new ArrayList<>(notices(report, verbosity));
+        sections.add(Notes.warnings(report).toUntitledSection("Notes", Prominence.FINDING));
         if (!report.hasOnlySuites()) {
             sections.addAll(scenarios(report, flameLinks, verbosity.verbose()));
         }
         boolean passed = failures(report) == 0;
         sections.add(SuiteFailures.of(report, verbosity));
+
         sections.add(SuiteSummary.table(report.suites(), leadIf(passed)));
-        Prominence costs =
-                leadIf(verbosity.allTests() || (passed && report.suites().size() == 1));
+        Prominence costs = leadIf(verbosity.allTests()
+                || (passed && !hasNotices(report) && report.suites().size() == 1));
         report.suites()
                 .forEach(suite -> sections.addAll(
                         new SuiteSections(suite, report.upgrade().isPresent()).sections(costs, verbosity, withRest)));
@@ -51,6 +52,14 @@ public final class ReportSections {
                 report.exitCode(),
                 ReportSummary.conditions(report),
                 sections);
+    }
+
+    /** A failure needs the whole screen, so it folds the notices away. */
+    private static List<Section> notices(ReportDocument report, Verbosity verbosity) {
+        SuiteNotices notices = new SuiteNotices(report.suites());
+        Section details =
+                notices.details(leadIf(verbosity.allTests()), verbosity.allTests() ? Integer.MAX_VALUE : MAX_TESTS);
+        return failures(report) == 0 ? List.of(notices.brief(), details) : List.of(details);
     }
 
     private static List<Section> scenarios(
@@ -88,6 +97,11 @@ public final class ReportSections {
                         .filter(measured -> measured.verdict().exitCode() != ExitCode.WITHIN_LIMITS)
                         .count()
                 + SuiteFailures.count(report);
+    }
+
+    /** Whether any change made tests more expensive without failing them. */
+    public static boolean hasNotices(ReportDocument report) {
+        return SuiteNotices.count(report.suites()) > 0;
     }
 
     private static boolean hasBreach(ReportDocument report) {

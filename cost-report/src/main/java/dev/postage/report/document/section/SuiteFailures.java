@@ -42,7 +42,7 @@ final class SuiteFailures {
             statements.add(
                     new SuiteStatements(suite, tables, verbosity.verbose() || verbosity.allTests()).ofBreaches());
         }
-        Content content = failures.tables().add(statements);
+        Content content = failures.tables(report.suites()).add(statements);
         if (!content.isEmpty()) {
             content.gap().paragraph(Advice.toAcceptSuites(report));
         }
@@ -71,14 +71,14 @@ final class SuiteFailures {
             cause.tests().forEach(test -> blamed.putIfAbsent(test, cause.code()));
         }
         for (TestSuite.Check check : suite.limits(Outcome.BROKEN)) {
-            ChangedCode code = blamed.get(new TestSuite.TestName(check.name(), check.descriptor()));
+            ChangedCode code = blamed.get(check.test());
             List<CheckRow> rows =
                     code == null ? unexplained : explained.computeIfAbsent(code, key -> new ArrayList<>());
             rows.add(tables.row(check, label));
         }
     }
 
-    private static Cause merged(Cause one, Cause other) {
+    static Cause merged(Cause one, Cause other) {
         return new Cause(
                 one.code(),
                 Stream.concat(one.tests().stream(), other.tests().stream()).toList(),
@@ -87,11 +87,11 @@ final class SuiteFailures {
                         .toList());
     }
 
-    private Content tables() {
+    private Content tables(List<TestSuite> suites) {
         Content content = new Content();
         causes.forEach((code, cause) -> content.gap()
                 .add(new Block.Paragraph(
-                        Text.code(CauseFormatter.name(code)).then(CauseFormatter.afterName(cause) + ":")))
+                        Text.code(CauseFormatter.name(code)).then(CauseFormatter.afterName(cause, suites) + ":")))
                 .labelled("", SuiteTables.checks(explained.getOrDefault(code, List.of())))
                 .indented(alternatives(cause)));
         return unexplained.isEmpty()

@@ -83,6 +83,10 @@ final class SuiteSummary {
         if (parts.isEmpty()) {
             parts.addAll(passed(suites));
         }
+        long notices = SuiteNotices.count(suites);
+        if (notices > 0) {
+            parts.add(PlainText.counted(notices, "notice"));
+        }
         addUnlessZero(parts, sum(suites, suite -> suite.leftOut().size()), "more left out");
         addCaveats(parts, suites);
         return String.join(", ", parts);

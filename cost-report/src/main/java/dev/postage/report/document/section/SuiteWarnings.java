@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -41,9 +42,13 @@ record SuiteWarnings(TestSuite suite, boolean upgrade) {
                 .toList();
     }
 
+    /** Without the tests that have a notice. */
     Map<String, List<TestSuite.Check>> waivedByReason() {
+        Set<TestSuite.TestName> noticed = suite.notices().stream()
+                .flatMap(notice -> notice.tests().stream())
+                .collect(Collectors.toSet());
         return suite.limits().stream()
-                .filter(check -> check.waiver().isPresent())
+                .filter(check -> check.waiver().isPresent() && !noticed.contains(check.test()))
                 .sorted(SuiteTables.LARGEST_CHANGE_FIRST)
                 .collect(Collectors.groupingBy(
                         check -> check.waiver().orElseThrow(), LinkedHashMap::new, Collectors.toList()));

@@ -1,8 +1,14 @@
 package dev.postage.report.document.text;
 
+import dev.postage.report.cost.RowKind;
 import dev.postage.report.cost.code.CodeChange;
 import dev.postage.report.document.ChangedCode;
 import dev.postage.report.document.TestSuite;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 
 /** Formats the changes in the code that explain the growth of a suite's tests. The results must be escaped before they are printed. */
@@ -17,25 +23,40 @@ public final class CauseFormatter {
                 + code.file().map(file -> "(" + file + line + ")").orElse("");
     }
 
-    /** What follows the name of the cause, starting with a space: {@code has changed, and 3 tests that use it cost more}. */
-    public static String afterName(TestSuite.Cause cause) {
+    /**
+     * What follows the name of the cause, starting with a space: {@code has changed, and 3 tests that use it cost more}.
+     *
+     * @param suites those that its tests belong to
+     */
+    public static String afterName(TestSuite.Cause cause, List<TestSuite> suites) {
+        int rows = cause.tests().size();
+        String subject = request(cause, suites)
+                .map(name -> name + (rows == 1 ? "" : " and " + PlainText.counted(rows - 1, "other")))
+                .orElseGet(() -> tests(cause));
+        return " " + verb(cause.code()) + ", and " + subject + (rows == 1 ? " costs" : " cost") + " more";
+    }
+
+    /** The first endpoint of the cause, or else its first listener or job. */
+    private static Optional<String> request(TestSuite.Cause cause, List<TestSuite> suites) {
+        Map<String, RowKind> kinds = new HashMap<>();
+        suites.stream()
+                .flatMap(suite -> suite.tests().stream())
+                .forEach(row -> row.request().ifPresent(request -> kinds.put(row.name(), request.kind())));
+        return cause.tests().stream()
+                .filter(row -> kinds.containsKey(row.name()))
+                .min(Comparator.comparing(row -> !row.descriptor().isEmpty()))
+                .map(row -> row.descriptor().isEmpty()
+                        ? row.name()
+                        : "the " + kinds.get(row.name()).name().toLowerCase(Locale.ROOT) + " " + row.name());
+    }
+
+    private static String tests(TestSuite.Cause cause) {
         int tests = cause.tests().size();
         // no test is seen to run a declaration or a static initialiser
         boolean indirect = cause.code().kind() == CodeChange.Kind.DECLARATION
                 || cause.code().method().equals(Optional.of("<clinit>"));
-        String link = indirect ? "may depend on it" : tests == 1 ? "uses it" : "use it";
-        if (cause.tests().stream().anyMatch(test -> test.descriptor().isEmpty())) {
-            // endpoints have short names, and are no tests
-            String endpoint = cause.tests().stream()
-                    .filter(test -> test.descriptor().isEmpty())
-                    .findFirst()
-                    .orElseThrow()
-                    .name();
-            return " " + verb(cause.code()) + ", and " + endpoint
-                    + (tests == 1 ? " costs" : " and " + PlainText.counted(tests - 1, "other") + " cost") + " more";
-        }
-        return " " + verb(cause.code()) + ", and " + PlainText.counted(tests, "test") + " that " + link
-                + (tests == 1 ? " costs" : " cost") + " more";
+        return PlainText.counted(tests, "test") + " that "
+                + (indirect ? "may depend on it" : tests == 1 ? "uses it" : "use it");
     }
 
     private static String verb(ChangedCode code) {

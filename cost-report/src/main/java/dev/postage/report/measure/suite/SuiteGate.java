@@ -8,15 +8,18 @@ import dev.postage.report.cost.MetricId;
 import dev.postage.report.cost.Phase;
 import dev.postage.report.cost.SuiteCost;
 import dev.postage.report.cost.TestCost;
+import dev.postage.report.cost.code.CodeDiff;
+import dev.postage.report.cost.code.SavedCode;
 import dev.postage.report.runs.Fingerprint;
 import dev.postage.report.runs.MethodKey;
 import dev.postage.report.verdict.JudgedSuite;
 import dev.postage.report.verdict.JudgedTest;
 import dev.postage.report.verdict.LimitCheck;
 import dev.postage.report.verdict.LimitException;
+import dev.postage.report.verdict.Rerun;
 import dev.postage.report.verdict.ScopedLimit;
 import dev.postage.report.verdict.SuiteJudge;
-import dev.postage.report.verdict.cause.CauseFinder;
+import dev.postage.report.verdict.cause.GateRule;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -32,9 +35,14 @@ import java.util.stream.Collectors;
  * @param limits as the user wrote them: {@code GLOB:METRIC<=VALUE}
  * @param baseline the {@linkplain Baselines#isName valid} name of the baseline to compare with
  * @param savedBaseline the valid name of the baseline to save
+ * @param strict whether small growth fails too; empty to do as the baseline says
  */
 public record SuiteGate(
-        Path directory, List<String> limits, Optional<String> baseline, Optional<String> savedBaseline) {
+        Path directory,
+        List<String> limits,
+        Optional<String> baseline,
+        Optional<String> savedBaseline,
+        Optional<Boolean> strict) {
     private static final int MAX_EXAMPLES = 3;
 
     /**
@@ -44,11 +52,39 @@ public record SuiteGate(
      * @throws IOException if the baseline is missing or damaged
      */
     public JudgedSuite judge(SuiteCost suite) throws LimitException, IOException {
+        return judge(suite, Optional.empty());
+    }
+
+    /**
+     * The same with a second run of some or all tests, which can clear those that grew by chance.
+     *
+     * @throws IOException also if the second run had other code or conditions
+     */
+    public JudgedSuite judge(SuiteCost suite, Optional<SuiteCost> rerun) throws LimitException, IOException {
+        if (rerun.isPresent()) {
+            requireSameCode(suite, rerun.get());
+        }
+        Optional<SavedSuite> recorded = readBaseline();
+        JudgedSuite checked = check(suite, recorded);
+        return recorded.map(saved -> new GateRule(saved, strict.orElse(true), new Rerun(rerun)).apply(checked))
+                .orElse(checked);
+    }
+
+    /** Counts that are left over from before a change would clear every regression. */
+    private static void requireSameCode(SuiteCost suite, SuiteCost rerun) throws IOException {
+        if (!suite.fingerprint().differencesTo(rerun.fingerprint()).isEmpty()
+                || !CodeDiff.between(SavedCode.of(suite.code(), Map.of()), rerun.code())
+                        .isEmpty()) {
+            throw new IOException(
+                    "the second run of the tests had different code or conditions, so it says nothing about the first. Run the same build twice, with the same JDK and options");
+        }
+    }
+
+    private JudgedSuite check(SuiteCost suite, Optional<SavedSuite> recorded) throws LimitException, IOException {
         List<ScopedLimit> parsed = new ArrayList<>();
         for (String text : limits) {
             parsed.add(applicable(text, suite));
         }
-        Optional<SavedSuite> recorded = readBaseline();
         JudgedSuite judged = new SuiteJudge(recorded, parsed).judge(suite);
         for (JudgedTest test : judged.tests()) {
             for (LimitCheck check : test.checks()) {
@@ -65,9 +101,10 @@ public record SuiteGate(
                     judged.tests(),
                     judged.unmeasured(),
                     judged.causes(),
+                    judged.notices(),
                     judged.gaps());
         }
-        return recorded.map(saved -> CauseFinder.explain(judged, saved)).orElse(judged);
+        return judged;
     }
 
     /**

@@ -33,7 +33,7 @@ import java.util.stream.Stream;
  * Explains the growth of tests by the changes in the code that they ran, and waives the default limits of those whose
  * growth no change explains. Tests are identified by their methods. Not thread-safe.
  */
-public final class CauseFinder {
+final class CauseFinder {
     private final Map<MethodKey, Waiver> waivers = new HashMap<>();
     private final Map<CodeChange, List<OwnGrowth>> affected = new LinkedHashMap<>();
     private final List<OwnGrowth> unaffected = new ArrayList<>();
@@ -70,7 +70,7 @@ public final class CauseFinder {
     }
 
     /** The same verdicts with causes and waivers. Nothing changes if an earlier release saved the baseline. */
-    public static JudgedSuite explain(JudgedSuite judged, SavedSuite baseline) {
+    static JudgedSuite explain(JudgedSuite judged, SavedSuite baseline) {
         List<JudgedTest> tests = judged.tests();
         if (tests.stream().allMatch(test -> test.grown().isEmpty())) {
             return judged;
@@ -80,7 +80,7 @@ public final class CauseFinder {
                 .filter(JudgedTest::comparesOwnCost)
                 .map(OwnGrowth::of)
                 .toList());
-        return judged.explained(tests.stream().map(finder::waived).toList(), causes);
+        return judged.explained(tests.stream().map(finder::waived).toList(), causes, List.of());
     }
 
     /** Starts with the strongest evidence. Each step only looks at the growth that is still unexplained. */

@@ -2,6 +2,7 @@ package dev.postage.report.verdict.cause;
 
 /** Why a test's growth does not break its default limits. */
 enum Waiver {
+    SMALL("only a strict gate fails on such growth"),
     SAME_CODE("none of the code that it ran has changed"),
     UNKNOWN_CODE("it ran code that the baseline does not list, which may or may not be new"),
     OTHER_REQUESTS("its requests may not be the same as in the baseline"),

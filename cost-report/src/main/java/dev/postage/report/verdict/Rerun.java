@@ -1,0 +1,45 @@
+package dev.postage.report.verdict;
+
+import dev.postage.report.cost.Measure;
+import dev.postage.report.cost.MetricId;
+import dev.postage.report.cost.SuiteCost;
+import dev.postage.report.cost.TestCost;
+import dev.postage.report.runs.MethodKey;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** A second run of the same code. A regression shows in every run, so a row that keeps a default limit in either run passes it. */
+public final class Rerun {
+    private static final String WAIVER = "it kept its limit when it ran again";
+
+    private final Map<MethodKey, TestCost> rows = new HashMap<>();
+    private final List<MetricId> metrics;
+
+    /** @param suite all or some of the tests; empty if there was no second run */
+    public Rerun(Optional<SuiteCost> suite) {
+        suite.filter(SuiteCost::isComplete)
+                .ifPresent(again -> again.tests().forEach(row -> rows.put(row.method(), row)));
+        metrics = suite.map(SuiteCost::metrics).orElse(List.of());
+    }
+
+    /** Waives the broken default limits that the row kept in the second run, unless it ended early or ran a different number of times. */
+    public JudgedTest clear(JudgedTest test) {
+        TestCost again = rows.get(test.cost().method());
+        if (again == null
+                || again.thrown() > test.cost().thrown()
+                || again.allRuns().runs() != test.cost().allRuns().runs()) {
+            return test;
+        }
+        JudgedTest second = new JudgedTest(again, test.firstBefore(), test.laterBefore(), List.of());
+        return test.with(test.checks().stream()
+                .map(check -> check.breaksDefault() && keeps(second, check) ? check.waived(WAIVER) : check)
+                .toList());
+    }
+
+    private boolean keeps(JudgedTest second, LimitCheck check) {
+        Measure measure = check.limit().measure();
+        return metrics.contains(measure.id()) && check.allowed().orElseThrow().permits(second.mean(measure));
+    }
+}

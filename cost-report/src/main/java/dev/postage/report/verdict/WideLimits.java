@@ -1,0 +1,56 @@
+package dev.postage.report.verdict;
+
+import dev.postage.report.baseline.SuiteLimits;
+import dev.postage.report.cost.Measure;
+import dev.postage.report.cost.Metric;
+import dev.postage.report.cost.MetricId;
+import dev.postage.report.cost.Phase;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/** Replaces the strict default limits of a row with {@linkplain SuiteLimits#failing those that fail any gate}. */
+public final class WideLimits {
+    private WideLimits() {}
+
+    /**
+     * Checks a row against the wide limits. The user's limits stay, and override them.
+     *
+     * @param strict checked against its strict limits
+     * @param metrics those that were measured
+     */
+    public static JudgedTest check(JudgedTest strict, List<MetricId> metrics) {
+        if (strict.entry(Phase.STEADY).isEmpty()) {
+            return strict;
+        }
+        List<LimitCheck> checks = new ArrayList<>(strict.checks());
+        checks.removeIf(LimitCheck::isDefault);
+        List<Limit> given = checks.stream().map(LimitCheck::limit).toList();
+        AppliedLimits.remainingDefaults(Limit.of(SuiteLimits.failing(metrics)), given).stream()
+                .map(strict::check)
+                // most rows have no I/O at all
+                .filter(check -> check.before().isPresent()
+                        && (check.actual().difference() > 0
+                                || check.limit().measure().id() instanceof Metric))
+                .forEach(checks::add);
+        return strict.with(List.copyOf(checks));
+    }
+
+    /**
+     * The checks of a row that passes, with each strict limit that it exceeds in place of the wide one.
+     *
+     * @param strict the same row, whose broken strict limits are all waived
+     */
+    public static JudgedTest withSmallGrowth(JudgedTest wide, JudgedTest strict) {
+        Map<Measure, LimitCheck> defaults = new LinkedHashMap<>();
+        Stream.concat(
+                        wide.checks().stream().filter(LimitCheck::isDefault),
+                        strict.checks().stream().filter(check -> check.waiver().isPresent()))
+                .forEach(check -> defaults.put(check.limit().measure(), check));
+        return wide.with(
+                Stream.concat(wide.checks().stream().filter(check -> !check.isDefault()), defaults.values().stream())
+                        .toList());
+    }
+}
