@@ -168,7 +168,7 @@ final class PostagePluginIT {
         assertThat(folder.resolve("shop/build/postage/row.html")).isNotEmptyFile();
 
         writeTill("kept = new byte[64];");
-        assertThat(gradle.fails("postageCheck", "postageCheckTests", "--continue"))
+        assertThat(gradle.fails("postageCheck", "postageCheckTests", "-Ppostage.strict", "--continue"))
                 .contains("A message costs more than its limit", "A test costs more than its limit");
         assertThat(folder.resolve("out/postage/report.html")).content().contains("112.0", "TillTest");
     }
@@ -185,7 +185,7 @@ final class PostagePluginIT {
                 """.formatted(GradleBuild.jars("org.jacoco.agent")),
                 StandardOpenOption.APPEND);
         writePlainTest();
-        assertThat(gradle.passes("postageSaveTestBaseline")).contains("Nothing to do: no tests ran in [:shop:test]");
+        assertThat(gradle.passes("postageSaveTestBaseline", "-Ppostage.strict")).contains("Nothing to do: no tests ran in [:shop:test]");
         assertThat(folder.resolve("till/baselines/main.tests")).content().contains("TillTest.adds", "jacoco");
         assertThat(folder.resolve("till/test.exec")).isNotEmptyFile();
         assertThat(gradle.passes("clean", ":till:check", "-Ppostage.countTests"))
@@ -195,7 +195,7 @@ final class PostagePluginIT {
         assertThat(gradle.fails("clean", ":till:check", "-Ppostage.countTests"))
                 .contains("Reusing configuration cache", "A test costs more than its limit");
         assertThat(report()).contains("TillTest");
-        assertThat(gradle.passes(":till:postageCheckTests", "-x", ":till:test"))
+        assertThat(gradle.passes(":till:postageCheckTests", "-Ppostage.strict=false")).contains("1 notice (exit code 0)"); assertThat(gradle.passes(":till:postageCheckTests", "-x", ":till:test"))
                 .contains("Nothing to do: no tests ran in [:till:test]");
     }
 

@@ -17,7 +17,7 @@ import dev.postage.report.verdict.JudgedSuite;
 import dev.postage.report.verdict.JudgedTest;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Comparator;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -25,9 +25,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * Explains the growth of tests by the changes in the code that they ran, and waives the default limits of those whose
@@ -38,7 +36,7 @@ final class CauseFinder {
     private final Map<CodeChange, List<OwnGrowth>> affected = new LinkedHashMap<>();
     private final List<OwnGrowth> unaffected = new ArrayList<>();
     private final Map<CodeChange, Counts> selfCosts = new HashMap<>();
-    private final Map<CodeChange, GrowthCause> causes = new LinkedHashMap<>();
+    private final Blame blame;
     private final SavedSuite baseline;
     private final ChangeReach reach;
     private final NoiseLevel noise;
@@ -51,6 +49,7 @@ final class CauseFinder {
                 CodeDiff.between(baseline.code(), suite.code()),
                 suite.code(),
                 SuiteCost.methodCosts(comparable(tests)));
+        this.blame = new Blame(reach);
         this.noise = new NoiseLevel(baseline, tests);
         this.wholeSuite = baseline.tests()
                 == tests.stream().filter(test -> test.firstBefore().isPresent()).count();
@@ -96,7 +95,13 @@ final class CauseFinder {
                 .collect(Collectors.partitioningBy(test -> !served.isEmpty() && test.polledLonger()));
         polled.get(true).forEach(test -> waivers.put(test.method(), Waiver.POLLING));
         explainTests(polled.get(false));
-        return List.copyOf(causes.values());
+        return blame.causes(change -> suspect(
+                change,
+                rows.stream().filter(row -> reached(row).contains(change)).toList()));
+    }
+
+    private Set<CodeChange> reached(OwnGrowth row) {
+        return reach.of(row.test().cost()).keySet();
     }
 
     private boolean hasKnownCode(OwnGrowth row) {
@@ -116,8 +121,8 @@ final class CauseFinder {
                 rows.stream().filter(row -> hasKnownCode(row) && !isEdited(row)).toList();
         blameEach(
                 open,
-                row -> reach.of(row.test().cost()).keySet().stream()
-                        .filter(change -> row.grown().isEmpty() || requests.confirms(row, isHeavier(change, row)))
+                row -> reached(row).stream()
+                        .filter(change -> requests.confirms(row, isHeavier(change, row)))
                         .toList());
         blameEach(open, row -> requests.confirms(row, false) ? reach.declarationsUsedBy(row) : List.of());
         blameEach(open, row -> requests.confirmsIndirect(row) ? reach.indirect() : List.of());
@@ -131,8 +136,14 @@ final class CauseFinder {
 
     private void explainTests(List<OwnGrowth> tests) {
         tests.forEach(this::add);
-        blame(affected, new NoiseFilter(unaffected, wholeSuite)::confirms);
-        blameLargeGrowth(tests, 0, test -> reach.of(test.test().cost()).keySet());
+        NoiseFilter filter = new NoiseFilter(unaffected, wholeSuite);
+        Set<CodeChange> confirmed = affected.keySet().stream()
+                .filter(change -> filter.confirms(suspect(change, affected.get(change))))
+                .collect(Collectors.toSet());
+        blameEach(
+                tests,
+                test -> isEdited(test) || Collections.disjoint(confirmed, reached(test)) ? List.of() : reached(test));
+        blameLargeGrowth(tests, 0, this::reached);
         blameLargeGrowth(tests, 0, reach::declarationsUsedBy);
         blameLargeGrowth(tests, UNLINKED_GROWTH_FACTOR, test -> isEdited(test) ? List.of() : reach.indirect());
         blameLargeGrowth(
@@ -144,8 +155,7 @@ final class CauseFinder {
         Waiver waiver = excuse(test).orElse(Waiver.UNCONFIRMED);
         waivers.put(test.method(), waiver);
         if (waiver == Waiver.UNCONFIRMED) {
-            reach.of(test.test().cost())
-                    .keySet()
+            reached(test)
                     .forEach(change -> affected.computeIfAbsent(change, key -> new ArrayList<>())
                             .add(test));
         } else if (waiver != Waiver.OTHER_TEST) {
@@ -155,7 +165,7 @@ final class CauseFinder {
 
     /** Empty if it ran changed code, and none of that is test code. */
     private Optional<Waiver> excuse(OwnGrowth test) {
-        Set<CodeChange> changes = reach.of(test.test().cost()).keySet();
+        Set<CodeChange> changes = reached(test);
         if (changes.isEmpty()) {
             return Optional.of(reach.ranUnknownCode(test, baseline.code()) ? Waiver.UNKNOWN_CODE : Waiver.SAME_CODE);
         }
@@ -172,47 +182,23 @@ final class CauseFinder {
                         : List.of());
     }
 
-    /** Blames the best of its leads for each row that has grown and has no cause yet. */
+    /** Fails each row that has grown, has no cause yet, and has a lead outside the test code. */
     private void blameEach(List<OwnGrowth> rows, Function<OwnGrowth, Collection<CodeChange>> leads) {
-        Map<CodeChange, List<OwnGrowth>> byChange = new LinkedHashMap<>();
         for (OwnGrowth row : rows) {
-            if (waivers.containsKey(row.method())) {
-                leads.apply(row).stream()
+            if (waivers.containsKey(row.method()) && !row.grown().isEmpty()) {
+                List<CodeChange> changes = leads.apply(row).stream()
                         .filter(change -> !change.ofTests())
-                        .forEach(change -> byChange.computeIfAbsent(change, key -> new ArrayList<>())
-                                .add(row));
+                        .toList();
+                if (!changes.isEmpty()) {
+                    waivers.remove(row.method());
+                    blame.add(row, changes);
+                }
             }
         }
-        blame(byChange, suspect -> true);
     }
 
     private boolean isEdited(OwnGrowth test) {
         return waivers.get(test.method()) == Waiver.OTHER_TEST;
-    }
-
-    private void blame(Map<CodeChange, List<OwnGrowth>> byChange, Predicate<Suspect> isConfirmed) {
-        List<Suspect> suspects = new ArrayList<>();
-        byChange.forEach((change, tests) -> suspects.add(suspect(change, tests)));
-        suspects.removeIf(suspect -> unexplained(suspect).isEmpty());
-        Set<CodeChange> confirmed =
-                suspects.stream().filter(isConfirmed).map(Suspect::change).collect(Collectors.toSet());
-        while (suspects.stream().anyMatch(suspect -> confirmed.contains(suspect.change()))) {
-            GrowthCause cause = blameFirst(ranked(suspects, confirmed));
-            causes.merge(cause.change(), cause, CauseFinder::merged);
-            suspects.removeIf(suspect -> unexplained(suspect).isEmpty());
-        }
-    }
-
-    private static GrowthCause merged(GrowthCause one, GrowthCause other) {
-        return new GrowthCause(
-                one.change(),
-                Stream.concat(one.tests().stream(), other.tests().stream())
-                        .sorted(Comparator.comparingDouble(
-                                test -> -OwnGrowth.of(test).largestGrowth()))
-                        .toList(),
-                one.alternatives().stream()
-                        .filter(other.alternatives()::contains)
-                        .toList());
     }
 
     private Suspect suspect(CodeChange change, List<OwnGrowth> tests) {
@@ -220,43 +206,6 @@ final class CauseFinder {
         Optional<Counts> growth =
                 change.costBefore().filter(before -> wholeSuite).map(now::minus);
         return new Suspect(change, tests, now.instructions() > 0, growth);
-    }
-
-    private List<Suspect> ranked(List<Suspect> suspects, Set<CodeChange> confirmed) {
-        Map<CodeChange, Double> scores = new HashMap<>();
-        suspects.forEach(suspect -> scores.put(suspect.change(), suspect.score(unexplained(suspect))));
-        return suspects.stream()
-                .sorted(Comparator.comparing((Suspect suspect) -> !confirmed.contains(suspect.change()))
-                        .thenComparing(suspect -> -scores.get(suspect.change()))
-                        .thenComparing(suspect -> suspect.change().kind()))
-                .toList();
-    }
-
-    /** Gives the first suspect all its grown tests that have no cause yet. */
-    private GrowthCause blameFirst(List<Suspect> suspects) {
-        List<OwnGrowth> grown = unexplained(suspects.get(0)).stream()
-                .sorted(Comparator.comparingDouble(test -> -test.largestGrowth()))
-                .toList();
-        List<MethodKey> names = names(grown);
-        List<CodeChange> alternatives = suspects.stream()
-                .skip(1)
-                .filter(other -> Set.copyOf(names(other.tests())).containsAll(names))
-                .map(Suspect::change)
-                .toList();
-        names.forEach(waivers::remove);
-        return new GrowthCause(
-                suspects.get(0).change(), grown.stream().map(OwnGrowth::test).toList(), alternatives);
-    }
-
-    private static List<MethodKey> names(List<OwnGrowth> tests) {
-        return tests.stream().map(test -> test.method()).toList();
-    }
-
-    private List<OwnGrowth> unexplained(Suspect suspect) {
-        return suspect.tests().stream()
-                .filter(test ->
-                        waivers.containsKey(test.method()) && !test.grown().isEmpty())
-                .toList();
     }
 
     private JudgedTest waived(JudgedTest test) {

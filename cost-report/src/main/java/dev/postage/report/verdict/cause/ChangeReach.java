@@ -27,6 +27,7 @@ final class ChangeReach {
     private final Map<MethodKey, List<CodeChange>> aroundMethod = new HashMap<>();
 
     private final Map<MethodKey, MethodCode> methods = new HashMap<>();
+    private final Map<MethodKey, Map<CodeChange, Counts>> byTest = new HashMap<>();
 
     /** The changes outside the test code that can act on a test that never runs them. */
     private final List<CodeChange> indirect = new ArrayList<>();
@@ -87,6 +88,10 @@ final class ChangeReach {
 
     /** The changes that can affect a test, each with what it cost there without its callees; zero if it did not run. */
     Map<CodeChange, Counts> of(TestCost test) {
+        return byTest.computeIfAbsent(test.method(), key -> reachedBy(test));
+    }
+
+    private Map<CodeChange, Counts> reachedBy(TestCost test) {
         Map<CodeChange, Counts> reached = new LinkedHashMap<>();
         for (TestDetails.Use use : test.details().orElseThrow().uses()) {
             byMethod.getOrDefault(use.code(), List.of())
@@ -96,6 +101,14 @@ final class ChangeReach {
                     .forEach(change -> reached.putIfAbsent(change, Counts.ZERO));
         }
         return reached;
+    }
+
+    /** Whether it is an edited method without any call or allocation, which can affect other code only through values. */
+    boolean callsNothing(CodeChange change) {
+        return change.kind() == CodeChange.Kind.CHANGED
+                && !isDeclarative(change)
+                && methods.get(change.key()).lines().stream()
+                        .allMatch(line -> line.calls().isEmpty());
     }
 
     /** The changes that can affect any test, through reflection or through state that was set up outside the tests. */

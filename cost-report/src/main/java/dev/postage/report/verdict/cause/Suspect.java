@@ -16,27 +16,6 @@ import java.util.Optional;
  */
 record Suspect(CodeChange change, List<OwnGrowth> tests, boolean ran, Optional<Counts> selfGrowth) {
 
-    /** How well it explains the growth of these tests, which are among its own. Only the order of scores has a meaning. */
-    double score(List<OwnGrowth> grown) {
-        long steady = tests.stream().filter(test -> !test.grewAtAll()).count();
-        // the Ochiai coefficient of fault localisation, without the factor that all suspects share
-        return grown.size() / Math.sqrt((double) grown.size() + steady) * plausibility(grown);
-    }
-
-    private double plausibility(List<OwnGrowth> grown) {
-        if (!ran) {
-            return 0.7;
-        }
-        if (accountsFor(grown, 0.5)) {
-            return 2;
-        }
-        if (change.callsMore()) {
-            // a new method is usually called by a changed one, which is the better place to look
-            return change.kind() == CodeChange.Kind.ADDED ? 1.2 : 1.4;
-        }
-        return selfGrowth.filter(growth -> !growth.any(more -> more > 0)).isPresent() ? 0.8 : 1;
-    }
-
     /** Whether the method visibly does more than before, compared with the growth of these tests. */
     boolean isHeavier(List<OwnGrowth> grown) {
         return change.callsMore() || change.kind() == CodeChange.Kind.LIBRARY || accountsFor(grown, 0.05);
@@ -44,10 +23,16 @@ record Suspect(CodeChange change, List<OwnGrowth> tests, boolean ran, Optional<C
 
     /** Whether the method itself has grown by this share of the tests' growth, in any metric whose limit they break. */
     boolean accountsFor(List<OwnGrowth> grown, double share) {
-        return selfGrowth.isPresent()
-                && MetricId.standard().stream()
-                        .filter(metric -> grown.stream().anyMatch(test -> test.breaks(metric)))
-                        .anyMatch(metric -> metric.of(selfGrowth.get()) >= Math.max(1, share * growth(grown, metric)));
+        return selfGrowth.isPresent() && share(selfGrowth.get(), grown) >= share;
+    }
+
+    /** The largest share that this much work has in the tests' growth, in the standard metrics whose limits they break. */
+    static double share(Counts work, List<OwnGrowth> grown) {
+        return MetricId.standard().stream()
+                .filter(metric -> grown.stream().anyMatch(test -> test.breaks(metric)))
+                .mapToDouble(metric -> metric.of(work) / Math.max(1, growth(grown, metric)))
+                .max()
+                .orElse(0);
     }
 
     private static double growth(List<OwnGrowth> tests, MetricId metric) {
