@@ -8,6 +8,9 @@ public class PostageExecution {
     /** The enclosing invocation, or null. */
     public final PostageExecution around;
 
+    /** The run of a test that this is, or that has handed this work over; otherwise null. */
+    public PostageTest test;
+
     /** Where it is counted; null if it is counted by call path, or as part of an enclosing invocation. */
     public PostageSheet sheet;
 

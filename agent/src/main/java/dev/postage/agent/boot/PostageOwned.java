@@ -17,6 +17,9 @@ final class PostageOwned extends WeakReference<Object> {
     /** The next entry for the same object, which is waiting behind this one. */
     PostageOwned behind;
 
+    /** The entry behind which this one is waiting; null in the first. */
+    PostageOwned ahead;
+
     /** In the first entry of an object, the last one. */
     PostageOwned last = this;
 

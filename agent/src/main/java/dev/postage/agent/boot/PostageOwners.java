@@ -34,7 +34,13 @@ public final class PostageOwners {
         try {
             lock.acquire();
             PostageOwned first = sweep(object, entry.hash);
+            // an executor may have dropped these without a word, and a shared task is never collected
+            while (queued && first != null && first.owner.isExpired()) {
+                remove(first, first);
+                first = first.behind;
+            }
             if (queued && first != null) {
+                entry.ahead = first.last;
                 first.last.behind = entry;
                 first.last = entry;
             } else {
@@ -74,7 +80,7 @@ public final class PostageOwners {
     /**
      * Removes one owner of a task and returns it; null if there is none.
      *
-     * @param wanted null for the one that has waited longest
+     * @param wanted null for the one whose turn it is
      */
     PostageRequest take(Object task, PostageRequest wanted) {
         int hash = System.identityHashCode(task);
@@ -83,7 +89,12 @@ public final class PostageOwners {
         try {
             lock.acquire();
             PostageOwned first = sweep(task, hash);
-            return first == null ? null : remove(first, wanted == null ? first.owner : wanted);
+            PostageOwned entry = first == null ? null : choose(first, wanted);
+            if (entry == null) {
+                return null;
+            }
+            remove(first, entry);
+            return entry.owner;
         } finally {
             if (lock.holder == self) {
                 lock.holder = null;
@@ -91,22 +102,35 @@ public final class PostageOwners {
         }
     }
 
-    private PostageRequest remove(PostageOwned first, PostageRequest wanted) {
-        if (first.owner == wanted) {
-            if (first.behind != null) {
-                first.behind.last = first.last;
-            }
-            replace(first, first.behind);
-            return wanted;
+    /**
+     * An owner that has finished without its task may never get it, so the latest goes first. If no task was dropped, each owner
+     * still gets one run.
+     */
+    private static PostageOwned choose(PostageOwned first, PostageRequest wanted) {
+        if (wanted == null) {
+            return first.owner.isFinished() ? first.last : first;
         }
-        for (PostageOwned entry = first; entry.behind != null; entry = entry.behind) {
-            if (entry.behind.owner == wanted) {
-                entry.behind = entry.behind.behind;
-                first.last = entry.behind == null ? entry : first.last;
-                return wanted;
-            }
+        PostageOwned entry = first.last;
+        while (entry != null && entry.owner != wanted) {
+            entry = entry.ahead;
         }
-        return null;
+        return entry;
+    }
+
+    private void remove(PostageOwned first, PostageOwned entry) {
+        if (entry.behind == null) {
+            first.last = entry.ahead;
+        } else {
+            entry.behind.ahead = entry.ahead;
+        }
+        if (entry != first) {
+            entry.ahead.behind = entry.behind;
+            return;
+        }
+        if (first.behind != null) {
+            first.behind.last = first.last;
+        }
+        replace(first, first.behind);
     }
 
     /** Either may be null. The new entry goes in first, so that {@link #mayContain} never finds the bucket empty in between. */

@@ -23,7 +23,7 @@ public abstract class PostageRequest {
     }
 
     /** Whether it finished so long ago that it takes on no more work. */
-    final boolean isExpired() {
+    protected boolean isExpired() {
         return finished && System.nanoTime() - finishedNs > LONGEST_AFTERMATH_NS;
     }
 }

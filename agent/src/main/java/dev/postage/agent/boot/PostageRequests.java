@@ -1,18 +1,23 @@
 package dev.postage.agent.boot;
 
 /**
- * Tracks which request each thread is working for. A <i>slice</i> is a stretch of such work. It always lies within one method call: a
+ * Tracks which request or {@linkplain PostageTest test} each thread is working for. A <i>slice</i> is a stretch of such work. It always lies within one method call: a
  * hooked method of a framework, a task that the request has handed over, or a callback that it has created.
  */
 public final class PostageRequests {
 
-    /** Whether any request has begun. Until then, tasks and callbacks are not looked up. */
+    /** Whether any request has begun. */
     public static boolean serving;
+
+    /** Whether any request or test has begun. Until then, tasks and callbacks are not looked up. */
+    public static boolean following;
 
     /** The owners of callbacks, and of the objects that stand for requests in frameworks; null unless requests are tracked. */
     public static PostageOwners owners;
 
     private static PostageOwners tasks;
+    private static PostageOwners testTasks;
+    private static PostageOwners testCallbacks;
     private static PostageRequestHooks hooks;
 
     private PostageRequests() {}
@@ -21,6 +26,8 @@ public final class PostageRequests {
     public static void track(PostageRequestHooks agent) {
         owners = new PostageOwners();
         tasks = new PostageOwners();
+        testTasks = new PostageOwners();
+        testCallbacks = new PostageOwners();
         hooks = agent;
     }
 
@@ -81,13 +88,18 @@ public final class PostageRequests {
         }
     }
 
-    /** A callback has been created, and belongs to the current request, if there is one. */
+    /** A callback has been created, and belongs to the current request or test, if there is one. */
     public static void created(Object callback, boolean untilFinished) {
-        PostageThread state = serving ? counting() : null;
-        if (state != null && callback != null && takesOnWork(state)) {
+        PostageThread state = following && callback != null ? counting() : null;
+        PostageRequest owner = state == null ? null : ownerOfNewWork(state);
+        if (owner != null) {
             PostageThreads.silence();
             try {
-                owners.put(callback, state.request(), untilFinished);
+                if (!(owner instanceof PostageTest test)) {
+                    owners.put(callback, owner, untilFinished);
+                } else if (test.ownsCallbacks) {
+                    testCallbacks.put(callback, owner, true);
+                }
             } finally {
                 PostageThreads.endSilence();
             }
@@ -101,11 +113,11 @@ public final class PostageRequests {
             return;
         }
         state.callDepth++;
-        if (serving && owners.mayContain(callback)) {
+        if (following && (owners.mayContain(callback) || testCallbacks.mayContain(callback))) {
             PostageThreads.silence();
             try {
                 PostageRequest owner = owners.find(callback);
-                resume(state, owner == null || owner.isExpired() ? null : owner, false);
+                resume(state, owner == null || owner.isExpired() ? testCallbacks.find(callback) : owner, false);
             } finally {
                 PostageThreads.endSilence();
             }
@@ -122,29 +134,42 @@ public final class PostageRequests {
         // a virtual thread's run() is never called, so its first task stands for it
         boolean first = !state.ranTask;
         state.ranTask = true;
-        if (serving
-                && (first || ((forked || mayRunQueue(state)) && tasks.mayContain(task)))
+        if (following
+                && (first || tasks.mayContain(task) || testTasks.mayContain(task))
                 && !PostageVirtualThreads.isCarrier(state.thread)) {
             PostageThreads.silence();
             try {
-                PostageRequest starter = first ? tasks.take(state.thread, null) : null;
-                PostageRequest wanted = task == state.handedTask ? state.request() : null;
-                resume(state, starter == null ? tasks.take(task, wanted) : starter, starter != null);
+                PostageRequest starter = first ? starter(state.thread) : null;
+                resume(state, starter == null ? submitter(state, task, forked) : starter, starter != null);
             } finally {
                 PostageThreads.endSilence();
             }
         }
     }
 
+    private static PostageRequest starter(Thread thread) {
+        PostageRequest request = tasks.take(thread, null);
+        return request == null ? testTasks.take(thread, null) : request;
+    }
+
+    private static PostageRequest submitter(PostageThread state, Object task, boolean forked) {
+        PostageRequest current = owner(state);
+        if (current != null && task == state.handedTask) {
+            return tasksOf(current).take(task, current);
+        }
+        PostageRequest request = forked || mayRunQueue(state, state.request()) ? tasks.take(task, null) : null;
+        return request == null && (forked || mayRunQueue(state, current)) ? testTasks.take(task, null) : request;
+    }
+
     /** A request that calls a shared {@code Runnable} itself must not be taken for the executor to which another has submitted it. */
-    private static boolean mayRunQueue(PostageThread state) {
-        return state.request() == null
+    private static boolean mayRunQueue(PostageThread state, PostageRequest current) {
+        return current == null
                 || state.handing > 0
-                || (state.requestSlice.wholeThread && state.request().isFinished());
+                || (state.requestSlice != null && state.requestSlice.wholeThread && current.isFinished());
     }
 
     private static void resume(PostageThread state, PostageRequest owner, boolean wholeThread) {
-        if (owner != null && owner != state.request()) {
+        if (owner != null && owner != owner(state) && !(owner instanceof PostageTest && state.request() != null)) {
             hooks.resumes(state, owner, wholeThread);
         }
     }
@@ -168,18 +193,19 @@ public final class PostageRequests {
 
     /** The thread runs an event loop or a pool's worker. So it serves everyone, even if a request has started it. */
     public static void loops() {
-        PostageThread state = serving ? counting() : null;
+        PostageThread state = following ? counting() : null;
         if (state != null && state.requestSlice != null && state.requestSlice.wholeThread) {
             state.requestSlice.disowned = true;
         }
     }
 
-    /** The current request hands a task to another thread. */
+    /** The current request or test hands a task to another thread. */
     static void hands(PostageThread state, Object task) {
-        if (takesOnWork(state)) {
+        PostageRequest owner = ownerOfNewWork(state);
+        if (owner != null) {
             PostageThreads.silence();
             try {
-                tasks.enqueue(task, state.request());
+                tasksOf(owner).enqueue(task, owner);
             } finally {
                 PostageThreads.endSilence();
             }
@@ -190,21 +216,42 @@ public final class PostageRequests {
     static void rejected(PostageThread state, Object task) {
         PostageThreads.silence();
         try {
-            tasks.take(task, state.request());
+            forget(state, task);
         } finally {
             PostageThreads.endSilence();
         }
     }
 
-    /** What a static initialiser starts is meant for all requests. */
-    private static boolean takesOnWork(PostageThread state) {
-        if (state.request() == null
-                || state.execution.oneTimeDepth > 0
-                || state.request().isExpired()) {
-            return false;
+    /** A task that the current thread is handing over will never run. The thread must be muted. */
+    public static void forget(PostageThread state, Object task) {
+        PostageRequest owner = owner(state);
+        if (owner != null) {
+            tasksOf(owner).take(task, owner);
+        }
+    }
+
+    private static PostageOwners tasksOf(PostageRequest owner) {
+        return owner instanceof PostageTest ? testTasks : tasks;
+    }
+
+    /** The request or else the test that a thread is working for; null if there is neither. */
+    static PostageRequest owner(PostageThread state) {
+        PostageRequest request = state.request();
+        return request == null ? PostageTest.of(state) : request;
+    }
+
+    /** May be null: what a static initialiser starts is meant for everyone, and so is what goes on after a test. */
+    private static PostageRequest ownerOfNewWork(PostageThread state) {
+        PostageRequest owner = owner(state);
+        if (owner == null || state.execution.oneTimeDepth > 0 || owner.isExpired()) {
+            return null;
         }
         state.bytesUnknown = true;
-        return true;
+        if (owner instanceof PostageTest test) {
+            test.handedOver = true;
+            return test.isFinished() ? null : test;
+        }
+        return owner;
     }
 
     /** The current thread's counters; null if it is muted or requests are not tracked. */

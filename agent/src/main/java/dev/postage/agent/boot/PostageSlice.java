@@ -1,6 +1,6 @@
 package dev.postage.agent.boot;
 
-/** A stretch of work that one thread does for a request, with the state that the thread has to restore afterwards. */
+/** A stretch of work that one thread does for a request or for a test on another thread, with the state that the thread has to restore afterwards. */
 public final class PostageSlice extends PostageExecution {
 
     public final PostageRequest request;
@@ -24,7 +24,13 @@ public final class PostageSlice extends PostageExecution {
     public final PostagePathTracker outerPaths;
 
     /** Whether its work belongs to no request after all. */
-    public boolean disowned;
+    public volatile boolean disowned;
+
+    /** In a slice of a test, the cost of the tests and listeners that have run inside it; null for none. Opaque to this package. */
+    public Object inOtherRows;
+
+    /** Whether its test has been charged for it. Guarded by this slice's monitor. */
+    public boolean settled;
 
     private final long begunNs = System.nanoTime();
     private final int handing;
@@ -34,6 +40,7 @@ public final class PostageSlice extends PostageExecution {
     public PostageSlice(PostageThread state, PostageRequest request, Object point) {
         super(point, state.execution);
         this.request = request;
+        this.test = request instanceof PostageTest run ? run : null;
         this.interrupted = state.requestSlice;
         this.outerPaths = state.paths;
         this.handing = state.handing;

@@ -3,7 +3,7 @@ package dev.postage.agent.boot;
 /**
  * Tracks the tasks that the methods named by {@code inside} hand to other threads. With {@code follow} a task is counted where it
  * runs, and is known by its identity until then. Without it, only the number of tasks is kept, so that the report can name them.
- * The tasks of a request are always followed, by {@link PostageRequests}.
+ * The tasks of a request or test are always followed, by {@link PostageRequests}.
  */
 public final class PostageTasks {
     /** Whether tasks are counted where they run; to be set before counting begins. */
@@ -87,7 +87,7 @@ public final class PostageTasks {
     public static void begins(Object task, boolean forked) {
         PostageHandoffs.runs(task);
         PostageRequests.taskBegins(task, forked);
-        if (!PostageInside.on && !PostageRequests.serving) {
+        if (!PostageInside.on && !PostageRequests.following) {
             return;
         }
         PostageThread state = PostageThreads.current().primary();
@@ -133,11 +133,11 @@ public final class PostageTasks {
         state.dispatched = null;
     }
 
-    /** The current thread's counters if it is in a request, or in code that {@code inside} counts; otherwise null. */
+    /** The current thread's counters if it is in a request or test, or in code that {@code inside} counts; otherwise null. */
     private static PostageThread inside() {
         if (!PostageInside.on) {
-            PostageThread counting = PostageRequests.serving ? PostageRequests.counting() : null;
-            return counting == null || counting.request() == null ? null : counting;
+            PostageThread counting = PostageRequests.following ? PostageRequests.counting() : null;
+            return counting == null || PostageRequests.owner(counting) == null ? null : counting;
         }
         PostageThread state = PostageThreads.current().primary();
         return state.insideDepth == 0 ? null : state;

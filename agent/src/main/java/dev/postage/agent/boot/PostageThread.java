@@ -186,7 +186,7 @@ public final class PostageThread extends PostageLock {
 
     /** The request that the thread is working for, or null. */
     public PostageRequest request() {
-        return requestSlice == null || requestSlice.disowned ? null : requestSlice.request;
+        return requestSlice == null || requestSlice.disowned || requestSlice.test != null ? null : requestSlice.request;
     }
 
     /** Returns the thread's primary counters. */

@@ -95,7 +95,9 @@ final class BackgroundCosts {
     private static void add(PostageThread state, ThreadSnapshot group, ThreadSnapshot incomplete) {
         group.add(state.tree == null ? PostagePages.of(state, null) : CallTreeSnapshot.overflowPages(state.tree), 0);
         for (PostageExecution open = state.execution; open != null; open = open.around) {
-            ThreadSnapshot target = open instanceof PostageSlice slice && slice.isBackground() ? group : incomplete;
+            ThreadSnapshot target = open instanceof PostageSlice slice && (slice.isBackground() || slice.test != null)
+                    ? group
+                    : incomplete;
             target.addRunning(state, open);
             if (open instanceof PostageSlice slice && slice.tree != null) {
                 target.add(CallTreeSnapshot.pages(slice.tree), 0);

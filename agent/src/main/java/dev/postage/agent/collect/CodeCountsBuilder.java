@@ -24,15 +24,20 @@ final class CodeCountsBuilder {
         this.origins = origins;
     }
 
-    /** Adds the next point, given the details of its first run and of its later ones. */
-    void add(InvocationDetails first, InvocationDetails later) {
+    /** Adds the next point. */
+    void add(CodeCounts.Point point) {
+        points.add(point);
+    }
+
+    /** Names the details of a first run and of the later ones. */
+    CodeCounts.Point point(InvocationDetails first, InvocationDetails later) {
         InvocationDetails all = first.plus(later, 1);
         long[] rows = all.code.rows;
         List<CodeCounts.Use> uses = new ArrayList<>();
         for (int row = 0; row < rows.length; row += CodeUse.ROW) {
             uses.add(new CodeCounts.Use(index(rows[row]), rows[row + 1], rows[row + 2], rows[row + 3]));
         }
-        points.add(new CodeCounts.Point(oneTime(first), oneTime(later), uses, all.arguments, all.problem));
+        return new CodeCounts.Point(oneTime(first), oneTime(later), uses, all.arguments, all.problem);
     }
 
     private static PointCounts.Cost oneTime(InvocationDetails runs) {

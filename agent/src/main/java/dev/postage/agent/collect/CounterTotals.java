@@ -66,13 +66,36 @@ final class CounterTotals {
     InvocationCost of(PostageTree tree, int firstClass) {
         long[][][] sums = {{}, {}};
         for (PostageTreeNode top = tree.nodes[0].firstChild(); top != null; top = top.nextSibling()) {
-            if (firstClass == ALL_CLASSES
-                    || top.classNumber == firstClass
-                    || top.classNumber == PostageTree.LIMIT_REACHED) {
+            if (covers(firstClass, top.classNumber)) {
                 addPaths(top, sums);
             }
         }
         return of(sums[0], sums[1]);
+    }
+
+    /** The same for the tree of a thread that may be running, in which only the links to callers are stable. */
+    InvocationCost ofRunning(PostageTree tree, int firstClass) {
+        long[][][] sums = {{}, {}};
+        for (PostageTreeNode node : tree.nodes) {
+            int kind = 0;
+            int top = firstClass;
+            for (PostageTreeNode each = node; each != null && each.caller != null; each = each.caller) {
+                kind |= isOneTime(each) ? 1 : 0;
+                top = each.classNumber;
+            }
+            if (node != null && node.caller != null && covers(firstClass, top)) {
+                sums[kind] = CallTreeSnapshot.added(sums[kind], node, node.counts, 1);
+            }
+        }
+        return of(sums[0], sums[1]);
+    }
+
+    private static boolean covers(int firstClass, int top) {
+        return firstClass == ALL_CLASSES || top == firstClass || top == PostageTree.LIMIT_REACHED;
+    }
+
+    private boolean isOneTime(PostageTreeNode node) {
+        return node.counts.length > 1 && slots(node.classNumber).isOneTime(node.method);
     }
 
     /** Walks a subtree without recursion, and adds to the second pages at and below a method that does one-time work. */
@@ -80,8 +103,7 @@ final class CounterTotals {
         int oneTimeDepth = 0;
         PostageTreeNode node = top;
         while (node != null) {
-            if (oneTimeDepth > 0
-                    || (node.counts.length > 1 && slots(node.classNumber).isOneTime(node.method))) {
+            if (oneTimeDepth > 0 || isOneTime(node)) {
                 oneTimeDepth++;
             }
             int kind = oneTimeDepth > 0 ? 1 : 0;

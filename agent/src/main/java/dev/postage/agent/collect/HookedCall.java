@@ -120,4 +120,9 @@ final class HookedCall implements Call {
             costs.resume(state, tracked);
         }
     }
+
+    @Override
+    public void discard(Object task) {
+        PostageRequests.forget(state, task);
+    }
 }

@@ -1,9 +1,11 @@
 package dev.postage.agent.collect;
 
 import dev.postage.agent.boot.PostageExecution;
+import dev.postage.agent.boot.PostageInside;
 import dev.postage.agent.boot.PostagePages;
 import dev.postage.agent.boot.PostageSlice;
 import dev.postage.agent.boot.PostageSuspendCall;
+import dev.postage.agent.boot.PostageTest;
 import dev.postage.agent.boot.PostageThread;
 import dev.postage.agent.counts.CodeCounts;
 import dev.postage.agent.counts.PointCounts;
@@ -109,16 +111,34 @@ public final class InvocationCosts {
             state.execution = execution;
             return;
         }
-        if (execution.around != null) {
+        boolean nested =
+                execution.around != null && !(execution.around instanceof PostageSlice slice && slice.test != null);
+        if (nested) {
             point.nested = true;
         }
         if (call != null) {
             execution.call = call;
-            run(call, point).sliceBegins();
+            SuspendedInvocation run = run(call, point);
+            run.sliceBegins();
+            execution.test = run.test;
+        } else {
+            execution.test = testRun(point, nested ? (TestRun) PostageTest.of(state) : null, false);
         }
+        startCounting(state, classNumber, execution);
+    }
+
+    /** Null unless the point is a test whose work is followed to other threads. */
+    private TestRun testRun(InvocationStatistics point, TestRun caller, boolean suspends) {
+        return requests.isPresent() && point.kind == ServiceCounts.Kind.TEST && !PostageInside.on
+                ? new TestRun(point, caller, suspends)
+                : null;
+    }
+
+    private void startCounting(PostageThread state, int classNumber, PostageExecution execution) {
         if (state.tree != null) {
             // a slice of a suspend function may begin in any continuation
-            execution.firstClass = call == null ? state.paths.firstClass(classNumber) : CounterTotals.ALL_CLASSES;
+            execution.firstClass =
+                    execution.call == null ? state.paths.firstClass(classNumber) : CounterTotals.ALL_CLASSES;
             execution.counted = sums.of(state.paths.tree, execution.firstClass);
         } else {
             sheets.lend(state, execution);
@@ -128,7 +148,7 @@ public final class InvocationCosts {
 
     private synchronized SuspendedInvocation run(PostageSuspendCall call, InvocationStatistics point) {
         if (call.cost == null) {
-            call.cost = new SuspendedInvocation(point);
+            call.cost = new SuspendedInvocation(point, testRun(point, null, true));
         }
         return (SuspendedInvocation) call.cost;
     }
@@ -160,6 +180,9 @@ public final class InvocationCosts {
         } else {
             state.execution = execution.around;
         }
+        if (execution.test != null && execution.point != null) {
+            requests.orElseThrow().tests.settleWaiting();
+        }
         if (thrown && execution.overflowed && execution.point instanceof InvocationStatistics point) {
             point.adviseOnStackSize();
         }
@@ -188,13 +211,21 @@ public final class InvocationCosts {
 
     private synchronized void add(PostageExecution execution, InvocationCost counted, boolean thrown) {
         InvocationCost cost = observed(execution, counted, thrown);
-        if (execution.call == null) {
-            // like a disabled test, a skipped one has no cost to compare
-            if (!thrown || !Libraries.skipsTest(execution.lastThrown)) {
-                ((InvocationStatistics) execution.point).add(cost, thrown);
+        TestSlices.leaveOut(execution, counted);
+        // like a disabled test, a skipped one has no cost to compare
+        boolean skipped = thrown && Libraries.skipsTest(execution.lastThrown);
+        if (execution.call != null) {
+            if (((SuspendedInvocation) execution.call.cost).sliceEnds(cost)) {
+                finishing.remove(execution.call.cost);
             }
-        } else if (((SuspendedInvocation) execution.call.cost).sliceEnds(cost)) {
-            finishing.remove(execution.call.cost);
+        } else if (execution.test instanceof TestRun run) {
+            if (skipped) {
+                run.skip();
+            } else {
+                run.finish(cost, thrown);
+            }
+        } else if (!skipped) {
+            ((InvocationStatistics) execution.point).add(cost, thrown);
         }
     }
 
@@ -237,6 +268,9 @@ public final class InvocationCosts {
     private synchronized void reportFinishing() {
         for (SuspendedInvocation run : finishing) {
             run.report();
+        }
+        if (requests.isPresent()) {
+            requests.get().tests.settleAbandoned();
         }
     }
 }

@@ -23,6 +23,9 @@ final class InvocationStatistics {
     private long[] firstRequest;
     private final Extremes extremes;
 
+    /** What a test has handed over. Unlike a request's, its other costs leave that out. */
+    final HandedOverCosts handedOver;
+
     volatile ServiceCounts.Kind kind = ServiceCounts.Kind.TEST;
 
     /** Whether any run has also counted towards another point. */
@@ -32,6 +35,7 @@ final class InvocationStatistics {
     InvocationStatistics(String className, MethodName method, String sourceName, int width) {
         this.first = InvocationCost.zero(width);
         this.later = first;
+        this.handedOver = new HandedOverCosts(first);
         this.firstHandedOver = first;
         this.laterHandedOver = first;
         this.extremes = new Extremes(width);
@@ -58,8 +62,9 @@ final class InvocationStatistics {
      * Adds a run.
      *
      * @param ended whether by an exception
+     * @return whether it is the first
      */
-    synchronized void add(InvocationCost cost, boolean ended) {
+    synchronized boolean add(InvocationCost cost, boolean ended) {
         thrown += ended ? 1 : 0;
         if (++runs == 1) {
             first = cost;
@@ -67,6 +72,7 @@ final class InvocationStatistics {
             later = later.plus(cost);
             extremes.add(cost.totals, false);
         }
+        return runs == 1;
     }
 
     /**
@@ -140,6 +146,6 @@ final class InvocationStatistics {
             ofLater = later.details;
         }
         // this reads jars, for which requests must not wait
-        code.add(ofFirst, ofLater);
+        code.add(code.point(ofFirst, ofLater).with(handedOver.counts(code)));
     }
 }

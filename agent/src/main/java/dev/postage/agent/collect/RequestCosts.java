@@ -25,6 +25,7 @@ public final class RequestCosts {
     final CounterTotals sums;
     final PointRegistry points;
     final RequestThreads threads;
+    final TestSlices tests;
     private final BackgroundCosts background;
     private final boolean rowsAsThreads;
     private final LiveSnapshots snapshots;
@@ -47,6 +48,7 @@ public final class RequestCosts {
         this.sums = sums;
         this.points = points;
         this.threads = marks.withRequests(rowsAsThreads);
+        this.tests = new TestSlices(sums, threads);
         this.background = new BackgroundCosts(sums, marks.ended);
         this.rowsAsThreads = rowsAsThreads;
         this.snapshots = snapshots;
@@ -74,6 +76,8 @@ public final class RequestCosts {
     boolean entersPoint(PostageThread state, InvocationStatistics point, boolean suspends) {
         if (point.kind == ServiceCounts.Kind.TEST) {
             snapshots.testBegins();
+            PostageRequests.following = true;
+            tests.settleWaiting();
             return false;
         }
         if (suspends || state.request() != null) {
@@ -87,16 +91,20 @@ public final class RequestCosts {
     private synchronized void endStartup() {
         if (sinceMs == 0) {
             PostageRequests.serving = true;
+            PostageRequests.following = true;
             background.endStartup();
             sinceMs = System.currentTimeMillis();
             snapshots.firstRequest();
         }
     }
 
-    /** The current thread goes on with a request. */
+    /** The current thread goes on with a request or test. */
     PostageSlice resume(PostageThread state, PostageRequest request) {
         PostageSlice slice = new PostageSlice(state, request, null);
         enter(state, slice);
+        if (slice.test != null) {
+            tests.begun();
+        }
         return slice;
     }
 
@@ -114,21 +122,25 @@ public final class RequestCosts {
 
     /** The current thread ends its innermost slice. */
     void leave(PostageThread state, PostageSlice slice, boolean thrown) {
-        TrackedRequest request = (TrackedRequest) slice.request;
+
         try {
             if (slice.point != null) {
-                finishDelivery(request, thrown);
+                finishDelivery((TrackedRequest) slice.request, thrown);
             }
             if (slice.sheet != null) {
                 PostagePages.use(state, null);
             }
-            if (slice.isBackground()) {
+            if (slice.test == null ? slice.isBackground() : !tests.ended(state, slice)) {
                 addToThread(state, slice);
-            } else {
+            } else if (slice.request instanceof TrackedRequest request) {
                 charge(state, slice, request, thrown);
+            } else if (slice.sheet != null) {
+                sheets(slice).takeBack(slice);
             }
         } finally {
-            sliceEnded = true;
+            if (slice.test == null) {
+                sliceEnded = true;
+            }
             slice.end(state);
             if (slice.sheet != null) {
                 PostagePages.use(state, slice.outerSheet);
@@ -201,7 +213,8 @@ public final class RequestCosts {
 
     private static PostageSlice outermost(PostageSlice innermost) {
         PostageSlice slice = innermost;
-        while (slice.interrupted != null) {
+        // a test may itself run on a thread that another test has started
+        while (slice.interrupted != null && (slice.interrupted.test == null || slice.around == slice.interrupted)) {
             slice = slice.interrupted;
         }
         return slice;
@@ -224,7 +237,8 @@ public final class RequestCosts {
         }
         long deadline = System.nanoTime() + (atMark ? LONGEST_WAIT_NS : LONGEST_WAIT_NS / 10);
         try {
-            while ((busyThreads() > 0 || sliceEnded) && System.nanoTime() - deadline < 0) {
+            while ((busyThreads() > 0 || sliceEnded || (!atMark && tests.anyOpen()))
+                    && System.nanoTime() - deadline < 0) {
                 sliceEnded = false;
                 Thread.sleep(QUIET_MS);
             }
@@ -237,7 +251,12 @@ public final class RequestCosts {
         int busy = 0;
         for (PostageThread state : PostageThreads.all()) {
             PostageSlice slice = state.requestSlice;
-            busy += slice != null && !slice.isBackground() && state.thread != Thread.currentThread() ? 1 : 0;
+            busy += slice != null
+                            && slice.test == null
+                            && !slice.isBackground()
+                            && state.thread != Thread.currentThread()
+                    ? 1
+                    : 0;
         }
         return busy;
     }

@@ -5,6 +5,9 @@ package dev.postage.agent.collect;
  * stretches between suspensions. Thread-safe.
  */
 final class SuspendedInvocation {
+    /** Null unless it is a test whose tasks are followed. */
+    final TestRun test;
+
     private final InvocationStatistics point;
     private InvocationCost cost;
     private int running;
@@ -12,7 +15,8 @@ final class SuspendedInvocation {
     private boolean thrown;
     private boolean reported;
 
-    SuspendedInvocation(InvocationStatistics point) {
+    SuspendedInvocation(InvocationStatistics point, TestRun test) {
+        this.test = test;
         this.point = point;
         this.cost = InvocationCost.zero(point.width());
     }
@@ -53,7 +57,11 @@ final class SuspendedInvocation {
     synchronized void report() {
         if (!reported) {
             reported = true;
-            point.add(cost, thrown);
+            if (test == null) {
+                point.add(cost, thrown);
+            } else {
+                test.finish(cost, thrown);
+            }
         }
     }
 }

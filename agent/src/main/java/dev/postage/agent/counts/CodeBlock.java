@@ -38,7 +38,7 @@ final class CodeBlock {
         }
     }
 
-    private static void write(CodeCounts.Point point, BlockOutput payload) {
+    static void write(CodeCounts.Point point, BlockOutput payload) {
         write(point.firstOneTime(), payload);
         write(point.laterOneTime(), payload);
         payload.number(point.uses().size());
@@ -70,14 +70,18 @@ final class CodeBlock {
         }
         List<CodeCounts.Point> details = new ArrayList<>();
         for (int left = points; left > 0; left--) {
-            details.add(new CodeCounts.Point(
-                    cost(payload),
-                    cost(payload),
-                    uses(payload, units.size()),
-                    below(Integer.MAX_VALUE + 1L, payload, "a digest of arguments"),
-                    payload.text("a problem")));
+            details.add(point(payload, units.size()));
         }
         return new CodeCounts(files, units, details);
+    }
+
+    static CodeCounts.Point point(BlockInput payload, int units) throws CountsFormatException {
+        return new CodeCounts.Point(
+                cost(payload),
+                cost(payload),
+                uses(payload, units),
+                below(Integer.MAX_VALUE + 1L, payload, "a digest of arguments"),
+                payload.text("a problem"));
     }
 
     private static CodeCounts.Unit unit(BlockInput payload) throws CountsFormatException {

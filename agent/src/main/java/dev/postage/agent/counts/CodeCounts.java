@@ -1,6 +1,7 @@
 package dev.postage.agent.counts;
 
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The code that the tests and listeners of one JVM ran, and which part of their cost was one-time work.
@@ -57,16 +58,51 @@ public record CodeCounts(List<ClassFile> classFiles, List<Unit> units, List<Poin
      * @param arguments a digest of the arguments of all its runs, if the option {@code test} names it, and else 0. The
      *     digests of several JVMs add up modulo 256. It has only 8 bits, so that it cannot confirm a guess of a secret
      * @param problem why its counts cannot be trusted, as a clause; empty if they can
+     * @param handedOver empty unless it is a test whose work was followed to other threads
      */
     public record Point(
             PointCounts.Cost firstOneTime,
             PointCounts.Cost laterOneTime,
             List<Use> uses,
             int arguments,
-            String problem) {
+            String problem,
+            Optional<HandedOver> handedOver) {
         public Point {
             arguments &= 0xFF;
             uses = List.copyOf(uses);
         }
+
+        /** Details without the work of other threads. */
+        public Point(
+                PointCounts.Cost firstOneTime,
+                PointCounts.Cost laterOneTime,
+                List<Use> uses,
+                int arguments,
+                String problem) {
+            this(firstOneTime, laterOneTime, uses, arguments, problem, Optional.empty());
+        }
+
+        /** The same details with this work of other threads. */
+        public Point with(Optional<HandedOver> work) {
+            return new Point(firstOneTime, laterOneTime, uses, arguments, problem, work);
+        }
     }
+
+    /**
+     * The work that a test has handed to other threads, which its {@link PointCounts} and its other details leave out.
+     *
+     * @param first that of its first run, with one-time work
+     * @param later the same for all later runs together
+     * @param lowest the minimum of each metric in a later run, on all threads including its own
+     * @param highest the maximum in the same way
+     * @param details the one-time work and the code of the other threads
+     * @param unfinished whether a failed run was still at work when the JVM exited, which makes the costs lower bounds
+     */
+    public record HandedOver(
+            PointCounts.Cost first,
+            PointCounts.Cost later,
+            PointCounts.Cost lowest,
+            PointCounts.Cost highest,
+            Point details,
+            boolean unfinished) {}
 }

@@ -49,6 +49,9 @@ package dev.postage.agent.counts;
  *   19    service      since, until, 1 octet: whether running, busy threads; for each point of block 9: kind text, 1 octet: 1 if nested,
  *                      plus 2 if continued, two costs; count, then count x (name text, cost). A cost is instructions, blocks, bytes, count, then
  *                      count x (metric, value), and a list of block 14. Comes after blocks 9 and 12; left out if no request began
+ *   20    handed over  for each point of block 9: 0 unless it is a test whose work was followed to other threads; else 1, or 2 if
+ *                      that work is unfinished, four costs as in block 19, and details as in block 18. Comes after blocks 12 and
+ *                      18; left out if all are 0
  *
  *   thread             name text, instructions, blocks, bytes, VM bytes,
  *                      count, then count x (method step, instructions, blocks, bytes),
@@ -98,9 +101,10 @@ final class CountsFormat {
     static final int POINT_ITEMS = 17;
     static final int CODE = 18;
     static final int SERVICE = 19;
+    static final int HANDED_OVER = 20;
 
     /** Raise it with each new type of block; the property tests then demand files that have one. */
-    static final int LAST_TYPE = SERVICE;
+    static final int LAST_TYPE = HANDED_OVER;
 
     static final int MAGIC_LENGTH = 8;
     static final int VERSION_LENGTH = 2;

@@ -78,6 +78,10 @@ public final class CountsWriter {
         if (counts.code().isPresent()) {
             CodeBlock.write(counts.code().get(), payload);
             file.block(CountsFormat.CODE);
+            if (HandedOverBlock.isNeeded(counts.code().get())) {
+                HandedOverBlock.write(counts.code().get(), payload);
+                file.block(CountsFormat.HANDED_OVER);
+            }
         }
     }
 

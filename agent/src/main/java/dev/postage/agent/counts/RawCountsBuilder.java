@@ -56,6 +56,11 @@ final class RawCountsBuilder {
                         CodeBlock.read(payload, present(points, "points", start).size()),
                         start);
             case CountsFormat.SERVICE -> service = once(service, service(payload), start);
+            case CountsFormat.HANDED_OVER ->
+                code = Optional.of(HandedOverBlock.read(
+                        payload,
+                        present(code, "code", start),
+                        metrics.orElse(List.of()).size()));
             default -> payload.slice(payload.remaining());
         }
         if (type == CountsFormat.SNAPSHOT || type == CountsFormat.PATHS || type == CountsFormat.POINTS) {

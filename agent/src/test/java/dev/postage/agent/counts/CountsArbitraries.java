@@ -47,7 +47,7 @@ final class CountsArbitraries {
                                         service(points.size(), metrics.size()).optional(0.5))
                                 .as(Map::entry),
                         mix().list().ofSize(methods.size()).optional(0.5),
-                        code(points.size()).optional(points.isEmpty() ? 0 : 0.5))
+                        code(points.size(), metrics.size()).optional(points.isEmpty() ? 0 : 0.5))
                 .as((fingerprint, delivered, coverage, snapshots, paths, live, mixes, code) -> new RawCounts(
                         new TreeMap<>(fingerprint),
                         delivered.getKey(),
@@ -98,7 +98,7 @@ final class CountsArbitraries {
                 .as((shape, each) -> InstructionMix.of(shape, each, 100));
     }
 
-    private static Arbitrary<CodeCounts> code(int points) {
+    private static Arbitrary<CodeCounts> code(int points, int metrics) {
         int units = 3;
         Arbitrary<CodeCounts.ClassFile> file = Combinators.combine(
                         Arbitraries.of(false, true), Arbitraries.bytes().array(byte[].class))
@@ -116,10 +116,17 @@ final class CountsArbitraries {
                         Arbitraries.integers().greaterOrEqual(0),
                         text())
                 .as(CodeCounts.Point::new);
+        Arbitrary<PointCounts.Cost> cost = cost(metrics);
+        Arbitrary<CodeCounts.HandedOver> work = Combinators.combine(
+                        cost, cost, cost, cost, point, Arbitraries.of(false, true))
+                .as(CodeCounts.HandedOver::new);
         return Combinators.combine(
                         file.list().ofMaxSize(2),
                         unit.list().ofSize(units),
-                        point.list().ofSize(points))
+                        Combinators.combine(point, work.optional(0.5))
+                                .as(CodeCounts.Point::with)
+                                .list()
+                                .ofSize(points))
                 .as(CodeCounts::new);
     }
 

@@ -39,6 +39,9 @@ public interface Call {
     /** On entry: makes the thread work for no request until the method ends. What it hands over meanwhile is not followed. */
     void detach();
 
+    /** Forgets a task that the thread is handing over, because it will never run. */
+    void discard(Object task);
+
     /** On exit: finishes the {@linkplain #entered entered} request, which has failed if the method has thrown. */
     default void finishEntered() {
         if (threw()) {

@@ -17,6 +17,7 @@ final class JdkConcurrency implements Framework {
                 new Hook("java/util/concurrent/CompletableFuture$Uni*", "tryFire", Hook.Role.RUNS_CALLBACK),
                 new Hook("java/util/concurrent/CompletableFuture$Bi*", "tryFire", Hook.Role.RUNS_CALLBACK),
                 new Hook("java/util/concurrent/CompletableFuture$Or*", "tryFire", Hook.Role.RUNS_CALLBACK),
+                new Discard(),
                 new Hook("java/util/concurrent/ThreadPoolExecutor", "runWorker", Hook.Role.EVENT_LOOP),
                 new Hook("java/util/concurrent/ForkJoinPool", "runWorker", Hook.Role.EVENT_LOOP),
                 new Hook("java/util/concurrent/DelayScheduler", "loop", Hook.Role.EVENT_LOOP),
@@ -25,5 +26,16 @@ final class JdkConcurrency implements Framework {
                 new Hook("jdk/internal/misc/InnocuousThread", "run", Hook.Role.EVENT_LOOP),
                 new Hook("sun/net/www/http/KeepAliveCache", "run", Hook.Role.EVENT_LOOP),
                 new Hook("sun/nio/ch/SelectorImpl", "lockAndDoSelect", Hook.Role.EVENT_LOOP));
+    }
+
+    private static final class Discard extends Hook {
+        Discard() {
+            super("java/util/concurrent/ThreadPoolExecutor$DiscardPolicy", "rejectedExecution");
+        }
+
+        @Override
+        public void enter(Call call) {
+            call.discard(call.argument(0));
+        }
     }
 }
