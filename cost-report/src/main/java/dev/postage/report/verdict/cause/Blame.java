@@ -46,8 +46,7 @@ final class Blame {
 
     private List<CodeChange> ranked(List<Suspect> suspects) {
         Map<CodeChange, Double> scores = new HashMap<>();
-        suspects.forEach(
-                suspect -> scores.put(suspect.change(), correlation(suspect) * plausibility(suspect, suspects)));
+        suspects.forEach(suspect -> scores.put(suspect.change(), correlation(suspect) * plausibility(suspect)));
         return suspects.stream()
                 .map(Suspect::change)
                 .sorted(Comparator.comparing((CodeChange change) -> -scores.get(change))
@@ -68,9 +67,9 @@ final class Blame {
     }
 
     /** A weight for what the method itself is seen to do. Only the order of the resulting scores has a meaning. */
-    private double plausibility(Suspect suspect, List<Suspect> others) {
+    private double plausibility(Suspect suspect) {
         CodeChange change = suspect.change();
-        double share = onlyRunsMoreOften(suspect, others) ? 0 : share(suspect);
+        double share = share(suspect);
         if (share >= 0.05) {
             return (change.callsMore() ? 2 : 1.5) + Math.min(1, share);
         }
@@ -90,11 +89,6 @@ final class Blame {
                         .isPresent()
                 ? 0.8
                 : 1;
-    }
-
-    /** A method in the body of a new loop grows most, but the loop is to blame. */
-    private boolean onlyRunsMoreOften(Suspect suspect, List<Suspect> others) {
-        return false;
     }
 
     /** The part of its rows' growth that happened in the method itself, in the broken metric where that is largest. */
