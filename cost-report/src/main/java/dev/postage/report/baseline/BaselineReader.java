@@ -58,14 +58,18 @@ final class BaselineReader {
 
     /** @param file its name in error messages */
     static SortedMap<String, Recorded> read(String file, String text) throws BaselineFormatException {
-        return parse(file, text, line -> false, reader -> reader.entries(BaselineReader::isFromThisVersion));
+        return parse(
+                file,
+                text,
+                lines -> new BaselineReader(lines, line -> false),
+                reader -> reader.entries(BaselineReader::isFromThisVersion));
     }
 
     /** Like {@link #read(Path)}, for the file of a {@link SuiteBaseline}. */
     static SavedSuite readSuite(String name, Path file) throws IOException {
-        SuiteLines more = new SuiteLines();
-        return more.suite(
-                new BaselineFile(name, true, parse(file, more::read, reader -> reader.entries(conditions -> true))));
+        SuiteFileReader more = new SuiteFileReader();
+        return parse(
+                file, more, reader -> more.suite(new BaselineFile(name, true, reader.entries(conditions -> true))));
     }
 
     /** Whether the conditions were recorded by a release that writes the current version, judging by a scenario's own. */
@@ -79,20 +83,22 @@ final class BaselineReader {
      * @throws IOException if the file is damaged or cannot be read
      */
     static Fingerprint sharedConditions(Path file) throws IOException {
-        return parse(file, new SuiteLines()::read, reader -> Settings.fingerprint(reader.shared));
+        return parse(file, new SuiteFileReader(), reader -> Settings.fingerprint(reader.shared));
     }
 
-    private static <T> T parse(Path file, Predicate<Line> readElsewhere, Function<BaselineReader, T> part)
-            throws IOException {
-        return TextFile.parse(file, text -> parse(file.toString(), text, readElsewhere, part));
+    private static <T> T parse(Path file, SuiteFileReader suite, Function<BaselineReader, T> part) throws IOException {
+        return TextFile.parse(
+                file,
+                text -> parse(
+                        file.toString(), text, lines -> new BaselineReader(suite.unfold(lines), suite::read), part));
     }
 
     private static <T> T parse(
-            String file, String text, Predicate<Line> readElsewhere, Function<BaselineReader, T> part)
+            String file, String text, Function<List<Line>, BaselineReader> open, Function<BaselineReader, T> part)
             throws BaselineFormatException {
         try {
             List<Line> lines = Line.split(text);
-            Supplier<T> reading = () -> part.apply(new BaselineReader(lines, readElsewhere));
+            Supplier<T> reading = () -> part.apply(open.apply(lines));
             boolean unfinished = lines.size() > 1
                     && !text.substring(text.lastIndexOf('\n') + 1).isBlank();
             return unfinished ? withUnfinishedLine(lines.get(lines.size() - 1), reading) : reading.get();

@@ -15,7 +15,6 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.SortedMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -64,37 +63,43 @@ final class BaselineWriter {
             # (the largest run) are whole runs. The program's methods are listed by name, all others by package.
             """;
 
-    private final StringBuilder text = new StringBuilder(COMMENT).append(Header.text(VERSION));
+    private final StringBuilder text = new StringBuilder();
     private final List<String> sharedMetrics;
     private final List<String> sharedLimits;
     private final List<String> sharedConditions;
 
-    private BaselineWriter(Collection<Recorded> entries) {
+    private BaselineWriter(Collection<Recorded> entries, List<String> limits) {
         sharedMetrics = shared(entries, entry -> columns(entry).names());
-        sharedLimits = commonLimits(entries);
+        sharedLimits = limits;
         sharedConditions = shared(entries, entry -> conditions(entry, true));
     }
 
     /** The text of a file with exactly these entries. */
     static String text(SortedMap<String, Recorded> entries) {
-        BaselineWriter writer = new BaselineWriter(entries.values());
+        BaselineWriter writer = new BaselineWriter(entries.values(), commonLimits(entries.values()));
         entries.forEach(writer::scenario);
         writer.allScenarios();
-        return writer.text.toString();
+        return COMMENT + Header.text(VERSION) + writer.text;
     }
 
-    /** The text of a suite's file, which also has the {@link SuiteLines}. */
-    static String text(SavedSuite suite) {
-        BaselineWriter writer = new BaselineWriter(suite.file().scenarios().values());
-        suite.file().scenarios().forEach((name, entry) -> {
-            writer.scenario(name, entry);
-            Optional.ofNullable(suite.details().get(name))
-                    .map(SuiteLines::format)
-                    .ifPresent(writer.text::append);
-        });
-        writer.text.append(SuiteLines.format(suite.code()));
-        writer.allScenarios();
-        return writer.text.toString();
+    /** A writer of single sections, for entries that all limit the metrics of these shared limits. */
+    static BaselineWriter sharing(Collection<Recorded> entries, List<DefaultLimit> limits) {
+        return new BaselineWriter(
+                entries, limits.stream().map(limit -> escape(limit.text())).toList());
+    }
+
+    /** The text of one entry. */
+    String section(String name, Recorded entry) {
+        text.setLength(0);
+        scenario(name, entry);
+        return text.toString();
+    }
+
+    /** The text that ends the file. */
+    String sharedSection() {
+        text.setLength(0);
+        allScenarios();
+        return text.isEmpty() ? "\n" + SHARED + "\n" : text.toString();
     }
 
     private void scenario(String name, Recorded entry) {

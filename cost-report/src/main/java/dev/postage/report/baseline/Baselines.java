@@ -168,7 +168,7 @@ public final class Baselines {
         SortedMap<String, Recorded> entries = new TreeMap<>(baseline.scenarios());
         // an untouched entry of an older file may list every method, and summarizing it could change its verdicts
         entries.replaceAll((scenario, entry) -> entry.equals(stored.get(scenario)) ? entry : PackageSummary.of(entry));
-        OutputFile.write(file, BaselineWriter.text(entries));
+        OutputFile.write(file, LeadingComments.of(file) + BaselineWriter.text(entries));
         new DetailFiles(folder).write(baseline.name(), baseline.scenarios());
         return file;
     }

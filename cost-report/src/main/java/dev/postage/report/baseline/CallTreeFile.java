@@ -46,6 +46,12 @@ public final class CallTreeFile {
 
     private CallTreeFile() {}
 
+    /** Replaces a file, but keeps the comments at its top. */
+    public static void save(RecordedTree recorded, Path file) throws IOException {
+        String comments = LeadingComments.of(file);
+        OutputFile.write(file, out -> write(recorded, out.append(comments)));
+    }
+
     /** Writes the text; the writer stays open. */
     public static void write(RecordedTree recorded, Writer out) throws IOException {
         Columns columns = Columns.STANDARD.measuring(recorded.metrics());

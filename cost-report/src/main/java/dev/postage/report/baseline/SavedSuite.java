@@ -1,11 +1,16 @@
 package dev.postage.report.baseline;
 
+import dev.postage.report.cost.Figures;
+import dev.postage.report.cost.MetricId;
 import dev.postage.report.cost.Phase;
 import dev.postage.report.cost.RowKind;
+import dev.postage.report.cost.Spread;
 import dev.postage.report.cost.SuiteCost;
 import dev.postage.report.cost.TestCost;
 import dev.postage.report.cost.code.SavedCode;
 import dev.postage.report.runs.Counts;
+import dev.postage.report.runs.Fingerprint;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -13,16 +18,29 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
  * The content of a {@link SuiteBaseline}.
  *
- * @param file its entries
+ * @param file its entries, without their drift
  * @param details by the names of the entries; those that an earlier release or agent measured have none
  * @param code the code that the tests ran
+ * @param strict whether small growth fails its gate too
+ * @param released whether the file has version 4 or an earlier one, whose verdicts must not change
+ * @param duplicates the names of the entries that a merge has left twice
  */
-public record SavedSuite(BaselineFile file, Map<String, Details> details, SavedCode code) {
+public record SavedSuite(
+        BaselineFile file,
+        Map<String, Details> details,
+        SavedCode code,
+        Drift drift,
+        boolean strict,
+        boolean released,
+        Set<String> duplicates) {
+
+    private static final Pattern DESCRIPTOR_AND_PHASE = Pattern.compile("(\\(\\S*\\)\\[*([A-Z]|L\\S+;))? \\w+$");
 
     /**
      * What an entry says besides its totals.
@@ -30,8 +48,15 @@ public record SavedSuite(BaselineFile file, Map<String, Details> details, SavedC
      * @param oneTime the one-time work in all its runs, which the totals include
      * @param arguments as in {@link dev.postage.report.cost.TestDetails}
      * @param request empty for a test, and for a listener that was counted without the work that it hands over
+     * @param ownThread whether it is a test that was counted without the work that it hands over
+     * @param accepted if it has drifted, its own cost per run before that or now, whichever is lower. Small steps add up from there
      */
-    public record Details(Counts oneTime, int arguments, Optional<Request> request) {}
+    public record Details(
+            Counts oneTime, int arguments, Optional<Request> request, boolean ownThread, Optional<Counts> accepted) {
+        Details(Counts oneTime, int arguments, Optional<Request> request, boolean ownThread) {
+            this(oneTime, arguments, request, ownThread, Optional.empty());
+        }
+    }
 
     /**
      * What the entries of an endpoint, listener or job add.
@@ -46,15 +71,78 @@ public record SavedSuite(BaselineFile file, Map<String, Details> details, SavedC
         public Optional<Request> request() {
             return details.flatMap(Details::request);
         }
+
+        /** Its totals without one-time work. */
+        public Counts own() {
+            return costs.figures().steady().minus(details.map(Details::oneTime).orElse(Counts.ZERO));
+        }
+
+        /** How many runs it has. */
+        public long runs() {
+            return costs.figures().messages();
+        }
+
+        private Entry moved(Counts drift) {
+            if (drift.equals(Counts.ZERO) || details.isEmpty()) {
+                return this;
+            }
+            // two branches may both have recorded the same saving
+            Counts change = drift.combine(own(), (more, total) -> Math.max(more, -total));
+            Counts accepted = change.combine(
+                            own(), (more, total) -> (total + Math.max(Math.min(0, more), -total / 2)) / runs())
+                    .filter(key -> false);
+            Details known = details.get();
+            Optional<Request> request = known.request()
+                    .map(each -> new Request(
+                            each.kind(),
+                            each.cheapest()
+                                    .plus(change.map(total -> total / runs()))
+                                    .positivePart()));
+            Figures figures = costs.figures();
+            return new Entry(
+                    name,
+                    recorded(
+                            runs(),
+                            figures.steady().plus(change),
+                            figures.metrics(),
+                            costs.fingerprint(),
+                            costs.defaultLimits()),
+                    Optional.of(new Details(
+                            known.oneTime(), known.arguments(), request, known.ownThread(), Optional.of(accepted))));
+        }
     }
 
-    /** The entry for a test's first runs ({@link Phase#COLD}) or later runs, under either of its names. */
+    /** The entry for a test's first runs ({@link Phase#COLD}) or later runs, under either of its names and with its drift. */
     public Optional<Entry> find(TestCost test, Phase phase) {
+        return findAsWritten(test, phase).map(entry -> entry.moved(drift.of(entry.name(), entry.costs())));
+    }
+
+    /** The same without its drift. */
+    public Optional<Entry> findAsWritten(TestCost test, Phase phase) {
         return test.names().stream()
                 .map(name -> key(name, test.method().descriptor(), phase))
                 .filter(key -> file.scenarios().containsKey(key))
                 .findFirst()
                 .map(key -> new Entry(key, file.scenarios().get(key), Optional.ofNullable(details.get(key))));
+    }
+
+    /** Leaves the work of other threads out of each test whose entry lacks it too. */
+    public SuiteCost comparable(SuiteCost suite) {
+        return suite.withTests(suite.tests().stream()
+                .map(test -> hasOwnThreadOnly(test) ? test.onOwnThread() : test)
+                .toList());
+    }
+
+    private boolean hasOwnThreadOnly(TestCost test) {
+        return released
+                || findAsWritten(test, Phase.COLD)
+                        .filter(entry -> entry.details().map(Details::ownThread).orElse(true))
+                        .isPresent();
+    }
+
+    /** Whether a suite has nine in ten of these entries. The rest may be tests that were disabled or deleted. */
+    public boolean isMostlyIn(SuiteCost suite) {
+        return 10 * absentFrom(suite).size() <= file.scenarios().size();
     }
 
     /** How many tests and listeners it has. */
@@ -66,7 +154,8 @@ public record SavedSuite(BaselineFile file, Map<String, Details> details, SavedC
     public Set<String> absentFrom(SuiteCost suite) {
         Set<String> absent = new TreeSet<>(file.scenarios().keySet());
         for (Phase phase : List.of(Phase.COLD, Phase.STEADY)) {
-            suite.tests().forEach(test -> find(test, phase).map(Entry::name).ifPresent(absent::remove));
+            suite.tests()
+                    .forEach(test -> findAsWritten(test, phase).map(Entry::name).ifPresent(absent::remove));
             suite.leftOut().keySet().forEach(row -> absent.remove(key(TestCost.nameOf(row), row.descriptor(), phase)));
         }
         return absent;
@@ -80,9 +169,7 @@ public record SavedSuite(BaselineFile file, Map<String, Details> details, SavedC
         Set<String> absent = absentFrom(suite);
         SortedMap<String, String> rows = new TreeMap<>();
         if (absent.stream().noneMatch(key -> kind(key) == RowKind.TEST)) {
-            absent.stream()
-                    .filter(key -> kind(key) != RowKind.JOB)
-                    .forEach(key -> rows.put(key, key.replaceFirst("(\\(\\S*\\)\\[*([A-Z]|L\\S+;))? \\w+$", "")));
+            absent.stream().filter(key -> kind(key) != RowKind.JOB).forEach(key -> rows.put(key, rowName(key)));
         }
         return rows;
     }
@@ -101,6 +188,23 @@ public record SavedSuite(BaselineFile file, Map<String, Details> details, SavedC
                 .flatMap(Details::request)
                 .map(Request::kind)
                 .orElse(RowKind.TEST);
+    }
+
+    /** A test has no whole runs, coverage, methods or types, so its entry has no lines for them. */
+    static Recorded recorded(
+            long runs, Counts total, List<MetricId> metrics, Fingerprint conditions, List<DefaultLimit> limits) {
+        return new Recorded(
+                new Figures(runs, total, Counts.ZERO, Counts.ZERO, metrics),
+                Recorded.CoverageSize.NONE,
+                conditions,
+                Collections.emptySortedMap(),
+                Collections.emptySortedMap(),
+                Spread.none(total),
+                limits);
+    }
+
+    static String rowName(String key) {
+        return DESCRIPTOR_AND_PHASE.matcher(key).replaceFirst("");
     }
 
     static boolean isFirst(String key) {

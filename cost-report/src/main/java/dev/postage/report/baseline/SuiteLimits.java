@@ -10,10 +10,8 @@ import dev.postage.report.cost.MetricId;
 import dev.postage.report.cost.MetricType;
 import dev.postage.report.cost.Phase;
 import dev.postage.report.cost.TestCost;
-import dev.postage.report.runs.Counts;
 import java.math.BigDecimal;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -57,26 +55,15 @@ public final class SuiteLimits {
                 .toList();
     }
 
-    /**
-     * The cost that a renewed entry must remember, so that small steps add up. All counts are a run's own cost.
-     *
-     * @param before the cost that was last accepted
-     * @return empty if the row has not grown, or has grown so much that saving it is a decision to accept its cost
-     */
-    public static Optional<Counts> accepted(Counts before, Counts now) {
-        List<DefaultLimit> limits = failing(MetricId.standard());
-        boolean grew = limits.stream()
-                .anyMatch(limit -> limit.metric().of(now) > limit.metric().of(before));
-        return grew && limits.stream().noneMatch(limit -> isBroken(limit, before, now))
-                ? Optional.of(before.combine(now, Math::min))
-                : Optional.empty();
+    /** The limits of a test that runs once. */
+    static List<DefaultLimit> ofSingleRun(List<MetricId> metrics) {
+        return currentDefaults(metrics, Phase.COLD, 1).stream()
+                .map(limit -> limit.metric() == Metric.INSTRUCTIONS ? withFloor(limit) : limit)
+                .toList();
     }
 
-    private static boolean isBroken(DefaultLimit limit, Counts before, Counts now) {
-        BigDecimal share = limit.percent()
-                .movePointLeft(2)
-                .multiply(BigDecimal.valueOf(limit.metric().of(before)));
-        return BigDecimal.valueOf(limit.metric().of(now.minus(before))).compareTo(share.max(limit.floor())) > 0;
+    private static DefaultLimit withFloor(DefaultLimit limit) {
+        return new DefaultLimit(limit.metric(), limit.percent(), BigDecimal.valueOf(TEST_INSTRUCTIONS_FLOOR));
     }
 
     /** The limits of a row's first runs ({@link Phase#COLD}) or later runs. */
@@ -88,7 +75,7 @@ public final class SuiteLimits {
 
     private static DefaultLimit adjusted(DefaultLimit limit, TestCost test) {
         if (limit.metric() == Metric.INSTRUCTIONS && test.details().isPresent()) {
-            return new DefaultLimit(limit.metric(), limit.percent(), BigDecimal.valueOf(TEST_INSTRUCTIONS_FLOOR));
+            return withFloor(limit);
         }
         return limit.metric() == Metric.BLOCKS && test.row().isRequest() && !isExactListener(test)
                 ? new DefaultLimit(limit.metric(), BigDecimal.valueOf(REQUEST_PERCENT), limit.floor())

@@ -1,7 +1,6 @@
 package dev.postage.report.baseline;
 
 import static dev.postage.report.baseline.syntax.Escapes.escape;
-import static dev.postage.report.baseline.syntax.Escapes.escapeLast;
 
 import dev.postage.report.baseline.syntax.Fields;
 import dev.postage.report.baseline.syntax.Line;
@@ -27,16 +26,18 @@ import java.util.stream.Stream;
  * scenario NAME
  *   one-time INSTRUCTIONS OBJECTS BYTES [DIGEST-OF-ARGUMENTS]
  *   cheapest endpoint|listener|job INSTRUCTIONS OBJECTS BYTES [METRIC NUMBER]...
- * code CLASS
- *   METHOD DIGEST [LINES CALLS [INSTRUCTIONS OBJECTS BYTES]]
+ *   own-thread
+ * code CLASS METHOD DIGEST[/EXACT-DIGEST] [LINES CALLS [INSTRUCTIONS OBJECTS BYTES]]
  * </pre>
  *
- * <p>The numbers are totals of all runs, except for those of the cheapest request.
+ * <p>The numbers are totals of all runs, except for those of the cheapest request. In version 4, {@code code CLASS} is a heading above its
+ * methods, and {@code own-thread} applies to every test.
  */
 final class SuiteLines {
-    private static final String ONE_TIME = "one-time";
+    private static final String OWN_THREAD = "own-thread";
+    static final String ONE_TIME = "one-time";
     private static final String CHEAPEST = "cheapest";
-    private static final String CODE = "code";
+    static final String CODE = "code";
 
     private final Map<String, SavedSuite.Details> details = new HashMap<>();
     private final SortedMap<String, List<SavedMethod>> classes = new TreeMap<>();
@@ -47,7 +48,7 @@ final class SuiteLines {
     static String format(SavedSuite.Details details) {
         return "  " + ONE_TIME + " " + format(details.oneTime())
                 + (details.arguments() == 0 ? "" : " " + details.arguments()) + "\n"
-                + details.request().map(SuiteLines::format).orElse("");
+                + details.request().map(SuiteLines::format).orElse(details.ownThread() ? "  " + OWN_THREAD + "\n" : "");
     }
 
     private static String format(SavedSuite.Request request) {
@@ -60,28 +61,27 @@ final class SuiteLines {
         return text + "\n";
     }
 
-    /** The sections of all classes. */
-    static String format(SavedCode code) {
-        StringBuilder text = new StringBuilder();
-        code.classes().forEach((name, methods) -> {
-            text.append('\n').append(CODE).append(' ').append(escapeLast(name)).append('\n');
-            methods.forEach(method -> text.append(format(method)));
-        });
-        return text.toString();
-    }
-
-    private static String format(SavedMethod method) {
+    /** The line of a method. */
+    static String format(String className, SavedMethod method) {
         String outline = method.lines().isEmpty() ? "" : " " + method.lines() + " " + escape(method.calls());
-        return "  " + escape(method.name()) + " " + method.digest() + outline
-                + method.cost().map(cost -> " " + format(cost)).orElse("") + "\n";
+        return CODE + " " + escape(className) + " " + escape(method.name()) + " " + method.digest()
+                + (method.exact().isEmpty() ? "" : "/" + method.exact()) + outline
+                + method.cost().map(cost -> " " + format(cost)).orElse("");
     }
 
     private static String format(Counts counts) {
         return counts.instructions() + " " + counts.blocks() + " " + counts.bytes();
     }
 
+    /** Reads the line of a method. */
+    void readMethod(Line line) {
+        Fields fields = line.fields();
+        fields.word();
+        classes.computeIfAbsent(fields.name(), name -> new ArrayList<>()).add(method(fields));
+    }
+
     /** Reads the next line of a file, and returns whether it is one of these. */
-    boolean read(Line line) {
+    boolean read(Line line, boolean ownThread) {
         Fields fields = line.fields();
         if (!Character.isWhitespace(line.text().charAt(0))) {
             return readHeading(fields);
@@ -91,11 +91,13 @@ final class SuiteLines {
             return true;
         }
         String kind = scenario.isEmpty() ? "" : fields.word();
-        if (kind.equals(CHEAPEST) && details.containsKey(scenario.get())) {
+        if ((kind.equals(CHEAPEST) || kind.equals(OWN_THREAD)) && details.containsKey(scenario.get())) {
+            Optional<SavedSuite.Request> request =
+                    kind.equals(CHEAPEST) ? Optional.of(request(fields)) : Optional.empty();
             details.compute(
                     scenario.get(),
                     (name, known) ->
-                            new SavedSuite.Details(known.oneTime(), known.arguments(), Optional.of(request(fields))));
+                            new SavedSuite.Details(known.oneTime(), known.arguments(), request, request.isEmpty()));
             return true;
         }
         if (!kind.equals(ONE_TIME)) {
@@ -104,7 +106,7 @@ final class SuiteLines {
         Counts oneTime = counts(fields);
         int arguments = fields.hasNext() ? (int) (fields.number(0) & TestDetails.ARGUMENT_MASK) : 0;
         fields.end();
-        details.put(scenario.get(), new SavedSuite.Details(oneTime, arguments, Optional.empty()));
+        details.put(scenario.get(), new SavedSuite.Details(oneTime, arguments, Optional.empty(), ownThread));
         return true;
     }
 
@@ -137,7 +139,8 @@ final class SuiteLines {
 
     private static SavedMethod method(Fields fields) {
         String name = fields.name();
-        String digest = fields.word();
+        String[] digests = fields.word().split("/", 2);
+        String digest = digests[0];
         if (digest.length() != 8) {
             throw fields.line().damaged(Line.quote(digest) + " is not a digest of eight characters");
         }
@@ -145,15 +148,18 @@ final class SuiteLines {
         String calls = lines.isEmpty() ? "" : fields.name();
         Optional<Counts> cost = fields.hasNext() ? Optional.of(counts(fields)) : Optional.empty();
         fields.end();
-        return new SavedMethod(name, digest, lines, calls, cost);
+        return new SavedMethod(name, digest, digests.length > 1 ? digests[1] : "", lines, calls, cost);
     }
 
     private static Counts counts(Fields fields) {
         return new Counts(fields.number(0), fields.number(0), fields.number(0));
     }
 
-    /** What has been read, together with the entries of the same file. */
-    SavedSuite suite(BaselineFile entries) {
-        return new SavedSuite(entries, details, new SavedCode(classes));
+    Map<String, SavedSuite.Details> details() {
+        return details;
+    }
+
+    SavedCode code() {
+        return new SavedCode(classes);
     }
 }

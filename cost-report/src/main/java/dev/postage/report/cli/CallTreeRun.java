@@ -11,7 +11,6 @@ import dev.postage.report.cli.session.Requests;
 import dev.postage.report.cli.session.Session;
 import dev.postage.report.cli.session.UsageException;
 import dev.postage.report.cost.MetricId;
-import dev.postage.report.files.OutputFile;
 import dev.postage.report.launch.LaunchException;
 import dev.postage.report.launch.ScenarioPlan;
 import dev.postage.report.measure.Engine;
@@ -101,7 +100,7 @@ record CallTreeRun(Session session, GraphSubject subject, TreeShape shape, boole
     private void save(RecordedTree tree, String baseline) throws IOException {
         Path file = file(baseline).toAbsolutePath();
         Files.createDirectories(file.getParent());
-        OutputFile.write(file, out -> CallTreeFile.write(tree, out));
+        CallTreeFile.save(tree, file);
         Console console = session.console();
         console.err()
                 .println("Saved baseline '" + baseline + "' in "

@@ -12,6 +12,7 @@ import dev.postage.report.runs.Counts;
  * @param continued whether it is the difference of two snapshots, whose lowest and highest costs may be from before the first
  * @param firstHandedOver the part of its first runs that other threads did, without one-time work
  * @param laterHandedOver the same for its later runs
+ * @param unfinished whether it is a failed test that was still at work when its JVM exited, so that its cost is a lower bound
  */
 public record RowDetails(
         RowKind kind,
@@ -19,16 +20,23 @@ public record RowDetails(
         boolean nested,
         boolean continued,
         Counts firstHandedOver,
-        Counts laterHandedOver) {
+        Counts laterHandedOver,
+        boolean unfinished) {
     /** Ends the name of a row of failed requests. */
     public static final String FAILED = ServiceCounts.FAILED;
 
     /** Those of an ordinary test. */
-    public static final RowDetails TEST = new RowDetails(RowKind.TEST, false, false, false, Counts.ZERO, Counts.ZERO);
+    public static final RowDetails TEST =
+            new RowDetails(RowKind.TEST, false, false, false, Counts.ZERO, Counts.ZERO, false);
 
     /** Whether its runs are requests to a service. A listener that tests call directly is treated like a test. */
     public boolean isRequest() {
         return kind != RowKind.TEST && !(kind == RowKind.LISTENER && nested);
+    }
+
+    /** Whether other threads have worked for it. */
+    public boolean handsOver() {
+        return firstHandedOver.instructions() > 0 || laterHandedOver.instructions() > 0;
     }
 
     RowDetails plus(RowDetails other) {
@@ -38,6 +46,7 @@ public record RowDetails(
                 nested || other.nested,
                 continued || other.continued,
                 firstHandedOver.plus(other.firstHandedOver),
-                laterHandedOver.plus(other.laterHandedOver));
+                laterHandedOver.plus(other.laterHandedOver),
+                unfinished || other.unfinished);
     }
 }

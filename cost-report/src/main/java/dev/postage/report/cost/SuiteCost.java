@@ -71,4 +71,24 @@ public record SuiteCost(
     public boolean hasTests() {
         return tests.stream().anyMatch(test -> test.row().kind() == RowKind.TEST);
     }
+
+    /** The same suite with other rows. */
+    public SuiteCost withTests(List<TestCost> rows) {
+        return new SuiteCost(
+                jvms,
+                fingerprint,
+                metrics,
+                rows,
+                paths,
+                runsInPaths,
+                failedClasses,
+                unfinishedFiles,
+                metricProblems,
+                uncountedMetrics,
+                leftOut,
+                code,
+                process,
+                snapshots,
+                libraryWarnings);
+    }
 }

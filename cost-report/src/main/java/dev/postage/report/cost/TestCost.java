@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The cost of one row of a suite: a test with all that it calls on its thread, or a kind of request. Its first run in each JVM is its cold
+ * The cost of one row of a suite: a test with all that it calls or hands over, or a kind of request. Its first run in each JVM is its cold
  * cost, and all later runs are its steady cost.
  *
  * @param method the method under its source name, in the class of the object that ran it. An endpoint has only a name
@@ -16,6 +16,7 @@ import java.util.stream.Stream;
  * @param first the first run in each JVM, which includes one-time work such as class loading
  * @param later all other runs; empty if it ran only once in each JVM
  * @param details empty if the agent of an earlier release counted any of its runs
+ * @param ownThread the same test without the work of other threads; empty for a request, and if this cost leaves that work out too
  */
 public record TestCost(
         MethodKey method,
@@ -24,7 +25,30 @@ public record TestCost(
         RunCosts first,
         Optional<RunCosts> later,
         Optional<TestDetails> details,
-        RowDetails row) {
+        RowDetails row,
+        Optional<TestCost> ownThread) {
+
+    /** A request, or a test on its own thread. */
+    public TestCost(
+            MethodKey method,
+            String jvmName,
+            long thrown,
+            RunCosts first,
+            Optional<RunCosts> later,
+            Optional<TestDetails> details,
+            RowDetails row) {
+        this(method, jvmName, thrown, first, later, details, row, Optional.empty());
+    }
+
+    /** A test without the work of other threads, or a whole request. */
+    public TestCost onOwnThread() {
+        return ownThread.orElse(this);
+    }
+
+    /** Whether it is a test that has handed over work which this cost leaves out. */
+    public boolean lacksHandedOver() {
+        return row.kind() == RowKind.TEST && row.handsOver() && ownThread.isEmpty();
+    }
 
     /** The names that limits and baselines may use: {@code package.Class.method} by source name, then by JVM name. */
     public List<String> names() {
@@ -47,7 +71,7 @@ public record TestCost(
         return later.map(first::plus).orElse(first);
     }
 
-    /** The same row with totals that leave out the work of other threads. */
+    /** The same listener with totals that leave out the work of other threads. */
     public TestCost withoutHandedOver() {
         return new TestCost(
                 method,
@@ -69,6 +93,13 @@ public record TestCost(
         return later.isPresent() ? requested : Phase.COLD;
     }
 
+    /** The totals of the first runs ({@link Phase#COLD}) or the later ones, without one-time work. */
+    public Counts own(Phase phase) {
+        return runs(phase)
+                .total()
+                .minus(details.map(known -> known.oneTime(phase)).orElse(Counts.ZERO));
+    }
+
     /** The runs of the phase that is {@linkplain #available available}. */
     public RunCosts runs(Phase phase) {
         return phase == Phase.COLD ? first : later.orElse(first);
@@ -80,6 +111,9 @@ public record TestCost(
      * @throws ArithmeticException if a sum exceeds 64 bits
      */
     public TestCost plus(TestCost other) {
+        if (ownThread.isPresent() != other.ownThread.isPresent()) {
+            return onOwnThread().plus(other.onOwnThread());
+        }
         Optional<RunCosts> allLater =
                 Stream.concat(later.stream(), other.later.stream()).reduce(RunCosts::plus);
         return new TestCost(
@@ -89,6 +123,7 @@ public record TestCost(
                 first.plus(other.first),
                 allLater,
                 details.flatMap(these -> other.details.map(these::plus)),
-                row.plus(other.row));
+                row.plus(other.row),
+                ownThread.map(own -> own.plus(other.onOwnThread())));
     }
 }

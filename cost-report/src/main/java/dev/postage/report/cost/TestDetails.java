@@ -29,11 +29,14 @@ public record TestDetails(
         return phase == Phase.COLD ? firstOneTime : laterOneTime;
     }
 
-    TestDetails plus(TestDetails other) {
+    /** Adds the details of other runs, or of other threads. */
+    public TestDetails plus(TestDetails other) {
         return new TestDetails(
                 firstOneTime.plus(other.firstOneTime),
                 laterOneTime.plus(other.laterOneTime),
-                Stream.concat(uses.stream(), other.uses.stream()).toList(),
+                other.uses.isEmpty()
+                        ? uses
+                        : Stream.concat(uses.stream(), other.uses.stream()).toList(),
                 (arguments + other.arguments) & ARGUMENT_MASK,
                 expectsException || other.expectsException);
     }

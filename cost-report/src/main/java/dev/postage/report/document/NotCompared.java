@@ -12,7 +12,7 @@ import java.util.stream.Stream;
  * @param changes the changed methods that ran, but in no test or request
  * @param vanished the endpoints and listeners of the baseline that got no request
  * @param failing the endpoints with fewer successful requests than in the baseline, and more failed ones
- * @param handedOver the listeners that were compared without the work that they hand over, because the baseline lacks it
+ * @param handedOver the tests and listeners that were compared without the work that they hand over, because the baseline lacks it
  */
 public record NotCompared(
         @OmittedIfEmpty List<Change> changes,
@@ -29,7 +29,8 @@ public record NotCompared(
                 .map(change -> new Change(ChangedCode.of(change.getKey()), change.getValue()))
                 .toList();
         List<String> handedOver = judged.tests().stream()
-                .filter(row -> row.predatesHandedOver() && !row.compared().equals(row.cost()))
+                .filter(row -> row.cost().lacksHandedOver()
+                        || (row.predatesHandedOver() && !row.compared().equals(row.cost())))
                 .map(row -> row.cost().names().get(0))
                 .toList();
         return Stream.of(changes, gaps.vanished(), gaps.failing(), handedOver).allMatch(List::isEmpty)

@@ -80,14 +80,14 @@ public record JudgedTest(
                 && entry(Phase.STEADY).flatMap(SavedSuite.Entry::details).isPresent();
     }
 
-    /** A fixed limit applies to each run, and a limit on growth to their mean. */
+    /** A fixed limit applies to each run on the test's own thread, and a limit on growth to their mean. */
     JudgedTest checked(List<Limit> limits) {
         return with(limits.stream().map(this::check).toList());
     }
 
     LimitCheck check(Limit limit) {
         Measure measure = limit.measure();
-        RunCosts runs = cost.runs(measure.phase());
+        RunCosts runs = cost.onOwnThread().runs(measure.phase());
         if (limit.bound() instanceof Bound.AtMost atMost && runs.runs() > 0) {
             Amount highest = cost.row().continued()
                     ? runs.mean(measure.id())

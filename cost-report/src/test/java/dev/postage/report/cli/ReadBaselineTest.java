@@ -20,7 +20,7 @@ final class ReadBaselineTest extends ReadCommandFixture {
 
     @Test
     void comparesWithABaseline() throws IOException {
-        read(0, "--save-baseline", "main");
+        read(0, "--strict", "--save-baseline", "main");
         Golden.matches("cli/read-baseline.txt", Files.readString(folder.resolve("baselines/main.tests")));
         assertThat(read(0, "--baseline", "main").out()).contains("vs. main", "same", "within limits");
 
@@ -35,12 +35,12 @@ final class ReadBaselineTest extends ReadCommandFixture {
     void knowsARenamedTestByBothNames() throws IOException {
         String name = "a: \"1\" <= 2\n#\u00df ";
         write("two.counts", "17.0.15+6", List.of(), once("pays$shop", "()V", 70));
-        read(0, "--save-baseline", "old");
+        read(0, "--strict", "--save-baseline", "old");
         write("two.counts", "17.0.15+6", List.of(), renamed("pays$shop", name, 100));
         read(3, "--baseline", "old");
         read(3, "--limit", "*.pays$shop:instructions<=99");
         read(3, "--limit", "*." + name + ":instructions<=99");
-        read(0, "--save-baseline", "new");
+        read(0, "--strict", "--save-baseline", "new");
         write("two.counts", "17.0.15+6", List.of(), renamed("pays$other", name, 200), renamed("pays$second", name, 5));
         assertThat(read(3, "--baseline", "new").out()).contains("+100.0 %", "shop.CartTest.a: \"1\" <= 2?#\u00df  (2)");
     }
@@ -53,7 +53,7 @@ final class ReadBaselineTest extends ReadCommandFixture {
 
     @Test
     void comparesNothingUnderOtherConditions() throws IOException {
-        read(0, "--save-baseline", "main");
+        read(0, "--strict", "--save-baseline", "main");
         write("one.counts", "21.0.1+1", List.of(), once("adds", "()V", 1_000));
         assertThat(read(1).err())
                 .contains("two.counts was counted with java.runtime.version '17.0.15+6' and ")
@@ -64,12 +64,15 @@ final class ReadBaselineTest extends ReadCommandFixture {
 
     @Test
     void savingPartOfASuiteKeepsTheOtherTests() throws IOException {
-        read(0, "--save-baseline", "main");
+        read(0, "--strict", "--save-baseline", "main");
         write("two.counts", "17.0.15+6", List.of(), once("repeats", "()V", 9));
 
-        read(0, "--save-baseline", "main", "target/postage/two.counts");
+        read(0, "--strict", "--save-baseline", "main", "target/postage/two.counts");
 
-        assertThat(text("baselines/main.tests").lines().filter(line -> line.startsWith("scenario ")))
+        assertThat(text("baselines/main.tests")
+                        .lines()
+                        .filter(line -> line.startsWith("scenario "))
+                        .map(line -> line.substring(0, line.indexOf(" | "))))
                 .containsExactly(
                         "scenario shop.CartTest.adds()V first",
                         "scenario shop.CartTest.adds(I)V first",

@@ -81,7 +81,7 @@ final class ReadBuiltInMetricTest extends ReadCommandFixture {
         assertThat(read(0, FILE, "--verbose", "--save-baseline", "main").out())
                 .containsPattern(
                         "per run:\n +count +test or listener +statement\n +1 +shop.Orders.on, later runs +select a\n");
-        assertThat(text("baselines/main.tests")).contains("item sql.statements 1 select a\n");
+        assertThat(text("baselines/main.tests")).contains("item sql.statements 1 select a | ");
         writeTests(List.of(listener(5, new ItemCount(0, "select a", 1), new ItemCount(0, "select b", 20))));
 
         String out = read(3, FILE, "--baseline", "main", "--json", "x.json").out();

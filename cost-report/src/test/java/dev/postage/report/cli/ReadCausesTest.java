@@ -59,7 +59,7 @@ final class ReadCausesTest extends ReadCommandFixture {
     @BeforeEach
     void saveBaseline() throws IOException {
         counts(original, TESTS, test -> 1_000, 0);
-        read(0, "suite.counts", "--save-baseline", "main");
+        read(0, "suite.counts", "--strict", "--save-baseline", "main");
     }
 
     /** @param own the instructions of each test, by its number, without {@code oneTime} */
@@ -190,7 +190,7 @@ final class ReadCausesTest extends ReadCommandFixture {
     @Test
     void aHugeTestThatIsGoneOrCheaperExcusesOnlyWorkThatCanHaveMoved() throws IOException {
         counts(original, TESTS, test -> test == TESTS - 1 ? 9_000_000 : 1_000, 0);
-        read(0, "suite.counts", "--save-baseline", "main");
+        read(0, "suite.counts", "--strict", "--save-baseline", "main");
 
         for (int tests : List.of(TESTS, TESTS - 1)) {
             counts(reworded, tests, test -> test == 20 ? 500_000 : test == 21 ? 500 : 1_000, 0);
@@ -210,7 +210,7 @@ final class ReadCausesTest extends ReadCommandFixture {
     void aChangeThatOnlyOtherTestsRanFailsATestThatReadsItsStateAndGrowsTenfold() throws IOException {
         String source = CART.replace("kept = \"added\"", "kept.toString()");
         counts(Sources.classFiles(folder, "Cart", source), TESTS, test -> 1_000, 0);
-        read(0, "suite.counts", "--save-baseline", "main");
+        read(0, "suite.counts", "--strict", "--save-baseline", "main");
 
         List<byte[]> edited = Sources.classFiles(folder, "Cart", source.replace("paid", "due"));
         counts(edited, TESTS, test -> test == 20 ? 12_000 : test == 21 ? 9_000 : 1_000, 0);
@@ -233,7 +233,7 @@ final class ReadCausesTest extends ReadCommandFixture {
     void aDeclarationThatNoTestIsSeenToUseFailsOnlyTestsThatDouble() throws IOException {
         String source = CART + "@interface Batch { int size() default 50; }";
         counts(Sources.classFiles(folder, "Cart", source), TESTS, test -> 1_000, 0);
-        read(0, "suite.counts", "--save-baseline", "main");
+        read(0, "suite.counts", "--strict", "--save-baseline", "main");
 
         counts(
                 Sources.classFiles(folder, "Cart", source.replace("50", "1")),
@@ -248,7 +248,7 @@ final class ReadCausesTest extends ReadCommandFixture {
     @Test
     void codeThatTheBaselineLacksIsNotCalledUnchanged() throws IOException {
         counts(Sources.classFiles(folder, "Other", "class Other {}"), TESTS, test -> 1_000, 0);
-        read(0, "suite.counts", "--save-baseline", "main");
+        read(0, "suite.counts", "--strict", "--save-baseline", "main");
         counts(original, TESTS, test -> 2_000, 0);
 
         assertThat(check(0)).contains("it ran code that the baseline does not list");
@@ -284,8 +284,8 @@ final class ReadCausesTest extends ReadCommandFixture {
     void theBaselineHasEachDigestOnce() throws IOException {
         String saved = text("baselines/main.tests");
 
-        Golden.matches("cli/read-baseline-code.txt", saved.substring(saved.lastIndexOf("scenario shop")));
-        Files.writeString(folder.resolve("baselines/main.tests"), saved.replaceFirst("  pay \\w+", "  pay x"));
+        Golden.matches("cli/read-baseline-code.txt", saved.substring(0, saved.indexOf("scenario shop.CartTest.test1")));
+        Files.writeString(folder.resolve("baselines/main.tests"), saved.replaceFirst(" pay \\w+", " pay x"));
         assertThat(read(1, "suite.counts", "--baseline", "main").err()).contains("'x' is not a digest");
     }
 
@@ -293,7 +293,7 @@ final class ReadCausesTest extends ReadCommandFixture {
     void aBaselineWithoutOneTimeWorkIsJudgedByTotalsAsBefore() throws IOException {
         Files.writeString(
                 folder.resolve("baselines/main.tests"),
-                text("baselines/main.tests").replaceAll("(?m)^  one-time .*\n", ""));
+                text("baselines/main.tests").replaceAll(" \\| one-time .*", ""));
         counts(original, TESTS, test -> 1_000, 500);
 
         assertThat(check(3)).contains("+50.0 %").doesNotContain("Growth that");

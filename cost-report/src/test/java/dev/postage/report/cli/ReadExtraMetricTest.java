@@ -20,10 +20,10 @@ final class ReadExtraMetricTest extends ReadCommandFixture {
 
     @Test
     void anExtraMetricReachesLimitsBaselineAndReports() throws IOException {
-        read(0, "--save-baseline", "without");
+        read(0, "--strict", "--save-baseline", "without");
         writeCalls("one.counts", "", 2);
         writeCalls("two.counts", "", 2);
-        read(0, "--save-baseline", "main", "--limit", "*:" + LOOK_UP + "<=2");
+        read(0, "--strict", "--save-baseline", "main", "--limit", "*:" + LOOK_UP + "<=2");
         read(3, "--limit", "*:" + LOOK_UP + "<=1");
         assertThat(text("baselines/main.tests")).contains("steady 50 1 16 " + LOOK_UP + "=2");
         writeCalls("two.counts", "", 4);
@@ -78,7 +78,7 @@ final class ReadExtraMetricTest extends ReadCommandFixture {
 
     @Test
     void aMetricThatTheBaselineDidNotMeasureIsADashAndOnlyANewTestIsNew() throws IOException {
-        read(0, "--save-baseline", "main");
+        read(0, "--strict", "--save-baseline", "main");
         List<PointCounts> points = List.of(calling("removes", 70, 2), calling("isNew", 70, 3));
         write("one.counts", "17.0.15+6", List.of(), List.of(new CountedMetric(LOOK_UP, "")), points);
 

@@ -43,7 +43,7 @@ final class ReadOutputTest extends ReadCommandFixture {
 
     @Test
     void savedJsonShowsTheSameAsTheCommand() throws Exception {
-        read(0, "--save-baseline", "main");
+        read(0, "--strict", "--save-baseline", "main");
         write("two.counts", "17.0.15+6", List.of(), again(640), once("<b>isNew", "()V", 5));
 
         String table = read(3, "--baseline", "main", "--json", "x.json", "--markdown", "x.md")
@@ -110,7 +110,7 @@ final class ReadOutputTest extends ReadCommandFixture {
                 IntStream.range(0, 3_000)
                         .mapToObj(i -> once("test" + i, "()V", 2_000 + i))
                         .toList());
-        read(0, "--save-baseline", "main");
+        read(0, "--strict", "--save-baseline", "main");
 
         String table = read(0, "--baseline", "main", "--json", "x.json", "--markdown", "x.md")
                 .out();

@@ -47,7 +47,7 @@ final class ReadRequestsTest extends ReadCommandFixture {
     }
 
     private void save(ServiceCountsFile counts) throws IOException {
-        output(0, counts, "--save-baseline", "main");
+        output(0, counts, "--strict", "--save-baseline", "main");
     }
 
     private String check(int exitCode, ServiceCountsFile counts) throws IOException {

@@ -47,7 +47,8 @@ public final class LegacyBaselines {
         return switch (version.text()) {
             case "baseline-version 1", "baseline-version 2" -> fromVersion3(version, FlatBaseline.toVersion3(body));
             case "baseline-version 3" -> fromVersion3(version, body);
-            case LegacySuiteBaselines.VERSION -> LegacySuiteBaselines.toVersion4(version, file.subList(1, file.size()));
+            case LegacySuiteBaselines.VERSION ->
+                LegacySuiteBaselines.toVersion4(version, file.subList(file.indexOf(version) + 1, file.size()));
             default -> lines;
         };
     }

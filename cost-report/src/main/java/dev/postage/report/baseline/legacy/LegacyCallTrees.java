@@ -32,6 +32,7 @@ public final class LegacyCallTrees {
      */
     public static Upgraded upgrade(String text) {
         List<Line> lines = new ArrayList<>(Line.split(text));
+        lines.removeIf(Line::isComment);
         String version = lines.isEmpty() ? "" : lines.get(0).text();
         if (!version.matches("call-tree-version [12]")) {
             return new Upgraded(lines, true);

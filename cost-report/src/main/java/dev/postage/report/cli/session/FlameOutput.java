@@ -82,7 +82,7 @@ public record FlameOutput(Path file, Optional<FlameFormat> format) {
             RecordedTree tree, MetricId metric, Optional<Named> earlier, Optional<Owners> owners, List<String> notes)
             throws IOException {
         if (format.isEmpty()) {
-            OutputFile.write(file, out -> CallTreeFile.write(tree, out));
+            CallTreeFile.save(tree, file);
             return Optional.empty();
         }
         String unit = metric == Metric.INSTRUCTIONS ? tree.unit() : MetricWords.name(metric);

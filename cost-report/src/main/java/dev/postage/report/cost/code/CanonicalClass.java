@@ -4,7 +4,9 @@ import dev.postage.report.runs.SourceNames;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Pattern;
 import org.objectweb.asm.AnnotationVisitor;
 import org.objectweb.asm.Attribute;
@@ -30,7 +32,16 @@ final class CanonicalClass extends ClassVisitor {
     private String name = "";
     private String enclosingMethod = "";
 
-    private record Member(String key, boolean internal, ClassWriter copy) {}
+    private record Member(String key, boolean internal, ClassWriter copy) {
+        /** The names of all attributes that hold annotations end in the same way. */
+        boolean isExposed(String content) {
+            return !internal || content.contains("Annotations");
+        }
+
+        boolean isField() {
+            return !key.contains("(");
+        }
+    }
 
     private CanonicalClass(ClassWriter header, boolean withCode) {
         super(Opcodes.ASM9, header);
@@ -74,15 +85,44 @@ final class CanonicalClass extends ClassVisitor {
     Digest digest() {
         Digest digest = new Digest().text(content(header));
         // the sort is stable, so swapping two lambdas of one method is a change
-        members.sort(Comparator.comparing(Member::key));
-        for (Member member : members) {
+        for (Member member : sortedMembers()) {
             String content = content(member.copy());
-            // the names of all attributes that hold annotations end like this
-            if (withCode || !member.internal() || content.contains("Annotations")) {
+            if (withCode || member.isExposed(content)) {
                 digest.text(content);
             }
         }
         return digest;
+    }
+
+    /**
+     * One digest for each method, in the order of the class file, and then one for the header and the exposed fields.
+     *
+     * @param rank how many anonymous classes with the same {@link #position} come before this one
+     */
+    List<MethodCode.Exact> parts(int rank) {
+        List<MethodCode.Exact> parts = new ArrayList<>();
+        Map<String, Integer> namesakes = new HashMap<>();
+        for (Member method : members) {
+            if (!method.isField()) {
+                String content = content(method.copy());
+                Digest digest = new Digest()
+                        .text(position())
+                        .add(rank)
+                        .add(namesakes.merge(method.key(), 1, Integer::sum))
+                        .text(content);
+                parts.add(new MethodCode.Exact(digest.shortHex(), method.isExposed(content)));
+            }
+        }
+        Digest rest = new Digest().add(rank).text(content(header));
+        sortedMembers().stream()
+                .filter(field -> field.isField() && field.isExposed(content(field.copy())))
+                .forEach(field -> rest.text(content(field.copy())));
+        parts.add(new MethodCode.Exact(rest.shortHex(), true));
+        return parts;
+    }
+
+    private List<Member> sortedMembers() {
+        return members.stream().sorted(Comparator.comparing(Member::key)).toList();
     }
 
     private static String content(ClassWriter copy) {

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -41,23 +42,75 @@ public final class CodeDiff {
     public static List<CodeChange> between(SavedCode before, ProjectCode now) {
         Set<String> known = before.topLevelClasses();
         List<CodeChange> changes = new ArrayList<>();
-        now.byClass().forEach((name, methods) -> {
+        SortedMap<String, List<MethodCode>> classes = now.byClass();
+        classes.forEach((name, methods) -> {
             if (known.contains(SavedCode.topLevel(name))) {
-                changes.addAll(new CodeDiff(before.classes().getOrDefault(name, List.of())).changes(methods));
+                List<SavedMethod> saved = before.classes().getOrDefault(name, List.of());
+                changes.addAll(new CodeDiff(saved).changes(comparable(methods, saved)));
+                inDetail(saved, methods).ifPresent(changes::add);
+            }
+        });
+        before.classes().forEach((name, saved) -> {
+            List<MethodCode> topLevel = classes.get(SavedCode.topLevel(name));
+            if (topLevel != null && hasLostAny(saved, classes.getOrDefault(name, List.of()))) {
+                changes.add(ofClass(topLevel.get(0), false));
             }
         });
         return withoutRedundant(changes);
     }
 
-    /** A coarse digest only counts if the baseline has it too, and no finer one has found the change. */
+    private static boolean hasLostAny(List<SavedMethod> saved, List<MethodCode> methods) {
+        Set<String> now = methods.stream().map(CodeDiff::identity).collect(Collectors.toSet());
+        return saved.stream().anyMatch(each -> !each.exact().isEmpty() && !now.contains(identity(each)));
+    }
+
+    /** A coarse digest only counts if the baseline has it too. */
+    private static List<MethodCode> comparable(List<MethodCode> methods, List<SavedMethod> saved) {
+        return methods.stream()
+                .filter(method -> !Set.of(MethodCode.FILE, MethodCode.MEMBERS)
+                                .contains(method.key().name())
+                        || saved.stream().anyMatch(each -> each.hasNameOf(method)))
+                .toList();
+    }
+
+    /** Finds an edit that only the exact digests show, or a new member that a framework may discover. */
+    private static Optional<CodeChange> inDetail(List<SavedMethod> saved, List<MethodCode> methods) {
+        Set<String> exact = saved.stream()
+                .filter(each -> !each.exact().isEmpty())
+                .map(each -> identity(each) + each.exact())
+                .collect(Collectors.toSet());
+        return methods.stream()
+                .filter(method -> !exact.isEmpty()
+                        && method.exact()
+                                .filter(now -> !exact.contains(identity(method) + now.digest()))
+                                .isPresent())
+                .filter(method -> saved.stream().anyMatch(each -> identity(each).equals(identity(method)))
+                        || (isExposed(method) && saved.stream().noneMatch(each -> each.hasNameOf(method))))
+                .max(Comparator.comparing(CodeDiff::isExposed))
+                .map(method -> ofClass(method, isExposed(method)));
+    }
+
+    private static boolean isExposed(MethodCode method) {
+        String className = method.key().className();
+        return method.exact().orElseThrow().exposed()
+                && SourceNames.stable(className).equals(className);
+    }
+
+    private static CodeChange ofClass(MethodCode member, boolean exposed) {
+        String className = member.key().className();
+        MethodKey key = exposed
+                ? new MethodKey(className, MethodCode.MEMBERS, "")
+                : new MethodKey(SavedCode.topLevel(className), MethodCode.FILE, "");
+        return new CodeChange(Kind.DECLARATION, key, member.sourceFile(), 0, false, false, Optional.empty());
+    }
+
+    /** A coarse digest only counts if no finer one has found the change. */
     private static List<CodeChange> withoutRedundant(List<CodeChange> changes) {
         Set<MethodKey> covered = new HashSet<>();
         for (CodeChange change : changes) {
             String className = change.key().className();
             String name = change.key().name();
-            if (change.kind() == Kind.ADDED && (name.equals(MethodCode.FILE) || name.equals(MethodCode.MEMBERS))) {
-                covered.add(change.key());
-            } else if (!name.equals(MethodCode.FILE)) {
+            if (!name.equals(MethodCode.FILE)) {
                 covered.add(new MethodKey(SavedCode.topLevel(className), MethodCode.FILE, ""));
             }
             if (name.equals(MethodCode.DECLARATION) && change.kind() == Kind.DECLARATION) {
@@ -66,6 +119,7 @@ public final class CodeDiff {
         }
         return changes.stream()
                 .filter(change -> !covered.contains(change.key()))
+                .distinct()
                 .toList();
     }
 

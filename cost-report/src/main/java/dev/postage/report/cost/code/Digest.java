@@ -43,6 +43,11 @@ final class Digest {
         return HexFormat.of().toHexDigits((int) (state >>> Integer.SIZE));
     }
 
+    /** Four hexadecimal digits. */
+    String shortHex() {
+        return hex().substring(0, 4);
+    }
+
     /** Twelve bits as two letters: enough to tell apart the lines or the calls of one method. */
     String token() {
         return "" + LETTERS.charAt((int) (state >>> 58)) + LETTERS.charAt((int) (state >>> 52) & 63);

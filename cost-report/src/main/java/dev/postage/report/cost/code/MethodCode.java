@@ -2,6 +2,7 @@ package dev.postage.report.cost.code;
 
 import dev.postage.report.runs.MethodKey;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -15,6 +16,7 @@ import java.util.Set;
  * @param staticsRead the binary names of the classes whose static fields it reads
  * @param classesUsed the binary names of the classes that its instructions name
  * @param expectsException whether it is a test that passes by throwing
+ * @param exact empty for test code and the coarser pseudo-methods
  */
 public record MethodCode(
         MethodKey key,
@@ -24,7 +26,8 @@ public record MethodCode(
         List<SourceLine> lines,
         Set<String> staticsRead,
         Set<String> classesUsed,
-        boolean expectsException) {
+        boolean expectsException,
+        Optional<Exact> exact) {
 
     /** The name of the pseudo-method for a class's supertypes, fields and annotations. */
     public static final String DECLARATION = "<class>";
@@ -47,6 +50,14 @@ public record MethodCode(
      */
     public record SourceLine(int number, String token, Set<String> calls) {}
 
+    /**
+     * Covers the same edits as {@link #MEMBERS} and {@link #FILE}, but for one member, so that two branches can edit the same class.
+     *
+     * @param digest of everything but debug information
+     * @param exposed whether other classes or frameworks can see the member
+     */
+    record Exact(String digest, boolean exposed) {}
+
     /** A jar whose class files have this checksum. */
     public static MethodCode library(String fileName, long checksum) {
         String artifact = fileName.replaceFirst("-[0-9].*\\.jar$", ".jar");
@@ -54,7 +65,27 @@ public record MethodCode(
     }
 
     static MethodCode withoutCode(MethodKey key, String sourceFile, boolean ofTests, Digest digest) {
-        return new MethodCode(key, sourceFile, ofTests, digest.hex(), List.of(), Set.of(), Set.of(), false);
+        return new MethodCode(
+                key, sourceFile, ofTests, digest.hex(), List.of(), Set.of(), Set.of(), false, Optional.empty());
+    }
+
+    MethodCode with(Exact whole) {
+        return new MethodCode(
+                key,
+                sourceFile,
+                ofTests,
+                digest,
+                lines,
+                staticsRead,
+                classesUsed,
+                expectsException,
+                Optional.of(whole));
+    }
+
+    /** Whether it is a digest of a whole class, which only the baselines of earlier releases have. */
+    boolean isCoarse() {
+        return key.name().equals(FILE)
+                || (key.name().equals(MEMBERS) && !key.className().endsWith(ProjectDigester.PACKAGE_INFO));
     }
 
     /** The tokens of its lines, in their order. */
@@ -65,5 +96,10 @@ public record MethodCode(
     /** The tokens of all its calls and allocations, sorted. */
     List<String> calls() {
         return lines.stream().flatMap(line -> line.calls().stream()).sorted().toList();
+    }
+
+    /** Whether it probably calls this method by its own class's name. Tokens are short, so two calls may look alike. */
+    public boolean calls(MethodKey method) {
+        return calls().contains(MethodDigester.tokenOfCall(method));
     }
 }

@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -57,7 +58,15 @@ final class MethodDigester extends MethodVisitor {
         lines.forEach((number, each) ->
                 digested.add(new MethodCode.SourceLine(number, each.digest().token(), each.calls())));
         return new MethodCode(
-                key, sourceFile, ofTests, whole.hex(), digested, staticsRead, classesUsed, expected.found());
+                key,
+                sourceFile,
+                ofTests,
+                whole.hex(),
+                digested,
+                staticsRead,
+                classesUsed,
+                expected.found(),
+                Optional.empty());
     }
 
     private LineDigest instruction(int opcode, Digest operands) {

@@ -6,6 +6,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -14,10 +15,10 @@ import java.util.TreeSet;
 
 /**
  * Digests the class files of a project. The digests of {@link ClassDigester} say where a class has changed, but miss some
- * edits. {@link MethodCode#MEMBERS} and {@link MethodCode#FILE} cover the rest. Not thread-safe.
+ * edits. {@link MethodCode.Exact} covers the rest. Not thread-safe.
  */
 public final class ProjectDigester {
-    private static final String PACKAGE_INFO = "package-info";
+    static final String PACKAGE_INFO = "package-info";
 
     /** Forks load the same classes, which are digested only once. */
     private final Map<ByteBuffer, List<MethodCode>> seen = new HashMap<>();
@@ -27,7 +28,13 @@ public final class ProjectDigester {
     /** The classes outside the tests, by their top-level class. */
     private final Map<String, List<Part>> nests = new TreeMap<>();
 
-    private record Part(String className, String sourceFile, String position, String digest) {
+    private record Part(
+            String className,
+            String sourceFile,
+            String position,
+            String digest,
+            CanonicalClass whole,
+            List<MethodCode> methods) {
         /** The anonymous classes of one method stay in the order of their numbers. */
         static final Comparator<Part> ORDER = Comparator.comparing(Part::position)
                 .thenComparing(part -> part.className().length())
@@ -48,19 +55,22 @@ public final class ProjectDigester {
     public List<MethodCode> add(byte[] classFile, boolean ofTests) {
         return seen.computeIfAbsent(ByteBuffer.wrap(classFile), key -> {
             List<MethodCode> found = ClassDigester.digest(classFile, ofTests);
-            methods.addAll(found);
-            if (!found.isEmpty() && !ofTests) {
-                addWhole(classFile, found.get(0).key().className(), found.get(0).sourceFile());
+            if (found.isEmpty() || ofTests) {
+                methods.addAll(found);
+            } else {
+                addWhole(classFile, found);
             }
             return found;
         });
     }
 
-    private void addWhole(byte[] classFile, String className, String sourceFile) {
+    private void addWhole(byte[] classFile, List<MethodCode> found) {
+        String className = found.get(0).key().className();
+        String sourceFile = found.get(0).sourceFile();
         CanonicalClass whole = CanonicalClass.whole(classFile);
         nests.computeIfAbsent(SavedCode.topLevel(className), name -> new ArrayList<>())
                 .add(new Part(
-                        className, sourceFile, whole.position(), whole.digest().hex()));
+                        className, sourceFile, whole.position(), whole.digest().hex(), whole, found));
         if (SourceNames.stable(className).equals(className)) {
             Digest declarations = CanonicalClass.declarations(classFile).digest();
             methods.add(pseudoMethod(className, MethodCode.MEMBERS, sourceFile, declarations));
@@ -69,7 +79,9 @@ public final class ProjectDigester {
 
     /** The methods and pseudo-methods of all classes so far. */
     public List<MethodCode> methods() {
-        List<MethodCode> all = new ArrayList<>(methods);
+        List<MethodCode> all = new ArrayList<>();
+        nests.values().forEach(parts -> addExact(parts, all));
+        all.addAll(methods);
         Set<String> packages = new TreeSet<>();
         nests.forEach((name, parts) -> {
             Digest digest = new Digest();
@@ -82,6 +94,16 @@ public final class ProjectDigester {
                 .filter(name -> !nests.containsKey(name) && !name.equals(PACKAGE_INFO))
                 .forEach(name -> all.add(pseudoMethod(name, MethodCode.MEMBERS, "", new Digest())));
         return all;
+    }
+
+    private static void addExact(List<Part> nest, List<MethodCode> all) {
+        Map<String, Integer> ranks = new HashMap<>();
+        for (Part part : nest.stream().sorted(Part.ORDER).toList()) {
+            Iterator<MethodCode.Exact> digests = part.whole()
+                    .parts(ranks.merge(part.position(), 1, Integer::sum) - 1)
+                    .iterator();
+            part.methods().forEach(method -> all.add(method.with(digests.next())));
+        }
     }
 
     private static MethodCode pseudoMethod(String className, String name, String sourceFile, Digest digest) {

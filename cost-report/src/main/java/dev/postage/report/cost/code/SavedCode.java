@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
@@ -32,28 +33,55 @@ public record SavedCode(SortedMap<String, List<SavedMethod>> classes) {
                 .forEach((name, methods) -> classes.put(
                         name,
                         methods.stream()
+                                .filter(method -> !method.isCoarse())
                                 .map(method -> SavedMethod.of(
                                         method, costs.map(all -> all.getOrDefault(method.key(), Counts.ZERO))))
                                 .sorted(SavedMethod.ORDER)
+                                .distinct()
                                 .toList()));
         return new SavedCode(classes);
     }
 
-    /** These digests, updated by a part of the suite. Classes that it did not load, or that are unchanged, stay as they are. */
-    public SavedCode updatedBy(ProjectCode part) {
-        SavedCode loaded = of(part, Optional.empty());
+    /**
+     * These digests, updated by another run. Classes that it did not load stay as they are, and so do unchanged methods.
+     *
+     * @param costs what each method cost in the tests; empty if only some of them ran
+     */
+    public SavedCode updatedBy(ProjectCode run, Optional<Map<MethodKey, Counts>> costs) {
+        SavedCode loaded = of(run, costs);
         Set<String> replaced = loaded.topLevelClasses();
-        SortedMap<String, List<SavedMethod>> all = new TreeMap<>(classes);
-        all.keySet().removeIf(name -> replaced.contains(topLevel(name)));
-        loaded.classes.forEach((name, methods) -> {
-            List<SavedMethod> before = classes.getOrDefault(name, List.of());
-            all.put(name, digests(before).equals(digests(methods)) ? before : methods);
-        });
+        SortedMap<String, List<SavedMethod>> all = new TreeMap<>(retaining(name -> !replaced.contains(name)).classes);
+        loaded.classes.forEach((name, methods) ->
+                all.put(name, updated(classes.getOrDefault(name, List.of()), methods)));
         return new SavedCode(all);
     }
 
-    private static List<String> digests(List<SavedMethod> methods) {
-        return methods.stream().map(method -> method.name() + method.digest()).toList();
+    private static List<SavedMethod> updated(List<SavedMethod> before, List<SavedMethod> now) {
+        Map<SavedMethod, SavedMethod> known = new TreeMap<>(SavedMethod.ORDER);
+        before.stream().filter(method -> !method.isProvisional()).forEach(method -> known.putIfAbsent(method, method));
+        return now.stream().map(method -> known.getOrDefault(method, method)).toList();
+    }
+
+    /** Only the top-level classes and libraries whose names pass a test, with their nested classes. */
+    public SavedCode retaining(Predicate<String> topLevel) {
+        SortedMap<String, List<SavedMethod>> kept = new TreeMap<>(classes);
+        kept.keySet().removeIf(name -> !topLevel.test(topLevel(name)));
+        return new SavedCode(kept);
+    }
+
+    /** Without the methods that a run of only some tests has saved, so that a comparison finds them changed. */
+    public SavedCode withoutProvisional() {
+        SortedMap<String, List<SavedMethod>> settled = new TreeMap<>(classes);
+        settled.replaceAll((name, methods) ->
+                methods.stream().filter(method -> !method.isProvisional()).toList());
+        return new SavedCode(settled);
+    }
+
+    /** The names of all methods, as {@code package.Class.method}. */
+    public Set<String> methodNames() {
+        return classes.entrySet().stream()
+                .flatMap(type -> type.getValue().stream().map(method -> type.getKey() + "." + method.name()))
+                .collect(Collectors.toSet());
     }
 
     /** Whether the baseline's run loaded this class or ran this library. */
@@ -70,7 +98,8 @@ public record SavedCode(SortedMap<String, List<SavedMethod>> classes) {
                 .reduce(Counts.ZERO, Counts::plus);
     }
 
-    Set<String> topLevelClasses() {
+    /** The names of the top-level classes and libraries. */
+    public Set<String> topLevelClasses() {
         return classes.keySet().stream().map(SavedCode::topLevel).collect(Collectors.toSet());
     }
 

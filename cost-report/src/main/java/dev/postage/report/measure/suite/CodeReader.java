@@ -20,6 +20,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BiFunction;
 
 /** Collects the code in the counts files of several JVMs. Not thread-safe. */
 final class CodeReader {
@@ -29,25 +30,20 @@ final class CodeReader {
     private final Map<MethodKey, Long> executed = new HashMap<>();
     private final Map<MethodKey, String> otherThreads = new HashMap<>();
 
-    /** Adds the code of one JVM, and returns the details of each of its points. */
-    List<TestDetails> add(RawCounts counts, CodeCounts code) {
+    /** Adds the code of one JVM, and returns a function that names the details of a point in that JVM. */
+    BiFunction<PointCounts, CodeCounts.Point, TestDetails> add(RawCounts counts, CodeCounts code) {
         code.classFiles().stream()
                 .flatMap(file -> classes.add(file.bytes(), file.ofTests()).stream())
                 .filter(MethodCode::expectsException)
                 .forEach(method -> expectingException.add(method.key()));
         addExecuted(counts);
         List<MethodKey> units = code.units().stream().map(this::key).toList();
-        List<TestDetails> details = new ArrayList<>();
-        for (int i = 0; i < code.points().size(); i++) {
-            CodeCounts.Point point = code.points().get(i);
-            details.add(new TestDetails(
-                    counts(point.firstOneTime()),
-                    counts(point.laterOneTime()),
-                    code.classFiles().isEmpty() ? List.of() : uses(point, units),
-                    point.arguments(),
-                    expectingException.contains(key(counts.points().get(i).method()))));
-        }
-        return details;
+        return (test, point) -> new TestDetails(
+                counts(point.firstOneTime()),
+                counts(point.laterOneTime()),
+                code.classFiles().isEmpty() ? List.of() : uses(point, units),
+                point.arguments(),
+                expectingException.contains(key(test.method())));
     }
 
     private void addExecuted(RawCounts counts) {

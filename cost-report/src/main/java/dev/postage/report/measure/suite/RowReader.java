@@ -1,8 +1,10 @@
 package dev.postage.report.measure.suite;
 
+import dev.postage.agent.counts.CodeCounts;
 import dev.postage.agent.counts.PointCounts;
 import dev.postage.agent.counts.RawCounts;
 import dev.postage.report.cost.RowDetails;
+import dev.postage.report.cost.RowKind;
 import dev.postage.report.cost.RunCosts;
 import dev.postage.report.cost.TestCost;
 import dev.postage.report.cost.TestDetails;
@@ -13,6 +15,8 @@ import dev.postage.report.runs.MethodKey;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiFunction;
+import java.util.function.Function;
 
 /** Converts the points of a counts file into rows. */
 final class RowReader {
@@ -22,8 +26,60 @@ final class RowReader {
 
     private RowReader() {}
 
-    /** @param point an index of the file's points */
-    static TestCost read(RawCounts counts, int point, CountsDecoder decoder, Optional<TestDetails> details) {
+    /**
+     * @param point an index of the file's points
+     * @param names from {@link CodeReader#add}; empty if the file has no code
+     */
+    static TestCost read(
+            RawCounts counts,
+            int point,
+            CountsDecoder decoder,
+            Optional<BiFunction<PointCounts, CodeCounts.Point, TestDetails>> names) {
+        Optional<CodeCounts.Point> code = counts.code().map(all -> all.points().get(point));
+        Function<CodeCounts.Point, TestDetails> details =
+                raw -> names.orElseThrow().apply(counts.points().get(point), raw);
+        TestCost own = row(counts, point, decoder, code.map(details));
+        return code.flatMap(CodeCounts.Point::handedOver)
+                .map(work -> withHandedOver(own, work, details.apply(work.details()), decoder))
+                .orElse(own);
+    }
+
+    private static TestCost withHandedOver(
+            TestCost test, CodeCounts.HandedOver work, TestDetails details, CountsDecoder decoder) {
+        RowDetails row = new RowDetails(
+                RowKind.TEST,
+                false,
+                test.row().nested(),
+                false,
+                decoder.of(work.first()).minus(details.firstOneTime()),
+                decoder.of(work.later()).minus(details.laterOneTime()),
+                work.unfinished() && !details.expectsException());
+        TestCost own = new TestCost(
+                test.method(), test.jvmName(), test.thrown(), test.first(), test.later(), test.details(), row);
+        if (!work.details().problem().isEmpty()) {
+            // a stack overflow on another thread leaves the counts of this one intact
+            return own;
+        }
+        Counts first = own.first().total().plus(decoder.of(work.first()));
+        Counts range = Items.removedFrom(first);
+        Optional<RunCosts> later = own.later()
+                .map(runs -> new RunCosts(
+                        runs.runs(),
+                        runs.total().plus(decoder.of(work.later())),
+                        decoder.of(work.lowest()),
+                        decoder.of(work.highest())));
+        return new TestCost(
+                own.method(),
+                own.jvmName(),
+                own.thrown(),
+                new RunCosts(1, first, range, range),
+                later,
+                own.details().map(known -> known.plus(details)),
+                row,
+                Optional.of(own));
+    }
+
+    private static TestCost row(RawCounts counts, int point, CountsDecoder decoder, Optional<TestDetails> details) {
         PointCounts test = counts.points().get(point);
         RowDetails row = ServiceReader.row(counts, point, decoder);
         MethodKey method = MethodKey.normalised(

@@ -40,7 +40,8 @@ final class ServiceReader {
                         row.nested(),
                         row.continued(),
                         decoder.of(row.firstHandedOver()),
-                        decoder.of(row.laterHandedOver())))
+                        decoder.of(row.laterHandedOver()),
+                        false))
                 .orElse(RowDetails.TEST);
     }
 

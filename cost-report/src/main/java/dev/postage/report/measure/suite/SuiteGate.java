@@ -1,6 +1,7 @@
 package dev.postage.report.measure.suite;
 
 import dev.postage.report.baseline.Baselines;
+import dev.postage.report.baseline.Renewal;
 import dev.postage.report.baseline.SavedSuite;
 import dev.postage.report.baseline.SuiteBaseline;
 import dev.postage.report.cost.Measure;
@@ -20,6 +21,7 @@ import dev.postage.report.verdict.Rerun;
 import dev.postage.report.verdict.ScopedLimit;
 import dev.postage.report.verdict.SuiteJudge;
 import dev.postage.report.verdict.cause.GateRule;
+import dev.postage.report.verdict.cause.RenewalPlanner;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -65,8 +67,11 @@ public record SuiteGate(
             requireSameCode(suite, rerun.get());
         }
         Optional<SavedSuite> recorded = readBaseline();
-        JudgedSuite checked = check(suite, recorded);
-        return recorded.map(saved -> new GateRule(saved, strict.orElse(true), new Rerun(rerun)).apply(checked))
+        JudgedSuite checked =
+                check(recorded.map(saved -> saved.comparable(suite)).orElse(suite), recorded);
+        return recorded.map(saved -> new GateRule(
+                                saved, strict.orElse(saved.strict()), new Rerun(rerun.map(saved::comparable)))
+                        .apply(checked))
                 .orElse(checked);
     }
 
@@ -117,9 +122,30 @@ public record SuiteGate(
         Optional<SuiteBaseline> target =
                 savedBaseline.filter(name -> suite.isComplete()).map(this::named);
         if (target.isPresent()) {
-            target.get().save(suite);
+            target.get().save(suite, renewal(suite, target.get().read()));
         }
         return target.map(SuiteBaseline::file);
+    }
+
+    private Renewal renewal(SuiteCost suite, Optional<SavedSuite> earlier) throws IOException {
+        boolean strictly = strict.or(() -> earlier.map(SavedSuite::strict)).orElse(false);
+        if (earlier.isEmpty() || earlier.get().released() || earlier.get().strict() != strictly) {
+            return Renewal.complete(strictly);
+        }
+        SavedSuite saved = earlier.get();
+        List<ScopedLimit> given = new ArrayList<>();
+        for (String text : limits) {
+            try {
+                given.add(ScopedLimit.parse(text));
+            } catch (LimitException e) {
+                throw new IOException(e.getMessage(), e);
+            }
+        }
+        JudgedSuite checked = new SuiteJudge(earlier, given).judge(saved.comparable(suite));
+        return checked.isCompared()
+                ? RenewalPlanner.plan(
+                        saved, suite, new GateRule(saved, strictly, new Rerun(Optional.empty())).apply(checked))
+                : Renewal.complete(strictly);
     }
 
     /**
@@ -154,7 +180,7 @@ public record SuiteGate(
             requireNotLeftOut(scoped, text, suite);
             throw new LimitException(text, noMatch(suite));
         }
-        if (scoped.limit().needsBaseline() && baseline.isEmpty()) {
+        if (scoped.limit().needsBaseline() && baseline.isEmpty() && savedBaseline.isEmpty()) {
             throw new LimitException(text, "limits growth, which needs a baseline. Add --baseline NAME");
         }
         return scoped;

@@ -1,7 +1,9 @@
 package dev.postage.report.measure.suite;
 
+import dev.postage.agent.counts.CodeCounts;
 import dev.postage.agent.counts.CountedMetric;
 import dev.postage.agent.counts.CountsReader;
+import dev.postage.agent.counts.PointCounts;
 import dev.postage.agent.counts.RawCounts;
 import dev.postage.report.cost.MetricId;
 import dev.postage.report.cost.ProcessCost;
@@ -30,6 +32,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 
 /** Adds up the counts files of several JVMs, such as the forks of a build. */
@@ -130,11 +133,12 @@ public final class SuiteReader {
     }
 
     private List<TestCost> addRows(RawCounts counts, CountsDecoder decoder) {
-        Optional<List<TestDetails>> details = counts.code().map(recorded -> code.add(counts, recorded));
+        Optional<BiFunction<PointCounts, CodeCounts.Point, TestDetails>> details =
+                counts.code().map(recorded -> code.add(counts, recorded));
         List<TestCost> rows = new ArrayList<>();
         for (int i = 0; i < counts.points().size(); i++) {
             int index = i;
-            TestCost row = RowReader.read(counts, index, decoder, details.map(all -> all.get(index)));
+            TestCost row = RowReader.read(counts, index, decoder, details);
             rows.add(row);
             runsInPaths.merge(
                     row.method(), counts.paths().isEmpty() ? 0 : row.allRuns().runs(), Long::sum);

@@ -63,7 +63,7 @@ final class ClassFileChangesTest {
             declared exception      | interface C { void m() «¦throws Exception»; }
             new field               | class C { «¦int f;» }
             new static field        | class C { «¦static int f;» }
-            constant                | class C { private static final int F = «1¦2»; }
+            constant                | class C { static final int F = «1¦2»; }
             static initialiser      | class C { static int f = «1¦2»; }
             new initialiser         | class C { static int f «¦= 1»; }
             removed initialiser     | class C { static int f «= 1¦»; }
@@ -90,6 +90,7 @@ final class ClassFileChangesTest {
     @CsvSource(delimiter = '|', textBlock = """
             line numbers        | class C { void m() { m(); «¦\\n\\n» m(); } }
             local names         | class C { void m() { List<String> «a¦b» = null; m(); } }
+            unused constant     | class C { private static final int F = «1¦2»; }
             source annotation   | class C { «¦@Override» public int hashCode() { return 1; } }
             field order         | class C { «int f; long g;¦long g; int f;» }
             nested class order  | class C { «class D {} class E {}¦class E {} class D {}» }

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -130,7 +131,7 @@ final class CodeDiffTest {
     void savingPartOfASuiteKeepsTheClassesThatItDidNotLoad() throws IOException {
         ProjectCode edited = code(TILL.replace("19", "7"));
 
-        SavedCode saved = SavedCode.of(code(TILL + "class Other {}"), Map.of()).updatedBy(edited);
+        SavedCode saved = SavedCode.of(code(TILL + "class Other {}"), Map.of()).updatedBy(edited, Optional.empty());
 
         assertThat(saved.classes()).containsOnlyKeys("Other", "Till", "Till$N");
         assertThat(CodeDiff.between(saved, edited)).isEmpty();

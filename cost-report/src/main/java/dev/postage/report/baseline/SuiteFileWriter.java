@@ -1,0 +1,88 @@
+package dev.postage.report.baseline;
+
+import dev.postage.report.cost.MetricId;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/**
+ * Writes the current version of a suite's baseline, which is laid out for merging:
+ *
+ * <pre>
+ * baseline-version 5
+ * columns instructions blocks bytes
+ * gate default|strict
+ *
+ * code CLASS METHOD ...
+ * drift CLASS.METHOD ...
+ * scenario NAME | messages NUMBER | steady COUNTS | ...
+ *
+ * all scenarios
+ *   metrics|limits|condition ...
+ * </pre>
+ *
+ * <p>The parts are those of {@link BaselineWriter}, {@link SuiteLines} and {@link Drift}. Each method and entry takes one line, which
+ * means the same wherever a merge puts it. Git sees a conflict if two branches change neighbouring lines, so a blank line separates the
+ * lines of one method or test from those of the next.
+ */
+final class SuiteFileWriter {
+    static final String VERSION = "baseline-version 5";
+    static final String STRICT = "gate strict";
+    static final String DEFAULT = "gate default";
+    static final String SEPARATOR = " | ";
+
+    private static final Pattern LAMBDA = Pattern.compile("(?<=\\.)lambda\\$|(\\$lambda)?\\$N$");
+
+    private final SortedMap<String, List<String>> paragraphs = new TreeMap<>();
+
+    private SuiteFileWriter() {}
+
+    static String text(SavedSuite suite) {
+        SuiteFileWriter file = new SuiteFileWriter();
+        suite.code()
+                .classes()
+                .forEach((name, methods) -> methods.forEach(
+                        method -> file.add(name + "." + method.name(), SuiteLines.format(name, method))));
+        suite.drift()
+                .byMethod()
+                .keySet()
+                .forEach(method -> file.add(method, suite.drift().format(method)));
+        BaselineWriter entries = BaselineWriter.sharing(suite.file().scenarios().values(), sharedLimits(suite));
+        suite.file().scenarios().forEach((name, entry) -> {
+            String details = Optional.ofNullable(suite.details().get(name))
+                    .map(SuiteLines::format)
+                    .orElse("");
+            file.add(SavedSuite.rowName(name), folded(entries.section(name, entry) + details));
+        });
+        return Header.text(VERSION) + (suite.strict() ? STRICT : DEFAULT) + "\n"
+                + file.paragraphs.values().stream()
+                        .map(lines -> "\n" + String.join("\n", lines) + "\n")
+                        .collect(Collectors.joining())
+                + entries.sharedSection();
+    }
+
+    /** Those of a test that runs once. If they were those of the majority, one new test could change every line. */
+    private static List<DefaultLimit> sharedLimits(SavedSuite suite) {
+        List<MetricId> limitedInAll = suite.file().scenarios().values().stream()
+                .map(entry ->
+                        entry.defaultLimits().stream().map(DefaultLimit::metric).toList())
+                .reduce((some, others) -> some.stream().filter(others::contains).toList())
+                .orElse(List.of());
+        return SuiteLimits.ofSingleRun(limitedInAll);
+    }
+
+    /** A lambda joins the method that declares it. */
+    private void add(String method, String line) {
+        paragraphs
+                .computeIfAbsent(LAMBDA.matcher(method).replaceAll(""), name -> new ArrayList<>())
+                .add(line);
+    }
+
+    private static String folded(String section) {
+        return section.strip().replace("|", "\\u007c").replace("\n  ", SEPARATOR);
+    }
+}

@@ -1,0 +1,164 @@
+package dev.postage.report.baseline;
+
+import dev.postage.report.cost.MetricId;
+import dev.postage.report.cost.Phase;
+import dev.postage.report.cost.RowKind;
+import dev.postage.report.cost.RunCosts;
+import dev.postage.report.cost.SuiteCost;
+import dev.postage.report.cost.TestCost;
+import dev.postage.report.cost.code.MethodCode;
+import dev.postage.report.cost.code.SavedCode;
+import dev.postage.report.runs.Counts;
+import dev.postage.report.runs.MethodKey;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Applies a {@link Renewal} to the content of a baseline. */
+final class SuiteUpdate {
+    private static final List<Phase> PHASES = List.of(Phase.COLD, Phase.STEADY);
+
+    private final SavedSuite earlier;
+    private final SuiteCost suite;
+    private final Renewal renewal;
+    private final SortedMap<String, Recorded> entries;
+    private final Map<String, SavedSuite.Details> details;
+    private final Map<String, Counts> drift = new HashMap<>();
+    private final Set<String> rewritten = new HashSet<>();
+
+    SuiteUpdate(SavedSuite earlier, SuiteCost suite, Renewal renewal) {
+        this.earlier = earlier;
+        this.suite = suite;
+        this.renewal = renewal;
+        this.entries = new TreeMap<>(earlier.file().scenarios());
+        this.details = new HashMap<>(earlier.details());
+    }
+
+    /** To be called once. */
+    SavedSuite result() {
+        SavedCode loaded = SavedCode.of(suite.code(), suite.methodCosts());
+        dropObsolete(loaded);
+        SavedCode code = code(loaded);
+        for (TestCost test : suite.tests()) {
+            switch (renewal.of(test)) {
+                case REWRITE -> rewrite(test);
+                case DRIFT -> addDrift(test);
+                case KEEP -> {}
+            }
+        }
+        Set<String> current = entries.entrySet().stream()
+                .map(entry -> Drift.digest(entry.getKey(), entry.getValue()))
+                .collect(Collectors.toSet());
+        return new SavedSuite(
+                new BaselineFile(earlier.file().name(), true, entries),
+                details,
+                code,
+                earlier.drift().plus(renewal.cause().orElse(""), drift, current).without(rewritten),
+                renewal.strict(),
+                false,
+                Set.of());
+    }
+
+    private void dropObsolete(SavedCode loaded) {
+        entries.values().removeIf(entry -> !entry.fingerprint().equals(suite.fingerprint()));
+        if (suite.hasTests()) {
+            entries.keySet().removeAll(earlier.vanishedFrom(suite).keySet());
+        }
+        suite.leftOut().keySet().forEach(row -> PHASES.forEach(phase -> entries.remove(key(row, phase))));
+        Set<String> deleted =
+                new HashSet<>(earlier.code().retaining(loaded::knows).methodNames());
+        deleted.removeAll(loaded.methodNames());
+        earlier.absentFrom(suite).stream()
+                .filter(entry -> deleted.contains(SavedSuite.rowName(entry)))
+                .forEach(entries.keySet()::remove);
+    }
+
+    private SavedCode code(SavedCode loaded) {
+        boolean allRan = earlier.absentFrom(suite).stream()
+                .noneMatch(entry -> entries.containsKey(entry) && details.containsKey(entry));
+        boolean changed = renewal.cause().isPresent()
+                || hasNewClasses(loaded)
+                || suite.tests().stream().anyMatch(test -> renewal.of(test) == Renewal.Action.REWRITE);
+        if (allRan && changed && (renewal.strict() || renewal.actions().isEmpty())) {
+            return loaded;
+        }
+        SavedCode updated = earlier.code()
+                .updatedBy(
+                        suite.code(),
+                        Optional.of(suite.methodCosts()).filter(costs -> allRan || earlier.isMostlyIn(suite)));
+        if (!changed) {
+            // which classes a run loads also depends on chance
+            Set<String> known = earlier.code().topLevelClasses();
+            return updated.retaining(known::contains);
+        }
+        return allRan ? updated.retaining(loaded.topLevelClasses()::contains) : updated;
+    }
+
+    /** Such as a component that a framework has discovered, and that no changed method leads to. */
+    private boolean hasNewClasses(SavedCode loaded) {
+        Stream<String> used = renewal.strict()
+                ? loaded.topLevelClasses().stream()
+                : suite.methodCosts().keySet().stream()
+                        .filter(code -> !code.name().equals(MethodCode.LIBRARY))
+                        .map(MethodKey::className);
+        return used.anyMatch(name -> loaded.knows(name) && !earlier.code().knows(name));
+    }
+
+    private void addDrift(TestCost test) {
+        Phase phase = test.available(Phase.STEADY);
+        SavedSuite.Entry written = earlier.findAsWritten(test, phase).orElseThrow();
+        double scale = (double) written.runs() / test.runs(phase).runs();
+        Counts now = test.own(phase).map(total -> Math.round(scale * total));
+        Counts before = written.own().plus(earlier.drift().of(written.name(), written.costs()));
+        drift.put(
+                Drift.digest(written.name(), written.costs()), now.minus(before).filter(key -> false));
+    }
+
+    private void rewrite(TestCost test) {
+        for (Phase phase : PHASES) {
+            entries.remove(key(test.method(), phase));
+            details.remove(key(test.method(), phase));
+            if (test.available(phase) == phase && test.runs(phase).runs() > 0) {
+                add(test, phase);
+            }
+        }
+    }
+
+    private void add(TestCost test, Phase phase) {
+        String key = key(test.method(), phase);
+        RunCosts runs = test.runs(phase);
+        List<DefaultLimit> limits = SuiteLimits.of(test, phase, suite.metrics());
+        Counts total = runs.total()
+                .retaining(suite.metrics().stream().map(MetricId::label).toList());
+        entries.put(key, SavedSuite.recorded(runs.runs(), total, suite.metrics(), suite.fingerprint(), limits));
+        rewritten.add(Drift.digest(key, entries.get(key)));
+        Optional<SavedSuite.Request> request = request(test, limits);
+        test.details()
+                .ifPresent(known -> details.put(
+                        key,
+                        new SavedSuite.Details(
+                                known.oneTime(phase),
+                                known.arguments(),
+                                request,
+                                request.isEmpty() && test.ownThread().isEmpty())));
+    }
+
+    private static Optional<SavedSuite.Request> request(TestCost test, List<DefaultLimit> limits) {
+        List<String> limited =
+                limits.stream().map(limit -> limit.metric().label()).toList();
+        return Optional.of(test.row().kind())
+                .filter(kind -> kind != RowKind.TEST)
+                .map(kind -> new SavedSuite.Request(kind, test.cheapest().filter(limited::contains)));
+    }
+
+    private static String key(MethodKey test, Phase phase) {
+        return SavedSuite.key(TestCost.nameOf(test), test.descriptor(), phase);
+    }
+}

@@ -1,0 +1,171 @@
+package dev.postage.report.verdict.cause;
+
+import dev.postage.report.baseline.DefaultLimit;
+import dev.postage.report.baseline.Renewal;
+import dev.postage.report.baseline.Renewal.Action;
+import dev.postage.report.baseline.SavedSuite;
+import dev.postage.report.baseline.SuiteLimits;
+import dev.postage.report.cost.Amount;
+import dev.postage.report.cost.MetricId;
+import dev.postage.report.cost.Phase;
+import dev.postage.report.cost.RowKind;
+import dev.postage.report.cost.SuiteCost;
+import dev.postage.report.cost.TestCost;
+import dev.postage.report.cost.code.CodeChange;
+import dev.postage.report.cost.code.CodeDiff;
+import dev.postage.report.runs.Counts;
+import dev.postage.report.runs.MethodKey;
+import dev.postage.report.runs.SourceNames;
+import dev.postage.report.verdict.Allowance;
+import dev.postage.report.verdict.Bound;
+import dev.postage.report.verdict.JudgedSuite;
+import dev.postage.report.verdict.JudgedTest;
+import dev.postage.report.verdict.Limit;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Decides which entries of a baseline a new save changes: those that fail, and those that changed code has moved. */
+public final class RenewalPlanner {
+    private final SavedSuite baseline;
+    private final SuiteCost suite;
+    private final boolean strict;
+    private final List<CodeChange> changes;
+    private final ChangeReach reach;
+    private final Set<MethodKey> failed;
+    private final Set<MethodKey> noticed;
+    private final boolean hasNewRows;
+
+    private RenewalPlanner(SavedSuite baseline, SuiteCost suite, JudgedSuite judged) {
+        this.baseline = baseline;
+        this.suite = suite;
+        this.strict = baseline.strict();
+        this.changes = CodeDiff.between(
+                baseline.isMostlyIn(suite) ? baseline.code().withoutProvisional() : baseline.code(), suite.code());
+        this.reach = new ChangeReach(changes, suite.code(), suite.methodCosts());
+        this.failed = names(judged.tests().stream().filter(test -> !test.grown().isEmpty()));
+        this.noticed = names(judged.notices().stream().flatMap(notice -> notice.tests().stream()));
+        this.hasNewRows = judged.tests().stream().anyMatch(test -> test.runsBefore() == 0);
+    }
+
+    private static Set<MethodKey> names(Stream<JudgedTest> tests) {
+        return tests.map(test -> test.cost().method()).collect(Collectors.toSet());
+    }
+
+    /** Plans the renewal, given the verdict on the suite against this baseline. */
+    public static Renewal plan(SavedSuite baseline, SuiteCost suite, JudgedSuite judged) {
+        return new RenewalPlanner(baseline, suite, judged).plan();
+    }
+
+    private Renewal plan() {
+        Map<MethodKey, Action> actions =
+                suite.tests().stream().collect(Collectors.toMap(TestCost::method, this::action));
+        Map<CodeChange, Long> drifting = suite.tests().stream()
+                .filter(test -> actions.get(test.method()) == Action.DRIFT)
+                .flatMap(test -> reach.of(test).keySet().stream())
+                .collect(Collectors.groupingBy(change -> change, Collectors.counting()));
+        Optional<String> cause = changes.stream()
+                .max(Comparator.comparing(change -> drifting.getOrDefault(change, 0L)))
+                .map(change -> TestCost.nameOf(SourceNames.stable(change.key())));
+        return new Renewal(strict, actions, cause);
+    }
+
+    private Action action(TestCost test) {
+        Optional<SavedSuite.Entry> entry =
+                baseline.findAsWritten(test, test.available(Phase.STEADY)).filter(found -> describes(found, test));
+        if (entry.isEmpty() || failed.contains(test.method())) {
+            return Action.REWRITE;
+        }
+        SavedSuite.Entry written = entry.get();
+        if (strict) {
+            return differs(written, test) ? Action.REWRITE : Action.KEEP;
+        }
+        return isAffected(test) ? ofAffected(written, test) : Action.KEEP;
+    }
+
+    /** Whether the entry was measured in the same way, and for the same runs. */
+    private boolean describes(SavedSuite.Entry entry, TestCost test) {
+        if (entry.details().isEmpty()
+                || test.details().isEmpty()
+                || baseline.duplicates().contains(entry.name())) {
+            return false;
+        }
+        SavedSuite.Details details = entry.details().get();
+        RowKind kind = test.row().kind();
+        return entry.costs().fingerprint().equals(suite.fingerprint())
+                && entry.costs().figures().metrics().equals(suite.metrics())
+                && baseline.kind(entry.name()) == kind
+                && details.ownThread()
+                        == (kind == RowKind.TEST && test.ownThread().isEmpty())
+                && details.arguments() == test.details().get().arguments()
+                && hasSameRuns(test);
+    }
+
+    /** How often a job runs, or a test polls an endpoint, depends on the clock. */
+    private boolean hasSameRuns(TestCost test) {
+        long before = Stream.of(Phase.COLD, Phase.STEADY)
+                .flatMap(phase -> baseline.findAsWritten(test, phase).stream())
+                .mapToLong(SavedSuite.Entry::runs)
+                .sum();
+        boolean sameClients =
+                suite.hasTests() && !hasNewRows && changes.stream().noneMatch(CodeChange::ofTests);
+        return before == test.allRuns().runs()
+                || (!strict && (test.row().kind() == RowKind.JOB || (test.row().isRequest() && sameClients)));
+    }
+
+    /** A strict gate may come with any limit on growth, so only one-time work that has merely moved is ignored. */
+    private boolean differs(SavedSuite.Entry entry, TestCost test) {
+        Phase phase = test.available(Phase.STEADY);
+        // a changed static initialiser shows only in one-time work
+        boolean affected = isAffected(test)
+                || changes.stream().anyMatch(change -> change.key().name().equals("<clinit>"));
+        if (affected || !entry.own().exactPart().equals(test.own(phase).exactPart())) {
+            return true;
+        }
+        return entry.costs().defaultLimits().stream()
+                .map(DefaultLimit::metric)
+                .anyMatch(metric -> metric.of(entry.own()) != metric.of(test.own(phase)));
+    }
+
+    private boolean isAffected(TestCost test) {
+        return noticed.contains(test.method())
+                || !reach.of(test).isEmpty()
+                || test.details().orElseThrow().uses().isEmpty();
+    }
+
+    private Action ofAffected(SavedSuite.Entry written, TestCost test) {
+        if (!moved(written, test, SuiteLimits.failing(suite.metrics())).isEmpty()) {
+            return Action.REWRITE;
+        }
+        SavedSuite.Entry current =
+                baseline.find(test, test.available(Phase.STEADY)).orElseThrow();
+        List<MetricId> moved = moved(current, test, written.costs().defaultLimits());
+        if (moved.isEmpty()) {
+            return Action.KEEP;
+        }
+        boolean edited = reach.of(test).keySet().stream().anyMatch(CodeChange::ofTests);
+        return edited || changes.isEmpty() || !MetricId.standard().containsAll(moved) ? Action.REWRITE : Action.DRIFT;
+    }
+
+    /** The metrics in which a test has risen beyond one of these limits, or has fallen so far that going back would break it. */
+    private static List<MetricId> moved(SavedSuite.Entry entry, TestCost test, List<DefaultLimit> limits) {
+        Counts before = entry.own();
+        Counts now = test.own(test.available(Phase.STEADY));
+        return Limit.of(limits).stream()
+                .filter(limit -> {
+                    Amount one = new Amount(limit.measure().id().of(before), entry.runs());
+                    Amount other = new Amount(
+                            limit.measure().id().of(now),
+                            Math.max(1, test.runs(Phase.STEADY).runs()));
+                    Bound.Growth bound = (Bound.Growth) limit.bound();
+                    return !Allowance.of(bound, one).permits(other)
+                            || !Allowance.of(bound, other).permits(one);
+                })
+                .map(limit -> limit.measure().id())
+                .toList();
+    }
+}
