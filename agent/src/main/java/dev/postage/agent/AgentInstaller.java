@@ -165,6 +165,9 @@ final class AgentInstaller {
         instrumentLoadedClasses(instrumentation, transformer, coverage, startup);
         LambdaForms.regenerate(instrumentation);
         FindOpsLambdas.recreate();
+        if (options.longTimeouts()) {
+            instrumentation.addTransformer(new TimeoutTransformer(), true);
+        }
         if (options.held()) {
             awaitTurn();
         }

@@ -41,6 +41,7 @@ import java.util.regex.Pattern;
  * @param requests whether requests get rows
  * @param requestThreads whether snapshots also list each of those rows as a thread
  * @param snapshotSeconds how often a running service writes its counts; or one of the constants of {@code LiveSnapshots}
+ * @param longTimeouts whether the timeouts of test frameworks are extended
  */
 record AgentOptions(
         Path out,
@@ -69,7 +70,8 @@ record AgentOptions(
         Optional<Path> startupJar,
         boolean requests,
         boolean requestThreads,
-        long snapshotSeconds) {
+        long snapshotSeconds,
+        boolean longTimeouts) {
 
     /**
      * Reads the text after {@code -javaagent:jar=}.

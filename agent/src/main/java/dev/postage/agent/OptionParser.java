@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
 /** Splits the text of the {@link AgentOptions} into keys and values, and collects them. */
 final class OptionParser {
     private static final String VALID =
-            "valid keys are out (required), delivery, test, apart, requests, snapshots, inside, follow, expect, metrics, retained, threads, exclude, pin, unit, tree, lines, warmup, woven, jdk, startup, clock, date, contacts and hold";
+            "valid keys are out (required), delivery, test, apart, requests, snapshots, inside, follow, expect, metrics, retained, threads, exclude, pin, unit, tree, lines, warmup, woven, jdk, startup, clock, date, timeouts, contacts and hold";
 
     private Optional<Path> out = Optional.empty();
     private final List<DeliveryPoint> deliveries = new ArrayList<>();
@@ -38,6 +38,7 @@ final class OptionParser {
     private final List<String> lines = new ArrayList<>();
     private long warmUp;
     private boolean held;
+    private boolean longTimeouts;
     private String requests = "";
     private long snapshotSeconds = LiveSnapshots.AUTOMATIC;
     private Optional<Path> startupJar = Optional.empty();
@@ -96,6 +97,7 @@ final class OptionParser {
             case "tree" -> tree(value);
             case "lines" -> lines.add(value);
             case "warmup" -> warmUp = OptionValues.number(key, value);
+            case "timeouts" -> longTimeouts = OptionValues.choice(key, value, "long", "usual");
             case "hold" -> held = OptionValues.choice(key, value, "on", "off");
             case "unit" -> unit = Optional.of(OptionValues.unit(value));
             case "woven" -> cacheFile = Optional.of(OptionValues.path(key, value));
@@ -159,6 +161,7 @@ final class OptionParser {
                 tracked,
                 requests.equals("threads"),
                 // another thread would take hash codes out of the fixed sequence
-                pinned && snapshotSeconds == LiveSnapshots.AUTOMATIC ? LiveSnapshots.OFF : snapshotSeconds);
+                pinned && snapshotSeconds == LiveSnapshots.AUTOMATIC ? LiveSnapshots.OFF : snapshotSeconds,
+                longTimeouts);
     }
 }

@@ -31,6 +31,15 @@ final class JUnit implements Library {
     }
 
     @Override
+    public List<TimeoutRead> timeoutReads() {
+        return List.of(
+                new TimeoutRead(new ClassPattern("org/junit/internal/runners/statements/FailOnTimeout"), "timeout"),
+                new TimeoutRead(new ClassPattern("org/junit/jupiter/api/AssertTimeout*"), "toMillis"),
+                new TimeoutRead(new ClassPattern("org/junit/jupiter/api/timeout/PreemptiveTimeoutUtils"), "toMillis"),
+                new TimeoutRead(new ClassPattern("org/junit/jupiter/engine/extension/TimeoutDuration"), "value"));
+    }
+
+    @Override
     public boolean isFailedAssumption(String exception) {
         return exception.equals("org.opentest4j.TestAbortedException")
                 || exception.equals("org.junit.internal.AssumptionViolatedException");

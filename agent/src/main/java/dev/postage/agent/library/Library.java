@@ -49,6 +49,11 @@ interface Library {
         return List.of();
     }
 
+    /** Where a test framework reads how long a test may take. */
+    default List<TimeoutRead> timeoutReads() {
+        return List.of();
+    }
+
     /** Classes that read the date only to report on a test run. They get the real date, and the program never sees it. */
     default List<ClassPattern> reporterClasses() {
         return List.of();

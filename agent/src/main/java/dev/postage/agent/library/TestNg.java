@@ -36,6 +36,13 @@ final class TestNg implements Library {
     }
 
     @Override
+    public List<TimeoutRead> timeoutReads() {
+        return List.of(
+                new TimeoutRead(new ClassPattern("org/testng/internal/MethodHelper"), "getTimeOut"),
+                new TimeoutRead(new ClassPattern("org/testng/internal/MethodHelper"), "getInvocationTimeOut"));
+    }
+
+    @Override
     public boolean isFailedAssumption(String exception) {
         return exception.equals("org.testng.SkipException");
     }
