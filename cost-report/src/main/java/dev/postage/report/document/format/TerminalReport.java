@@ -36,13 +36,15 @@ public final class TerminalReport {
         List<Section> sections = page.sections().stream()
                 .filter(section -> shown.contains(section.prominence().inTerminal()))
                 .toList();
-        return (failures == 0 && !(report.hasOnlySuites() && ReportSections.hasNotices(report))) || askedForMore
+        boolean oneScreen = ReportSections.comparesCommits(report);
+        return (failures == 0 && !oneScreen && !(report.hasOnlySuites() && ReportSections.hasNotices(report)))
+                        || askedForMore
                 ? new TerminalWriter(coloured)
                         .write(sections)
                         .write(ending(page, List.of()))
                         .text()
                 : Screen.fit(
-                        failures,
+                        oneScreen ? 1 : failures,
                         screen -> new TerminalWriter(coloured, screen)
                                 .write(screen.sections(sections))
                                 .write(ending(page, hint(report)))

@@ -2,6 +2,7 @@ package dev.postage.report.document.section;
 
 import dev.postage.report.document.Measured;
 import dev.postage.report.document.ReportDocument;
+import dev.postage.report.document.TestSuite;
 import dev.postage.report.document.layout.Content;
 import dev.postage.report.document.layout.Tone;
 import dev.postage.report.document.text.BaselineNotes;
@@ -21,6 +22,7 @@ import dev.postage.report.verdict.ReplacedLimit;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /** The notes on scenarios and tests, for every format. */
 final class Notes {
@@ -30,7 +32,9 @@ final class Notes {
     static Content warnings(ReportDocument report) {
         // a failure may have room for only the first few
         return new Content()
-                .items(Tone.WARNING, ofSuites(report))
+                .items(Tone.WARNING, ofSuites(report, suite -> suite.outcome() == ExitCode.NOT_COMPARABLE))
+                .items(Tone.WARNING, report.suites().isEmpty() ? List.of() : UpgradeSections.warnings(report))
+                .items(Tone.WARNING, ofSuites(report, suite -> suite.outcome() != ExitCode.NOT_COMPARABLE))
                 .items(Tone.WARNING, UncheckedLimits.notes(report))
                 .items(Tone.WARNING, ofEach(report, SpreadFormatter::unknown))
                 .items(Tone.WARNING, UncountedMetrics.notes(report))
@@ -43,7 +47,7 @@ final class Notes {
                 .items(Tone.WARNING, ofEachProgram(report, BaselineNotes::otherJavaBuild))
                 .items(Tone.WARNING, UncheckedLimits.others(report))
                 .items(Tone.WARNING, ofEach(report, Notes::loosenedLimits))
-                .items(Tone.WARNING, UpgradeSections.warnings(report))
+                .items(Tone.WARNING, report.suites().isEmpty() ? UpgradeSections.warnings(report) : List.of())
                 .items(Tone.WARNING, TimeNotes.unpriced(report))
                 .items(Tone.PLAIN, TimeNotes.waivers(report))
                 .items(Tone.FAINT, ClockNotes.dates(report));
@@ -59,8 +63,9 @@ final class Notes {
     }
 
     /** Those of failed suites come first, because they may be the reason. */
-    private static List<String> ofSuites(ReportDocument report) {
+    private static List<String> ofSuites(ReportDocument report, Predicate<TestSuite> chosen) {
         return report.suites().stream()
+                .filter(chosen)
                 .sorted(Comparator.comparing(suite -> suite.outcome() == ExitCode.WITHIN_LIMITS))
                 .flatMap(suite -> new SuiteWarnings(suite, report.upgrade().isPresent()).warnings().stream())
                 .toList();

@@ -31,16 +31,23 @@ public final class ReportSections {
     private static Page page(
             ReportDocument report, Function<String, List<Text>> flameLinks, Verbosity verbosity, boolean withRest) {
         List<Section> sections = new ArrayList<>(notices(report, verbosity));
-        sections.add(Notes.warnings(report).toUntitledSection("Notes", Prominence.FINDING));
+        Overview overview = new Overview(report, comparesCommits(report) && !verbosity.verbose());
+        sections.addAll(overview.notes(Notes.warnings(report)));
         if (!report.hasOnlySuites()) {
             sections.addAll(scenarios(report, flameLinks, verbosity.verbose()));
         }
         boolean passed = failures(report) == 0;
-        sections.add(SuiteFailures.of(report, verbosity));
+        sections.addAll(overview.failures(SuiteFailures.of(report, verbosity)));
 
-        sections.add(SuiteSummary.table(report.suites(), leadIf(passed)));
+        sections.addAll(
+                comparesCommits(report)
+                        ? overview.modules()
+                        : List.of(SuiteSummary.table(report.suites(), leadIf(passed))));
         Prominence costs = leadIf(verbosity.allTests()
-                || (passed && !hasNotices(report) && report.suites().size() == 1));
+                || (passed
+                        && !hasNotices(report)
+                        && !comparesCommits(report)
+                        && report.suites().size() == 1));
         report.suites()
                 .forEach(suite -> sections.addAll(
                         new SuiteSections(suite, report.upgrade().isPresent()).sections(costs, verbosity, withRest)));
@@ -102,6 +109,13 @@ public final class ReportSections {
     /** Whether any change made tests more expensive without failing them. */
     public static boolean hasNotices(ReportDocument report) {
         return SuiteNotices.count(report.suites()) > 0;
+    }
+
+    /** Whether the report compares the ordinary tests of two commits, and measured nothing else. */
+    public static boolean comparesCommits(ReportDocument report) {
+        return report.upgrade().isPresent()
+                && !report.suites().isEmpty()
+                && report.measured().isEmpty();
     }
 
     private static boolean hasBreach(ReportDocument report) {

@@ -63,7 +63,7 @@ final class SuiteSummary {
         return tests == 1 ? "1 test or listener" : Numbers.whole(tests) + " tests and listeners";
     }
 
-    private static String verdict(List<TestSuite> suites) {
+    static String verdict(List<TestSuite> suites) {
         List<String> parts = new ArrayList<>();
         addUnlessZero(
                 parts,

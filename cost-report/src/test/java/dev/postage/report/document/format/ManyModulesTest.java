@@ -1,0 +1,62 @@
+package dev.postage.report.document.format;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.postage.report.document.DocumentException;
+import dev.postage.report.document.ReportDocument;
+import dev.postage.report.document.Upgrade;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+/** The comparison of two commits in a project with thirty modules, each with a note. */
+final class ManyModulesTest {
+    private static final String SUITE = """
+            {"schema": 1, "exitCode": %d, "unit": "instructions outside intrinsics", "jvms": 1, "conditions": {},
+             "points": [{"name": "TillTest.adds", "class": "TillTest", "method": "adds", "descriptor": "()V", "endedByException": 1,
+               "first": {"runs": 1, "total": COST, "lowest": COST, "highest": COST},
+               "baseline": {"first": {"instructions": BEFORE, "blocks": BEFORE, "bytes": BEFORE}}}],
+             "limits": [{"name": "TillTest.adds", "descriptor": "()V", "measure": "instructions", "outcome": "%s",
+               "actual": {"difference": 300, "messages": 1}, "baseline": BEFORE, "allowed": BEFORE}],
+             "causes": [%s], "baseline": {"name": "main", "obstacles": {}}, "failedClasses": [], "unfinishedFiles": []}
+            """.replace("COST", "{\"instructions\": 300, \"blocks\": 100, \"bytes\": 100}")
+            .replace("BEFORE", "{\"difference\": 100, \"messages\": 1}");
+
+    private static final String CAUSE = """
+            {"code": {"kind": "declaration", "class": "Till%d"}, "alternatives": [], "tests": [{"name": "TillTest.adds", "descriptor": "()V"}]}
+            """;
+
+    @Test
+    void addsUpTheModulesThatDoNotFit() throws Exception {
+        String text = TerminalReport.render(report(0), false);
+        assertThat(text.lines()).hasSizeLessThanOrEqualTo(25);
+        assertThat(text)
+                .containsPattern("23 other modules +23 +2,300 +6,900 +\\+200.0 % +within limits")
+                .contains("A test timed out.", "27 further notes");
+    }
+
+    @Test
+    void showsTheFirstCausesOnOneScreen() throws Exception {
+        String text = TerminalReport.render(report(10), false);
+        assertThat(text.lines()).hasSizeLessThanOrEqualTo(25);
+        assertThat(text).contains("Till0", "Till1", "8 further causes", "A test timed out.", "10 over a limit");
+    }
+
+    @Test
+    void foldsTheRestInMarkdown() throws Exception {
+        String[] parts = MarkdownReport.render(report(10)).split("<summary>Details</summary>", 2);
+        assertThat(parts[0]).contains("Till0", "27 other modules").doesNotContain("Till9", "module29");
+        assertThat(parts[1]).contains("Till9", "module29");
+    }
+
+    private static ReportDocument report(int failing) throws DocumentException {
+        Map<String, ReportDocument> modules = new LinkedHashMap<>();
+        for (int i = 0; i < 30; i++) {
+            String json =
+                    i < failing ? SUITE.formatted(3, "broken", CAUSE.formatted(i)) : SUITE.formatted(0, "held", "");
+            modules.put("module" + i, ReportDocument.read(json));
+        }
+        return ReportDocument.merged(modules).of(new Upgrade(List.of(), List.of("A test timed out.")));
+    }
+}
