@@ -14,7 +14,7 @@ inputs:
     description: Whether to post the result as a comment on the pull request. The job needs write permission for "pull-requests".
     default: "true"
   cache:
-    description: Whether to keep Postage's cache of instrumented classes between jobs. If you set POSTAGE_CACHE, the action leaves that to you.
+    description: Whether to keep Postage's cache between jobs. It holds instrumented classes and the counts of base commits. If you set POSTAGE_CACHE, the action leaves that to you.
     default: "true"
 outputs:
   exit-code:
@@ -66,6 +66,8 @@ runs:
         NAME: ${{ inputs.name }}
       run: |
         [ -z "${CACHE:-}" ] || export POSTAGE_CACHE=$CACHE
+        # the project's build must not see these, or they could become part of a cache key
+        export -n CHECKOUT RUN CACHE NAME
         results=$RUNNER_TEMP/$NAME
         mkdir -p "$results"
         words=()

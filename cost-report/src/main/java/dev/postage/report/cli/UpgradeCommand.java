@@ -43,7 +43,7 @@ import picocli.CommandLine.Parameters;
             "postage upgrade [OPTIONS] GROUP:ARTIFACT OLD NEW -- -cp CLASSES MAIN {n}",
             "       postage upgrade [--bisect METRIC] [OPTIONS] GROUP:ARTIFACT FIRST..LAST -- ...",
             "       postage upgrade --history [OPTIONS] GROUP:ARTIFACT [RELEASE,...] -- ...",
-            "       postage upgrade --base COMMIT [OPTIONS]"
+            "       postage upgrade --base COMMIT [--tests] [OPTIONS]"
         },
         sortOptions = false,
         exitCodeListHeading =
@@ -52,7 +52,7 @@ import picocli.CommandLine.Parameters;
             "  postage upgrade org.yaml:snakeyaml 2.1 2.3 -- -cp classes Main {n}",
             "  postage upgrade org.yaml:snakeyaml 1.33..2.3 -- -cp classes Main {n}",
             "  postage upgrade --history org.yaml:snakeyaml -- -cp classes Main {n}",
-            "  postage upgrade --base origin/main --markdown comment.md"
+            "  postage upgrade --base origin/main --tests --markdown comment.md"
         })
 final class UpgradeCommand extends LaunchingCommand {
 
@@ -81,8 +81,14 @@ final class UpgradeCommand extends LaunchingCommand {
 
     @Option(
             names = "--tests",
-            description = "With --base: compare the project's ordinary unit tests instead, as 'postage read' does.")
+            description =
+                    "With --base: compare the project's ordinary unit tests instead, as 'postage read' does. The project needs no setup.")
     private boolean tests;
+
+    @Option(
+            names = "--strict",
+            description = "With --base: fail ordinary tests on small growth too, such as one more object.")
+    private boolean strict;
 
     @Option(
             names = "--history",
@@ -101,9 +107,10 @@ final class UpgradeCommand extends LaunchingCommand {
     @Option(
             names = "--limit",
             paramLabel = "GLOB:METRIC<=VALUE",
-            description = "A limit, as in 'postage count'; growth is relative to the old release. Default: 5 %% more"
-                    + " instructions (more if the estimated time fell), 25 %% more estimated time, no extra objects,"
-                    + " and only slightly more memory, I/O, SQL or waiting.")
+            description =
+                    "A limit, as in 'postage count'; growth is relative to the old release. Default: 5 %% more"
+                            + " instructions (more if the estimated time fell), 25 %% more estimated time, no extra objects,"
+                            + " and only slightly more memory, I/O, SQL or waiting. Ordinary tests have the defaults of 'postage read'.")
     private List<String> limits = new ArrayList<>();
 
     @Option(names = "--flame", paramLabel = "FILE", description = "Write a flame graph of what has changed.")
@@ -179,6 +186,9 @@ final class UpgradeCommand extends LaunchingCommand {
         if (tests && base.isEmpty()) {
             throw new UsageException("--tests needs --base: it compares the tests of two commits");
         }
+        if (strict && base.isEmpty()) {
+            throw new UsageException("--strict needs --base: releases of a library are always compared strictly");
+        }
         if (given.contains("--chart") && !history) {
             throw new UsageException("--chart needs --history: it draws several releases side by side");
         }
@@ -244,7 +254,7 @@ final class UpgradeCommand extends LaunchingCommand {
         program.requireNone();
         // only validates, before anything is built
         limits(List.of());
-        return run.compareWithCommit(commit, limits, tests);
+        return run.compareWithCommit(commit, limits, tests, strict);
     }
 
     private List<ScopedLimit> limits(List<String> scenarios) {

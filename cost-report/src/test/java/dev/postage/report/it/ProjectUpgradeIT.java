@@ -185,8 +185,9 @@ final class ProjectUpgradeIT {
         git("rm", "--quiet", "-r", "app", "text");
         write("pom.xml", WITH_TESTS);
         commitTestsAndChangeTheCode();
-        String out =
-                CommandLineRun.of(project, "upgrade", "--base", "HEAD").ends(3).out();
+        String out = CommandLineRun.of(project, "upgrade", "--base", "HEAD", "--strict")
+                .ends(3)
+                .out();
         assertThat(out)
                 .contains(
                         "TillTest.adds",
@@ -202,13 +203,13 @@ final class ProjectUpgradeIT {
         commitTestsAndChangeTheCode();
         write(
                 "src/test/java/NewTest.java",
-                "public class NewTest { @org.junit.Test public void breaks() { throw new Error(\"no\"); } }");
+                "public class NewTest { @org.junit.Test(timeout = 100) public void hangs() throws Exception { Thread.currentThread().join(); } }");
         git("add", ".");
-        String out = CommandLineRun.of(project, "upgrade", "--base", "HEAD", "--tests")
+        String out = CommandLineRun.of(project, "upgrade", "--base", "HEAD", "--tests", "--strict")
                 .ends(1)
                 .out();
         assertThat(out)
-                .contains("TillTest.adds", "1 over a limit", "NewTest.breaks", "the test fails: java.lang.Error: no");
+                .contains("TillTest.adds", "1 over a limit", "NewTest.hangs: the test fails: ", "timed out after 100");
     }
 
     private void commitTestsAndChangeTheCode() throws Exception {

@@ -43,11 +43,12 @@ public interface Build {
             throws LaunchException, IOException, InterruptedException;
 
     /**
-     * Runs all unit tests with the agent and without JaCoCo, and carries on after failures. Tests with {@code @MessageCost} are
-     * skipped.
+     * Runs unit tests without JaCoCo, and carries on after failures. Tests with {@code @MessageCost} are skipped.
      *
+     * @param classes the test classes that must run; empty for all. Others may run too
+     * @param agent empty to run them uncounted
      * @throws LaunchException if the build cannot be started
      */
-    TestResults countTests(List<BuiltModule> modules, SuiteAgent agent)
+    TestResults unitTests(List<BuiltModule> modules, Collection<String> classes, Optional<SuiteAgent> agent)
             throws LaunchException, IOException, InterruptedException;
 }

@@ -1,10 +1,16 @@
 package dev.postage.report.cli.releases;
 
+import dev.postage.report.files.Sha256;
 import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.PathMatcher;
+import java.security.DigestOutputStream;
+import java.security.MessageDigest;
 import java.util.Comparator;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -32,6 +38,18 @@ public final class FileTree {
                 Files.delete(each);
             }
         }
+    }
+
+    /** The name of a file or folder, with a SHA-256 digest of its content. The path need not exist. */
+    public static String digest(Path path) throws IOException {
+        MessageDigest digest = Sha256.create();
+        for (Path file : Files.isRegularFile(path) ? List.of(path) : files(path, "*")) {
+            digest.update(path.relativize(file).toString().getBytes(StandardCharsets.UTF_8));
+            try (OutputStream out = new DigestOutputStream(OutputStream.nullOutputStream(), digest)) {
+                Files.copy(file, out);
+            }
+        }
+        return path.getFileName() + " " + HexFormat.of().formatHex(digest.digest());
     }
 
     /** The files in and below a folder whose names match a glob, sorted; empty if there is no such folder. */

@@ -83,11 +83,16 @@ record GradleBuild(Optional<BuildWrapper> wrapper, Path folder, Path exchange, C
     }
 
     @Override
-    public TestResults countTests(List<BuiltModule> modules, SuiteAgent agent)
+    public TestResults unitTests(List<BuiltModule> modules, Collection<String> classes, Optional<SuiteAgent> agent)
             throws LaunchException, IOException, InterruptedException {
+        Files.write(exchange.resolve("classes"), classes);
         Files.write(
                 exchange.resolve("agent"),
-                List.of(agent.argument("{project}"), SuiteAgent.STACK_SIZE, String.join(" ", SuiteAgent.JIT_OPTIONS)));
+                agent.map(attached -> List.of(
+                                attached.argument("{project}"),
+                                SuiteAgent.STACK_SIZE,
+                                String.join(" ", SuiteAgent.JIT_OPTIONS)))
+                        .orElse(List.of()));
         return results(run("--continue", "-Dpostage.skip", "-Dpostage.cost=skip", "postageUpgradeCount"));
     }
 
@@ -96,6 +101,9 @@ record GradleBuild(Optional<BuildWrapper> wrapper, Path folder, Path exchange, C
                 .map(row -> new Outcome(
                         Path.of(row.get(0)), row.get(1), row.get(2), Status.valueOf(row.get(3)), row.get(4)))
                 .toList();
+        for (String file : List.of("classes", "agent", "outcomes")) {
+            Files.deleteIfExists(exchange.resolve(file));
+        }
         return new TestResults(outcomes, result.exitCode() == 0 ? Optional.empty() : Optional.of(errors(result)));
     }
 

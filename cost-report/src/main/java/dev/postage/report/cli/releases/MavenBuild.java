@@ -27,6 +27,9 @@ record MavenBuild(Maven maven, Cleanup cleanup) implements Build {
     private static final Pattern CRASH = Pattern.compile("forked VM terminated|error in the forked process");
     private static final int ERROR_LINES = 3;
 
+    /** In characters. Windows allows 8,191 for a script's command line, and Linux 128 KiB for an argument. */
+    private static final int LONGEST_SELECTION = BuildWrapper.WINDOWS ? 6_000 : 100_000;
+
     static Build in(Path folder, Path original, Cleanup cleanup) {
         Maven maven = BuildWrapper.find(folder, Maven.WRAPPER)
                 .or(() -> BuildWrapper.find(original, Maven.WRAPPER))
@@ -52,6 +55,8 @@ record MavenBuild(Maven maven, Cleanup cleanup) implements Build {
         List<BuiltModule> modules = new ArrayList<>();
         for (Path file : FileTree.files(maven.directory(), CLASS_PATH)) {
             modules.add(module(file.getParent()));
+            // a licence check would reject it in the next build
+            Files.delete(file);
         }
         return modules;
     }
@@ -85,26 +90,31 @@ record MavenBuild(Maven maven, Cleanup cleanup) implements Build {
     @Override
     public TestResults test(List<BuiltModule> modules, Collection<String> classes, String mode)
             throws LaunchException, IOException, InterruptedException {
-        return test(
-                modules,
-                "-Dtest=" + String.join(",", classes),
-                "-Dsurefire.failIfNoSpecifiedTests=false",
-                "-Dpostage.cost=" + mode);
+        return test(modules, List.of("-Dtest=" + String.join(",", classes), "-Dpostage.cost=" + mode));
+    }
+
+    @Override
+    public TestResults unitTests(List<BuiltModule> modules, Collection<String> classes, Optional<SuiteAgent> agent)
+            throws LaunchException, IOException, InterruptedException {
+        List<String> properties =
+                new ArrayList<>(List.of("-Djacoco.skip=true", "-Dpostage.skip", "-Dpostage.cost=skip"));
+        String selection = String.join(",", classes);
+        if (!selection.isEmpty() && selection.length() <= LONGEST_SELECTION) {
+            properties.add("-Dtest=" + selection);
+        }
+        if (agent.isPresent()) {
+            properties.addAll(attaching(agent.get(), modules));
+        }
+        return test(modules, properties);
     }
 
     /** Surefire appends its debug options to {@code argLine}, whereas {@code -DargLine} is ignored if the POM sets its own. */
-    @Override
-    public TestResults countTests(List<BuiltModule> modules, SuiteAgent agent)
-            throws LaunchException, IOException, InterruptedException {
+    private static List<String> attaching(SuiteAgent agent, List<BuiltModule> modules) throws IOException {
         String options = '"' + agent.argument("${basedir}") + "\" " + String.join(" ", SuiteAgent.JIT_OPTIONS);
-        return test(
-                modules,
+        return List.of(
                 "-Dmaven.surefire.debug=" + options + (setsStackSize(modules) ? "" : " " + SuiteAgent.STACK_SIZE),
                 // the counts are written at exit, and Surefire kills a JVM that takes 30 seconds to end
-                "-Dsurefire.exitTimeout=300",
-                "-Djacoco.skip=true",
-                "-Dpostage.skip",
-                "-Dpostage.cost=skip");
+                "-Dsurefire.exitTimeout=300");
     }
 
     private static boolean setsStackSize(List<BuiltModule> modules) throws IOException {
@@ -116,24 +126,36 @@ record MavenBuild(Maven maven, Cleanup cleanup) implements Build {
         return false;
     }
 
-    private TestResults test(List<BuiltModule> modules, String... properties)
+    private TestResults test(List<BuiltModule> modules, List<String> properties)
             throws LaunchException, IOException, InterruptedException {
-        List<String> arguments = new ArrayList<>(List.of(properties));
+        List<String> arguments = new ArrayList<>(properties);
         arguments.addAll(List.of(
                 "-DfailIfNoTests=false",
+                "-Dsurefire.failIfNoSpecifiedTests=false",
                 "-Dsurefire.skipAfterFailureCount=0",
                 "-Dmaven.test.failure.ignore=true",
                 "test"));
         ExternalTool.Result result = maven.run(arguments, cleanup);
         List<Outcome> outcomes = new ArrayList<>();
         for (BuiltModule module : modules) {
-            for (Path report : FileTree.files(module.output(), "TEST-*.xml")) {
+            outcomes.addAll(takeReports(module));
+        }
+        return new TestResults(outcomes, breakdown(result, outcomes));
+    }
+
+    /** Deletes the reports, so that a later run of fewer tests does not find them. */
+    private static List<Outcome> takeReports(BuiltModule module) throws IOException {
+        List<Outcome> outcomes = new ArrayList<>();
+        for (Path report : FileTree.files(module.output(), "TEST-*.xml")) {
+            // a report on the class path is test data
+            if (module.classPath().stream().noneMatch(entry -> report.startsWith(entry.file()))) {
                 XmlFile.root(report).stream()
                         .flatMap(suite -> XmlFile.children(suite, "testcase").stream())
                         .forEach(test -> outcomes.add(outcome(module, test)));
+                Files.delete(report);
             }
         }
-        return new TestResults(outcomes, breakdown(result, outcomes));
+        return outcomes;
     }
 
     /** Maven exits with 0 after a crash too, since it was told to ignore test failures. */

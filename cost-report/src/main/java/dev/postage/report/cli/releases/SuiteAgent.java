@@ -8,8 +8,9 @@ import java.util.List;
  *
  * @param jar an absolute path
  * @param classCache a file in an existing folder, which all modules and commits share
+ * @param longTimeouts whether the timeouts of tests are extended
  */
-public record SuiteAgent(Path jar, Path classCache) {
+public record SuiteAgent(Path jar, Path classCache, boolean longTimeouts) {
     /** Instrumented methods have larger frames. Only for builds that set no stack size themselves. */
     static final String STACK_SIZE = "-Xss8m";
 
@@ -31,6 +32,6 @@ public record SuiteAgent(Path jar, Path classCache) {
     /** @param moduleFolder a placeholder for the module's folder, which the build replaces */
     String argument(String moduleFolder) {
         return "-javaagent:" + jar + "=out=" + moduleFolder + "/" + COUNTS + "/{pid}.counts,woven="
-                + classCache.toString().replace(",", ",,");
+                + classCache.toString().replace(",", ",,") + (longTimeouts ? ",timeouts=long" : "");
     }
 }

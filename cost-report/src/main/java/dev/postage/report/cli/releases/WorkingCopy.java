@@ -11,6 +11,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * The user's Git repository with its submodules. Its files, index, branches and configuration are never changed, and
@@ -63,6 +65,36 @@ public final class WorkingCopy {
                             : ". Check the name, or fetch the commit first"));
         }
         return commit.get();
+    }
+
+    /** The hash of a commit's files, which commits with the same content share. */
+    public String tree(String commit) throws LaunchException, InterruptedException {
+        return new Git(root, cleanup).created("rev-parse", commit + "^{tree}");
+    }
+
+    /**
+     * The environment variables that a commit's code or build may read: the names in capitals that occur in quotes, after
+     * {@code env.} or in a placeholder. Scripts, workflows and documentation are not searched.
+     */
+    public Set<String> variablesNamedIn(String commit) throws LaunchException, InterruptedException {
+        String pattern = "(env[.]|[$][{]|['\"])[A-Z][A-Z0-9_]+";
+        return new Git(root, cleanup)
+                .run(
+                        "grep",
+                        "-IohE",
+                        "--no-color",
+                        pattern,
+                        commit,
+                        "--",
+                        ":!.github",
+                        ":!*mvnw*",
+                        ":!*gradlew*",
+                        ":!*.sh",
+                        ":!*.md")
+                .text()
+                .lines()
+                .map(match -> match.replaceFirst("^[^A-Z]*", ""))
+                .collect(Collectors.toSet());
     }
 
     private static boolean isShallow(Git git) throws LaunchException, InterruptedException {

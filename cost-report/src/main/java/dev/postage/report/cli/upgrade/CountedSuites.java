@@ -1,79 +1,50 @@
 package dev.postage.report.cli.upgrade;
 
-import dev.postage.report.cli.releases.Build;
-import dev.postage.report.cli.releases.BuiltModule;
-import dev.postage.report.cli.releases.SuiteAgent;
-import dev.postage.report.cli.releases.TestResults;
 import dev.postage.report.cost.SuiteCost;
-import dev.postage.report.launch.LaunchException;
-import dev.postage.report.measure.suite.NoTestsException;
-import dev.postage.report.measure.suite.SuiteReader;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.SortedMap;
-import java.util.TreeMap;
 
 /**
  * What the ordinary tests of a project cost at one commit.
  *
  * @param suites by the name of the module; without the modules in which no test ran
- * @param failures why tests failed, by their names
+ * @param outcomes of the first run with the agent
+ * @param excused the tests that failed in that run, but passed without the agent
+ * @param recounted those of them that then passed with the agent and longer timeouts; their costs are from that run
  */
-record CountedSuites(Map<String, SuiteCost> suites, SortedMap<String, String> failures) {
+record CountedSuites(
+        Map<String, SuiteCost> suites,
+        TestOutcomes outcomes,
+        List<ReportedTest> excused,
+        List<ReportedTest> recounted) {
 
-    /**
-     * Runs the tests.
-     *
-     * @param commit its name, for error messages
-     * @throws LaunchException if the tests did not run to their end, or ran without the agent
-     */
-    static CountedSuites of(Build build, List<BuiltModule> modules, SuiteAgent agent, String commit)
-            throws LaunchException, IOException, InterruptedException {
-        TestResults run = build.countTests(modules, agent);
-        if (run.breakdown().isPresent()) {
-            throw new LaunchException("the tests of " + commit + " did not finish: "
-                    + run.breakdown().get());
-        }
-        CountedSuites counted = new CountedSuites(new LinkedHashMap<>(), new TreeMap<>());
-        for (BuiltModule module : modules) {
-            counted.add(
-                    module,
-                    run.outcomes().stream()
-                            .filter(outcome -> outcome.module().equals(module.folder()))
-                            .filter(outcome -> outcome.status() != TestResults.Status.SKIPPED)
-                            .toList(),
-                    commit);
-        }
-        return counted;
+    /** The tests that fail without the agent too. */
+    List<ReportedTest> failing() {
+        return failedExcept(excused);
     }
 
-    private void add(BuiltModule module, List<TestResults.Outcome> outcomes, String commit)
-            throws LaunchException, IOException {
-        Optional<SuiteCost> suite = read(SuiteAgent.counts(module));
-        if (suite.isEmpty() && !outcomes.isEmpty()) {
-            throw new LaunchException(
-                    "tests of " + commit + ", such as " + outcomes.get(0).className()
-                            + ", ran but were not counted. They must run in a forked JVM (Surefire's forkCount must not be 0,"
-                            + " and it must not set debugForkedProcess), with a test framework that the agent knows");
-        }
-        suite.ifPresent(cost -> suites.put(module.name(), cost));
-        outcomes.stream()
-                .filter(outcome -> outcome.status() == TestResults.Status.FAILED)
-                .forEach(outcome -> failures.put(
-                        module.label(outcome.className() + "." + outcome.name()),
-                        outcome.message().lines().findFirst().orElse("no reason was given")));
+    /** The tests that were counted only up to a failure. */
+    List<ReportedTest> unfinished() {
+        return failedExcept(recounted);
     }
 
-    private static Optional<SuiteCost> read(Path folder) throws IOException {
-        try {
-            return Files.isDirectory(folder) ? Optional.of(SuiteReader.read(folder, List.of("."))) : Optional.empty();
-        } catch (NoTestsException e) {
-            return Optional.empty();
-        }
+    private List<ReportedTest> failedExcept(List<ReportedTest> others) {
+        return outcomes.failures().keySet().stream()
+                .filter(test -> !others.contains(test))
+                .toList();
+    }
+
+    /** The costs of a module without its unfinished tests; empty if no test ran in it. */
+    Optional<SuiteCost> finished(String module) {
+        List<ReportedTest> unfinished = unfinished();
+        return Optional.ofNullable(suites.get(module))
+                .map(suite -> ModuleCounts.withRows(
+                        suite,
+                        suite.tests().stream()
+                                .filter(row ->
+                                        unfinished.stream().noneMatch(test -> test.isRunOf(module, row.method())))
+                                .toList(),
+                        suite.leftOut()));
     }
 }

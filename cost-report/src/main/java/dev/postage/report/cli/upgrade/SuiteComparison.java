@@ -6,6 +6,9 @@ import dev.postage.report.document.ReportDocument;
 import dev.postage.report.launch.LaunchException;
 import dev.postage.report.measure.suite.SuiteGate;
 import dev.postage.report.verdict.Failed;
+import dev.postage.report.verdict.GrowthCause;
+import dev.postage.report.verdict.JudgedSuite;
+import dev.postage.report.verdict.JudgedTest;
 import dev.postage.report.verdict.LimitException;
 import dev.postage.report.verdict.Report;
 import dev.postage.report.verdict.ScopedLimit;
@@ -13,45 +16,59 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 
 /**
  * Compares the ordinary tests of two commits, module by module, as {@code postage read} compares them with a baseline.
  *
  * @param base the name of the earlier commit
+ * @param limits as the user wrote them; each applies in the modules that have a matching test
+ * @param strict whether small growth fails too
  */
-record SuiteComparison(String base, CountedSuites before, CountedSuites now) {
-    private static final int NAMED_FAILURES = 3;
+record SuiteComparison(String base, SavedSuites before, CountedSuites now, List<String> limits, boolean strict) {
+    /** More tests of one module than this do not grow together by chance. */
+    private static final int MAX_SUSPECTS = 3;
 
     /**
      * One report for each module with tests, and one for each test that has begun to fail.
      *
-     * @param limits as the user wrote them; each applies in the modules that have a matching test
+     * @param counter runs the working tree's tests again
      * @param scratch a folder for the baselines
      * @throws LaunchException if the counts of the earlier commit are incomplete
      * @throws LimitException if a limit matches no test, or cannot apply to tests
      */
-    Map<String, ReportDocument> reports(List<String> limits, Path scratch)
-            throws IOException, LaunchException, LimitException {
-        requireMatching(limits);
-        Map<String, ReportDocument> reports = new LinkedHashMap<>();
+    Map<String, ReportDocument> reports(SuiteCounter counter, Path scratch)
+            throws IOException, LaunchException, LimitException, InterruptedException {
+        requireMatching();
+        requireComplete();
+        Map<String, JudgedSuite> verdicts = new LinkedHashMap<>();
         for (String module : now.suites().keySet()) {
-            Path folder = Files.createTempDirectory(scratch, "suite");
-            reports.put(module.isEmpty() ? "tests" : module, report(module, limits, folder));
+            verdicts.put(module, judge(module, Optional.empty(), scratch));
         }
-        now.failures().forEach((test, reason) -> {
-            if (!before.failures().containsKey(test)) {
-                Failed failed = new Failed(test, "the test fails: " + reason);
-                reports.put(test, ReportDocument.of(new Report(List.of(failed), false)));
-            }
-        });
+        Map<String, ReportDocument> failures = newFailures();
+        if (failures.isEmpty()) {
+            verdicts.putAll(judgeAgain(doubtful(verdicts), counter, scratch));
+        }
+        Map<String, ReportDocument> reports = new LinkedHashMap<>();
+        verdicts.forEach((module, verdict) -> reports.put(label(module), ReportDocument.of(verdict, false)));
+        reports.putAll(failures);
         return reports;
     }
 
-    private void requireMatching(List<String> limits) throws LimitException {
+    /** The root's usual label must not replace a module of the same name. */
+    private String label(String module) {
+        String root = now.suites().containsKey("tests") ? "." : "tests";
+        return module.isEmpty() ? root : module;
+    }
+
+    private void requireMatching() throws LimitException {
         for (String limit : limits) {
             ScopedLimit scoped = ScopedLimit.parse(limit);
             if (now.suites().values().stream().noneMatch(suite -> matches(scoped, suite))) {
@@ -61,64 +78,111 @@ record SuiteComparison(String base, CountedSuites before, CountedSuites now) {
         }
     }
 
-    private ReportDocument report(String module, List<String> limits, Path folder)
-            throws IOException, LaunchException, LimitException {
+    private void requireComplete() throws LaunchException {
+        for (String module : before.incomplete()) {
+            if (now.suites().containsKey(module)) {
+                throw LaunchException.notComparable(
+                        "the counts of the tests" + (module.isEmpty() ? "" : " of " + module) + " at " + base
+                                + " are incomplete. To see why, run them with the agent at that commit, and then 'postage read'");
+            }
+        }
+    }
+
+    private Map<String, ReportDocument> newFailures() {
+        Map<String, ReportDocument> reports = new TreeMap<>();
+        for (ReportedTest test : now.failing()) {
+            if (!before.failing().contains(test)) {
+                Failed failed = new Failed(
+                        test.label(),
+                        "the test fails: " + now.outcomes().failures().get(test));
+                reports.put(test.label(), ReportDocument.of(new Report(List.of(failed), false)));
+            }
+        }
+        return reports;
+    }
+
+    /** The modules with a few suspects. There are none if another module fails the command anyway. */
+    private static List<String> doubtful(Map<String, JudgedSuite> verdicts) {
+        boolean certain = verdicts.values().stream()
+                .anyMatch(verdict -> verdict.suspects().size() > MAX_SUSPECTS);
+        return verdicts.keySet().stream()
+                .filter(module -> !certain && !verdicts.get(module).suspects().isEmpty())
+                .toList();
+    }
+
+    /** Runs whole modules, because a test on its own would pay for the caches that others usually fill. */
+    private Map<String, JudgedSuite> judgeAgain(List<String> modules, SuiteCounter counter, Path scratch)
+            throws LimitException, InterruptedException {
+        Map<String, JudgedSuite> verdicts = new HashMap<>();
+        if (modules.isEmpty()) {
+            return verdicts;
+        }
+        try {
+            CountedSuites again = counter.count(classesIn(modules));
+            for (String module : modules) {
+                verdicts.put(module, judge(module, again.finished(module), scratch));
+            }
+            return verdicts;
+        } catch (LaunchException | IOException unusable) {
+            // a second run can only clear suspects, so without one the first verdict stands
+            return verdicts;
+        }
+    }
+
+    /** Empty if that is all of them. */
+    private Set<String> classesIn(List<String> modules) {
+        return modules.size() == now.suites().size()
+                ? Set.of()
+                : ReportedTest.classesOf(modules.stream()
+                        .flatMap(module -> now.outcomes().ranIn(module).stream())
+                        .toList());
+    }
+
+    private JudgedSuite judge(String module, Optional<SuiteCost> rerun, Path scratch)
+            throws IOException, LimitException {
         SuiteCost suite = now.suites().get(module);
-        Optional<String> baseline = saveBaseline(module, folder);
+        Path folder = Files.createTempDirectory(scratch, "suite");
+        Optional<String> baseline = Optional.of(Baselines.isName(base) ? base : "base")
+                .filter(any -> before.baselines().containsKey(module));
+        if (baseline.isPresent()) {
+            before.restore(module, folder, baseline.get());
+        }
+        SuiteGate gate = new SuiteGate(
+                folder, limitsOf(suite, baseline.isPresent()), baseline, Optional.empty(), Optional.of(strict));
+        return waiveUnfinished(module, gate.judge(suite, rerun));
+    }
+
+    private List<String> limitsOf(SuiteCost suite, boolean hasBaseline) throws LimitException {
         List<String> applicable = new ArrayList<>();
         for (String limit : limits) {
             ScopedLimit scoped = ScopedLimit.parse(limit);
-            if (matches(scoped, suite)
-                    && (baseline.isPresent() || !scoped.limit().needsBaseline())) {
+            if (matches(scoped, suite) && (hasBaseline || !scoped.limit().needsBaseline())) {
                 applicable.add(limit);
             }
         }
-        return ReportDocument.of(
-                new SuiteGate(folder, applicable, baseline, Optional.empty(), Optional.empty()).judge(suite), false);
-    }
-
-    /** Returns the baseline's name; empty if the module had no tests. */
-    private Optional<String> saveBaseline(String module, Path folder) throws IOException, LaunchException {
-        SuiteCost earlier = before.suites().get(module);
-        if (earlier == null) {
-            return Optional.empty();
-        }
-        Optional<String> name = Optional.of(Baselines.isName(base) ? base : "base");
-        if (new SuiteGate(folder, List.of(), Optional.empty(), name, Optional.empty())
-                .save(earlier)
-                .isEmpty()) {
-            throw LaunchException.notComparable(
-                    "the counts of " + testsOf(module) + " at " + base + " are incomplete. To see why,"
-                            + " run them with the agent at that commit, and then 'postage read'");
-        }
-        return name;
+        return applicable;
     }
 
     private static boolean matches(ScopedLimit limit, SuiteCost suite) {
         return !suite.tests().stream().allMatch(test -> limit.fitsNone(test.names()));
     }
 
-    /** Sentences about what could not be compared, or only in part. */
-    List<String> notes() {
-        List<String> notes = new ArrayList<>();
-        now.suites().keySet().stream()
-                .filter(module -> !before.suites().containsKey(module))
-                .forEach(module -> notes.add(
-                        "There is nothing to compare " + testsOf(module) + " with: none ran at " + base + "."));
-        before.suites().keySet().stream()
-                .filter(module -> !now.suites().containsKey(module))
-                .forEach(module -> notes.add("None of " + testsOf(module) + " run any more."));
-        if (!before.failures().isEmpty()) {
-            List<String> some =
-                    before.failures().keySet().stream().limit(NAMED_FAILURES).toList();
-            int others = before.failures().size() - some.size();
-            notes.add("Tests that fail at " + base + " are counted only up to their failure: " + String.join(", ", some)
-                    + (others == 0 ? "." : " and " + others + " more."));
-        }
-        return notes;
-    }
-
-    private static String testsOf(String module) {
-        return module.isEmpty() ? "the tests" : "the tests of " + module;
+    /** A test that was cut short at the base costs more as soon as it gets further. */
+    private JudgedSuite waiveUnfinished(String module, JudgedSuite judged) {
+        UnaryOperator<JudgedTest> waive = row -> before.unfinished().stream()
+                        .anyMatch(test -> test.isRunOf(module, row.cost().method()))
+                ? row.waived("it did not finish at " + base)
+                : row;
+        List<GrowthCause> causes = judged.causes().stream()
+                .map(cause -> new GrowthCause(
+                        cause.change(),
+                        cause.tests().stream()
+                                .map(waive)
+                                .filter(row -> !row.grown().isEmpty())
+                                .toList(),
+                        cause.alternatives()))
+                .filter(cause -> !cause.tests().isEmpty())
+                .toList();
+        return judged.explained(judged.tests().stream().map(waive).toList(), causes, judged.notices());
     }
 }

@@ -132,27 +132,34 @@ public record UpgradeRun(Session session, DocumentWriter writer, List<Long> at, 
      *
      * @param limits as the user wrote them
      * @param byTests whether to compare the ordinary tests even if there are scenarios or tests with {@code @MessageCost}
+     * @param strict whether small growth fails ordinary tests too
      * @throws ConfigurationException if its configuration is invalid
      * @throws LimitException if a limit cannot apply
      * @throws LaunchException if a side cannot be built or measured
      * @throws IOException if a file cannot be read or written
      */
-    public int compareWithCommit(String commit, List<String> limits, boolean byTests)
+    public int compareWithCommit(String commit, List<String> limits, boolean byTests, boolean strict)
             throws ConfigurationException, LimitException, LaunchException, IOException, InterruptedException {
-        session.console().err().println("Building and measuring the project at " + commit + " and in the working tree");
+        session.console().err().println("Comparing the working tree with " + commit);
         Cleanup cleanup = session.cleanup();
         Path folder = TempFolder.make(cleanup).toRealPath();
         Progress.Activity activity = session.console().progress().begin("reading the repository");
-        CommitComparison comparison = new CommitComparison(
-                new WorkingCopy(session.console().directory(), folder, cleanup), folder, cleanup, activity::describe);
-        ReportDocument document = byTests
-                ? comparison.testsSince(commit, limits)
-                : comparison.since(
-                        commit,
-                        new UpgradeMeter(session, new RunSeries(at, false, 1), timed),
-                        limits,
-                        typed.running("init", "--help").toString());
-        return write(document);
+        WorkingCopy repository = new WorkingCopy(session.console().directory(), folder, cleanup);
+        Commit base = new Commit(commit, repository.commit(commit));
+        Commit now = new Commit("the working tree", repository.snapshot());
+        SuiteCache cache = new SuiteCache(repository, session.console().environment(), session.console()::note);
+        try (Checkout checkout = new Checkout(repository, folder, cleanup, activity::describe)) {
+            CommitComparison comparison = new CommitComparison(checkout, base, now, cache, folder);
+            UpgradeMeter meter = new UpgradeMeter(session, new RunSeries(at, false, 1), timed);
+            return write(
+                    byTests
+                            ? comparison.compareTests(limits, strict, "the build ran no tests")
+                            : comparison.compare(
+                                    meter,
+                                    limits,
+                                    strict,
+                                    typed.running("init", "--help").toString()));
+        }
     }
 
     private int write(ReportDocument comparison) throws IOException {

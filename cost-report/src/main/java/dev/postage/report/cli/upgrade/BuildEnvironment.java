@@ -1,0 +1,97 @@
+package dev.postage.report.cli.upgrade;
+
+import dev.postage.report.cli.releases.FileTree;
+import dev.postage.report.measure.runner.ResultCache;
+import dev.postage.report.runs.Redaction;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.ZoneId;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * What can change the counts of a build from outside its repository. Most variables cannot, and many differ in every job or
+ * terminal, so only those count that tools read or that the project names.
+ */
+record BuildEnvironment(Map<String, String> variables) {
+    private static final Pattern READ_BY_TOOLS = Pattern.compile(
+            "CI|TZ|LANG|LANGUAGE|JAVA_HOME|.*JAVA.*_OPT(ION)?S|MAVEN_(OPTS|ARGS|CONFIG|HOME)|GRADLE_OPTS|(LC|ORG_GRADLE_PROJECT|SPRING|QUARKUS|MICRONAUT)_.*");
+
+    /** These identify a job or a shell. */
+    private static final Pattern PER_RUN =
+            Pattern.compile("(GITHUB|RUNNER|ACTIONS|CI|BUILD|GIT|POSTAGE)_.*|(OLD)?PWD|HOSTNAME");
+
+    /** Settings may hold passwords and build servers upload the cache, so their digest is too short to confirm a guess. */
+    private static final int DIGEST_DIGITS = 4;
+
+    /**
+     * A text that changes with the environment, and contains no secret.
+     *
+     * @param named the variables that the project may read
+     */
+    String describe(Set<String> named) throws IOException {
+        Map<String, String> settings = new TreeMap<>();
+        variables.forEach((name, value) -> {
+            if (READ_BY_TOOLS.matcher(name).matches()
+                    || (named.contains(name) && !PER_RUN.matcher(name).matches())) {
+                // a token may be new in every job
+                settings.put(name, Redaction.suggestsSecret(name) && !value.isEmpty() ? "set" : value);
+            }
+        });
+        for (Path file : settingsFiles()) {
+            settings.put(file.toString(), FileTree.digest(file));
+        }
+        return machine() + ", " + tools() + ", "
+                + ResultCache.digest(settings.toString()).substring(0, DIGEST_DIGITS);
+    }
+
+    private List<Path> settingsFiles() {
+        Path home = Path.of(variables.getOrDefault("HOME", System.getProperty("user.home")));
+        Path gradle = home.resolve(variables.getOrDefault("GRADLE_USER_HOME", ".gradle"));
+        return Stream.concat(
+                        Stream.of(".m2/settings.xml", ".mavenrc").map(home::resolve),
+                        Stream.of("gradle.properties", "init.gradle", "init.gradle.kts", "init.d")
+                                .map(gradle::resolve))
+                .toList();
+    }
+
+    /** The JDK that runs Postage usually compiles the project too. */
+    private static String machine() {
+        return String.join(
+                ", ",
+                System.getProperty("os.name"),
+                Runtime.version().toString(),
+                Runtime.getRuntime().availableProcessors() + " processors",
+                Locale.getDefault().toString(),
+                ZoneId.systemDefault().getId(),
+                System.getProperty("java.io.tmpdir"));
+    }
+
+    /** The installed build tools. The names of their jars include their versions. */
+    private List<String> tools() throws IOException {
+        List<String> jars = new ArrayList<>();
+        for (String folder : variables.getOrDefault("PATH", "").split(File.pathSeparator, -1)) {
+            for (File tool : List.of(new File(folder, "mvn"), new File(folder, "gradle"))) {
+                if (tool.isFile()) {
+                    Stream.ofNullable(tool.toPath()
+                                    .toRealPath()
+                                    .resolveSibling("../lib")
+                                    .toFile()
+                                    .list())
+                            .flatMap(Stream::of)
+                            .filter(name -> name.endsWith(".jar"))
+                            .sorted()
+                            .forEach(jars::add);
+                }
+            }
+        }
+        return jars.stream().distinct().toList();
+    }
+}

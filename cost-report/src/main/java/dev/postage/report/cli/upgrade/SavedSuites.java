@@ -1,0 +1,65 @@
+package dev.postage.report.cli.upgrade;
+
+import dev.postage.report.baseline.Baselines;
+import dev.postage.report.baseline.SuiteBaseline;
+import dev.postage.report.measure.suite.SuiteGate;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * What a comparison needs to know about the tests of its base commit. It has no class files and no messages of failures.
+ *
+ * @param baselines the text of each module's baseline, by the module's name
+ * @param incomplete the modules that have no baseline, because their counts are incomplete
+ * @param failing the tests that fail without the agent too
+ * @param unfinished the tests that were counted only up to a failure
+ */
+record SavedSuites(
+        Map<String, String> baselines,
+        List<String> incomplete,
+        List<ReportedTest> failing,
+        List<ReportedTest> unfinished,
+        List<ReportedTest> skipped) {
+
+    /** @param scratch a folder for temporary files */
+    static SavedSuites of(CountedSuites counted, Path scratch) throws IOException {
+        Map<String, String> baselines = new TreeMap<>();
+        List<String> incomplete = new ArrayList<>();
+        for (String module : counted.suites().keySet()) {
+            Path folder = Files.createTempDirectory(scratch, "suite");
+            Optional<Path> file = new SuiteGate(
+                            folder, List.of(), Optional.empty(), Optional.of("base"), Optional.empty())
+                    .save(counted.suites().get(module));
+            if (file.isPresent()) {
+                baselines.put(module, Files.readString(file.get()));
+            } else {
+                incomplete.add(module);
+            }
+        }
+        return new SavedSuites(
+                baselines,
+                incomplete,
+                counted.failing(),
+                counted.unfinished(),
+                List.copyOf(counted.outcomes().skipped()));
+    }
+
+    /** Puts a module's baseline where a {@link SuiteGate} in this directory looks for it. */
+    void restore(String module, Path directory, String name) throws IOException {
+        Path file = new SuiteBaseline(new Baselines(directory.resolve("baselines")), name).file();
+        Files.createDirectories(file.getParent());
+        Files.writeString(file, baselines.get(module));
+    }
+
+    /** Whether a test that failed or was skipped passes in another run, perhaps only because a database is up again. */
+    boolean lacksTestsOf(TestOutcomes other) {
+        return Stream.concat(unfinished.stream(), skipped.stream()).anyMatch(other::passes);
+    }
+}
