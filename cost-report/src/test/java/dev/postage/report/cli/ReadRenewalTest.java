@@ -1,0 +1,174 @@
+package dev.postage.report.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** What saving a suite's baseline again changes, and how the results of two branches merge. */
+final class ReadRenewalTest extends ReadCommandFixture {
+    private static final String FILE = "baselines/main.tests";
+    private static final long COST = 1_000_000;
+
+    private String original;
+
+    @BeforeEach
+    void saveBaseline() throws IOException {
+        original = save(cart(0, 0));
+    }
+
+    @Test
+    void unchangedCodeChangesNoLine() throws IOException {
+        CartCountsFile byChance = new CartCountsFile(0, 0);
+        byChance.oneTime = 500;
+
+        assertThat(save(byChance.test("pays", 3 * COST).test("adds", 10).test("adds_pays", COST + 1)))
+                .isEqualTo(original);
+    }
+
+    @Test
+    void anAcceptedNoticeTakesOneLineAndIsNotRepeated() throws IOException {
+        assertThat(save(cart(1, 0)).lines().filter(line -> !original.contains(line)))
+                .satisfiesExactly(
+                        line -> assertThat(line).startsWith("code Cart add "),
+                        line -> assertThat(line).startsWith("drift Cart.add "));
+        check(0, cart(1, 0), "--limit", "*:instructions<=+0%");
+    }
+
+    @Test
+    void smallStepsAddUpAcrossRenewals() throws IOException {
+        save(cart(2, 0));
+        check(0, cart(3, 0));
+        save(cart(3, 0));
+        check(3, cart(4, 0));
+        save(cart(4, 0));
+        check(0, cart(5, 0));
+    }
+
+    @Test
+    void savingWithALimitAcceptsWhatBreaksIt() throws IOException {
+        CartCountsFile moreData = new CartCountsFile(0, 0).test("adds", COST + 1);
+        save(moreData, "--limit", "*:instructions<=+0%");
+
+        check(0, moreData, "--limit", "*:instructions<=+0%");
+    }
+
+    @Test
+    void aDeletedTestLosesItsEntry() throws IOException {
+        assertThat(save(new CartCountsFile(0, 0).test("adds", COST))).doesNotContain("pays");
+    }
+
+    @Test
+    void editsOfNeighbouringMethodsMergeAndAddUpWithoutAnyAttributes() throws Exception {
+        Files.delete(folder.resolve("baselines/.gitattributes"));
+        String merged = merge(cart(1, 0), cart(0, 1));
+
+        check(0, cart(1, 1), "--limit", "*:instructions<=+0%");
+        assertThat(save(cart(1, 1))).isEqualTo(merged);
+    }
+
+    @Test
+    void newTestsInTheSamePlaceMergeAndSoDoTwoRewritesOfOneEntry() throws Exception {
+        merge(cart(9, 0).test("addsMore", 5), cart(0, 8).test("addsMost", 6));
+        CartCountsFile both = cart(9, 8).test("addsMore", 5).test("addsMost", 6);
+
+        assertThat(check(0, both)).doesNotContain("not checked");
+        assertThat(save(both)).containsOnlyOnce("adds_pays()V").contains("steady 6100000 ");
+    }
+
+    @Test
+    void readsAStoredFileOfVersion5() throws IOException {
+        Files.writeString(folder.resolve(FILE), Files.readString(STORED.resolve("version-5.tests")));
+
+        check(0, cart(1, 0), "--limit", "*:instructions<=+0%");
+        check(0, cart(2, 0));
+        check(3, cart(2, 0), "--strict");
+        assertThat(save(cart(1, 0))).isEqualTo(Files.readString(STORED.resolve("version-5.tests")));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"bcf328e.tests", "03a0c88-cart.tests"})
+    void anEarlierFormatStaysStrictAndKeepsItsLicence(String name) throws IOException {
+        String licence = "# Licensed to you\n#\n\n";
+        Files.writeString(folder.resolve(FILE), licence + Files.readString(STORED.resolve(name)));
+
+        assertThat(save(cart(0, 0))).startsWith(licence + "baseline-version 5").contains("gate strict");
+        assertThat(save(cart(0, 0), "--no-strict"))
+                .startsWith(licence + "baseline-version 5")
+                .contains("gate default");
+    }
+
+    @Test
+    void workOnOtherThreadsCountsExceptForFixedLimitsAndEarlierBaselines() throws IOException {
+        CartCountsFile threaded = new CartCountsFile(1, 0);
+        threaded.handedOver = 9 * COST;
+        threaded.test("adds", 10).test("pays", COST).test("test0", 10);
+
+        assertThat(check(3, threaded)).contains("Cart.add(");
+        read(0, "cart.counts", "--limit", "*.adds:instructions<=10");
+        Files.writeString(folder.resolve(FILE), Files.readString(STORED.resolve("03a0c88-cart.tests")));
+        assertThat(check(0, threaded)).contains("Compared without the work handed to other threads");
+    }
+
+    @Test
+    void anUnfinishedTestKeepsItsEntry() throws IOException {
+        CartCountsFile timedOut = new CartCountsFile(1, 0);
+        timedOut.unfinished = true;
+
+        assertThat(save(timedOut.test("adds", 7))).contains("adds()V first | messages 1 | steady 1000000 ");
+    }
+
+    /** Each version of a method adds 30 % of the original cost to the tests that run it. */
+    private static CartCountsFile cart(int add, int pay) {
+        long step = COST * 3 / 10;
+        return new CartCountsFile(add, pay)
+                .test("adds", COST + add * step)
+                .test("pays", COST + pay * step)
+                .test("adds_pays", COST + (add + pay) * step);
+    }
+
+    private String save(CartCountsFile counts, String... options) throws IOException {
+        readWith(0, counts, "--save-baseline", options);
+        return text(FILE);
+    }
+
+    private String check(int exitCode, CartCountsFile counts, String... options) throws IOException {
+        return readWith(exitCode, counts, "--baseline", options);
+    }
+
+    private String readWith(int exitCode, CartCountsFile counts, String use, String... options) throws IOException {
+        return read(
+                        exitCode,
+                        Stream.concat(Stream.of(counts.write(folder), use, "main"), Stream.of(options))
+                                .toArray(String[]::new))
+                .out();
+    }
+
+    private String merge(CartCountsFile theirs, CartCountsFile ours) throws Exception {
+        git("init", "add baselines", "commit -m base", "checkout -b theirs");
+        save(theirs);
+        git("commit -am theirs", "checkout -b ours HEAD~");
+        save(ours);
+        git("commit -am ours", "merge --no-edit theirs");
+        return text(FILE);
+    }
+
+    private void git(String... commands) throws Exception {
+        for (String command : commands) {
+            ProcessBuilder builder = new ProcessBuilder(
+                    ("git -c user.name=Test -c user.email=test@example.com " + command).split(" ", -1));
+            builder.environment().keySet().retainAll(Set.of("PATH"));
+            Process git =
+                    builder.directory(folder.toFile()).redirectErrorStream(true).start();
+            String output = new String(git.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+            assertThat(git.waitFor()).as(output).isZero();
+        }
+    }
+}
