@@ -1,15 +1,21 @@
 package dev.postage.agent.boot;
 
+import jdk.internal.misc.Unsafe;
+
 /**
  * Remembers which request an object belongs to. Objects are held weakly, because many tasks and callbacks are dropped without ever
  * running. Weak references run instrumented code, so callers must be muted. Thread-safe.
  */
 public final class PostageOwners {
 
-    private static final int BUCKETS = 1 << 13;
     private static final int LOCKS = 1 << 8;
+    private static final int FEWEST_BUCKETS = 1 << 5;
+    private static final int MOST_BUCKETS = 1 << 12;
+    private static final int LONGEST_CHAIN = 8;
 
-    private final PostageOwned[] buckets = new PostageOwned[BUCKETS];
+    /** The buckets of each lock. They grow, because one test may queue a million tasks. */
+    private final PostageOwned[][] tables = new PostageOwned[LOCKS][FEWEST_BUCKETS];
+
     private final PostageLock[] locks = new PostageLock[LOCKS];
 
     PostageOwners() {
@@ -60,7 +66,7 @@ public final class PostageOwners {
         Thread self = Thread.currentThread();
         try {
             lock.acquire();
-            PostageOwned entry = buckets[hash & BUCKETS - 1];
+            PostageOwned entry = head(hash);
             while (entry != null && (entry.hash != hash || !entry.refersTo(object))) {
                 entry = entry.next;
             }
@@ -74,7 +80,16 @@ public final class PostageOwners {
 
     /** A quick check that needs no muting. The handover that brought the object to this thread has also published its entry. */
     boolean mayContain(Object object) {
-        return buckets[System.identityHashCode(object) & BUCKETS - 1] != null;
+        return head(System.identityHashCode(object)) != null;
+    }
+
+    private PostageOwned head(int hash) {
+        PostageOwned[] buckets = tables[hash & LOCKS - 1];
+        return buckets[bucket(hash, buckets)];
+    }
+
+    private static int bucket(int hash, PostageOwned[] buckets) {
+        return (hash / LOCKS) & (buckets.length - 1);
     }
 
     /**
@@ -135,7 +150,9 @@ public final class PostageOwners {
 
     /** Either may be null. The new entry goes in first, so that {@link #mayContain} never finds the bucket empty in between. */
     private void replace(PostageOwned old, PostageOwned entry) {
-        int bucket = (old == null ? entry : old).hash & BUCKETS - 1;
+        int hash = (old == null ? entry : old).hash;
+        PostageOwned[] buckets = tables[hash & LOCKS - 1];
+        int bucket = bucket(hash, buckets);
         if (entry != null) {
             entry.next = buckets[bucket];
             buckets[bucket] = entry;
@@ -155,16 +172,38 @@ public final class PostageOwners {
     private PostageOwned sweep(Object object, int hash) {
         PostageOwned found = null;
         PostageOwned kept = null;
-        for (PostageOwned entry = buckets[hash & BUCKETS - 1]; entry != null; entry = entry.next) {
+        PostageOwned[] buckets = tables[hash & LOCKS - 1];
+        int length = 0;
+        for (PostageOwned entry = head(hash); entry != null; entry = entry.next) {
             found = entry.hash == hash && entry.refersTo(object) ? entry : found;
             if (entry == found || (!entry.hasLapsed() && !entry.refersTo(null))) {
                 kept = entry;
+                length++;
             } else if (kept == null) {
-                buckets[hash & BUCKETS - 1] = entry.next;
+                buckets[bucket(hash, buckets)] = entry.next;
             } else {
                 kept.next = entry.next;
             }
         }
+        if (length > LONGEST_CHAIN && buckets.length < MOST_BUCKETS) {
+            tables[hash & LOCKS - 1] = doubled(buckets);
+        }
         return found;
+    }
+
+    private static PostageOwned[] doubled(PostageOwned[] buckets) {
+        PostageOwned[] larger = new PostageOwned[2 * buckets.length];
+        for (PostageOwned head : buckets) {
+            for (PostageOwned entry = head; entry != null; ) {
+                PostageOwned next = entry.next;
+                int bucket = bucket(entry.hash, larger);
+                entry.next = larger[bucket];
+                larger[bucket] = entry;
+                entry = next;
+            }
+        }
+        // mayContain reads the table without its lock
+        Unsafe.getUnsafe().storeFence();
+        return larger;
     }
 }

@@ -38,6 +38,15 @@ class PostageOwnersTest {
         assertThat(takeAll()).containsExactly(latest);
     }
 
+    @Test
+    void findsEveryTaskAfterGrowing() {
+        Owner owner = new Owner();
+        List<Object> tasks = Stream.generate(Object::new).limit(100_000).toList();
+        tasks.forEach(task -> owners.enqueue(task, owner));
+
+        assertThat(tasks).allMatch(task -> owners.mayContain(task) && owners.take(task, null) == owner);
+    }
+
     private Owner submit() {
         Owner owner = new Owner();
         owners.enqueue(shared, owner);
