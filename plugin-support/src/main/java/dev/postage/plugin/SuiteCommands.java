@@ -39,9 +39,9 @@ public record SuiteCommands(PostageCommand command, SuiteOptions options, List<C
         return read(options.arguments(), arguments, PostageCommand.NO_JOB_SUMMARY);
     }
 
-    /** Saves the costs of the tests that ran. The extra arguments are left out, because a limit must not get in the way. */
+    /** Saves the costs of the tests that ran. Of the extra arguments it gets only the limits on growth, which cannot fail it. */
     public void saveBaseline() throws PostageException {
-        read(List.of(), List.of("--save-baseline", options.baselineName()), Map.of())
+        read(options.growthLimits(), List.of("--save-baseline", options.baselineName()), Map.of())
                 .require();
     }
 

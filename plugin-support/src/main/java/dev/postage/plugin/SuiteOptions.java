@@ -27,4 +27,12 @@ public record SuiteOptions(
     boolean usesBaseline() {
         return baseline.isPresent() || Files.isRegularFile(directory.resolve("baselines/" + baselineName() + ".tests"));
     }
+
+    /** The arguments that limit growth. Saving needs them, to rewrite the entries that break them. */
+    List<String> growthLimits() {
+        return arguments.stream()
+                .filter(argument -> argument.matches(".*:.*<=\\s*\\+.*"))
+                .map(limit -> limit.startsWith("--limit=") ? limit : "--limit=" + limit)
+                .toList();
+    }
 }

@@ -5,6 +5,7 @@ import dev.postage.report.baseline.SavedSuite;
 import dev.postage.report.cost.Amount;
 import dev.postage.report.cost.MetricId;
 import dev.postage.report.cost.RowDetails;
+import dev.postage.report.cost.RowKind;
 import dev.postage.report.cost.SuiteCost;
 import dev.postage.report.cost.TestCost;
 import dev.postage.report.cost.TestDetails;
@@ -37,7 +38,7 @@ final class SuiteBuilder {
                         .map(test -> test(test, cost.metrics(), judged.isCompared()))
                         .toList(),
                 judged.tests().stream()
-                        .flatMap(test -> test.checks().stream().map(check -> check(test.cost(), check)))
+                        .flatMap(test -> test.checks().stream().map(check -> check(test, check)))
                         .toList(),
                 judged.baseline().map(name -> comparison(name, judged)),
                 cost.failedClasses(),
@@ -93,7 +94,10 @@ final class SuiteBuilder {
                 Optional.of(cost.row())
                         .filter(RowDetails::isRequest)
                         .map(row -> new TestSuite.Request(row.kind(), row.failed(), row.nested())),
-                Optional.of(true).filter(any -> cost.row().continued()));
+                Optional.of(true).filter(any -> cost.row().continued()),
+                Optional.of(true)
+                        .filter(any ->
+                                cost.row().kind() == RowKind.TEST && cost.row().handsOver()));
     }
 
     private static TestSuite.Recorded oneTime(TestCost cost, TestDetails details) {
@@ -111,7 +115,8 @@ final class SuiteBuilder {
         return Amounts.each(MetricId.standard(), metric -> new Amount(metric.of(total), Math.max(1, runs)));
     }
 
-    private static TestSuite.Check check(TestCost test, LimitCheck check) {
+    private static TestSuite.Check check(JudgedTest judged, LimitCheck check) {
+        TestCost test = judged.cost();
         return new TestSuite.Check(
                 test.names().get(0),
                 test.method().descriptor(),
@@ -121,7 +126,10 @@ final class SuiteBuilder {
                 check.before(),
                 check.allowed(),
                 Optional.of(check.limit()),
-                check.waiver());
+                check.waiver(),
+                check.before()
+                        .flatMap(before ->
+                                judged.meanBefore(check.limit().measure()).filter(saved -> !saved.equals(before))));
     }
 
     private static TestSuite.Comparison comparison(String baseline, JudgedSuite judged) {

@@ -87,6 +87,7 @@ public record TestSuite(
      * @param expectsException present and true if the test passes by throwing an exception
      * @param request present if its runs are requests to a service
      * @param continued present and true in the difference of two snapshots, if the lowest and highest costs may be from before it
+     * @param handsOver present and true if it is a test whose cost includes work on other threads
      */
     public record Test(
             String name,
@@ -101,7 +102,8 @@ public record TestSuite(
             Optional<Recorded> baselineOneTime,
             Optional<Boolean> expectsException,
             Optional<Request> request,
-            Optional<Boolean> continued) {}
+            Optional<Boolean> continued,
+            Optional<Boolean> handsOver) {}
 
     /**
      * What a row of requests stands for.
@@ -150,6 +152,7 @@ public record TestSuite(
      * @param allowed the highest allowed value; empty if there is nothing to grow from
      * @param limit the limit and where it was set; JSON of earlier releases does not have it
      * @param waiver why a default limit holds although the value is above it, as a clause
+     * @param lastSaved the mean at the last save, if growth has added up over several saves; {@code baseline} is then the mean before them
      */
     public record Check(
             String name,
@@ -160,7 +163,8 @@ public record TestSuite(
             Optional<Amount> baseline,
             Optional<Allowance> allowed,
             Optional<Limit> limit,
-            Optional<String> waiver) {
+            Optional<String> waiver,
+            Optional<Amount> lastSaved) {
         /** The test that was checked. */
         public TestName test() {
             return new TestName(name, descriptor);

@@ -1,6 +1,8 @@
 package dev.postage.report.verdict;
 
+import dev.postage.report.baseline.SavedSuite;
 import dev.postage.report.baseline.SuiteLimits;
+import dev.postage.report.cost.Amount;
 import dev.postage.report.cost.Measure;
 import dev.postage.report.cost.Metric;
 import dev.postage.report.cost.MetricId;
@@ -9,6 +11,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Replaces the strict default limits of a row with {@linkplain SuiteLimits#failing those that fail any gate}. */
@@ -29,13 +32,30 @@ public final class WideLimits {
         checks.removeIf(LimitCheck::isDefault);
         List<Limit> given = checks.stream().map(LimitCheck::limit).toList();
         AppliedLimits.remainingDefaults(Limit.of(SuiteLimits.failing(metrics)), given).stream()
-                .map(strict::check)
+                .map(limit -> sinceAccepted(strict, strict.check(limit)))
                 // most rows have no I/O at all
                 .filter(check -> check.before().isPresent()
                         && (check.actual().difference() > 0
                                 || check.limit().measure().id() instanceof Metric))
                 .forEach(checks::add);
         return strict.with(List.copyOf(checks));
+    }
+
+    /** A step that would only get a notice fails if it adds up with the earlier steps that were saved. */
+    private static LimitCheck sinceAccepted(JudgedTest strict, LimitCheck check) {
+        Limit limit = check.limit();
+        boolean stepped = limit.measure().id() instanceof Metric
+                && strict.grown().stream()
+                        .anyMatch(step -> step.limit().measure().equals(limit.measure()));
+        return strict.entry(Phase.STEADY)
+                .flatMap(SavedSuite.Entry::details)
+                .flatMap(SavedSuite.Details::accepted)
+                .filter(accepted -> stepped && !check.breaksDefault())
+                .map(accepted -> new Amount(limit.measure().id().of(accepted), 1))
+                .map(before -> LimitChecker.decided(
+                        limit, check.actual(), Optional.of(before), Allowance.of((Bound.Growth) limit.bound(), before)))
+                .filter(LimitCheck::breaksDefault)
+                .orElse(check);
     }
 
     /**

@@ -119,8 +119,7 @@ final class SuiteSections {
         String oneTime = tables.hasOneTime()
                 ? "'one-time' is the share of the instructions for class loading, static initialisers and linking. Comparisons with a baseline leave it out."
                 : "A first run includes one-time work such as class loading.";
-        List<String> notes =
-                new ArrayList<>(List.of(oneTime + " Work that a test hands to other threads is not counted."));
+        List<String> notes = new ArrayList<>(List.of(oneTime));
         suite.process().ifPresent(any -> notes.add("A request includes the work that it hands to other threads."));
         if (suite.unit() == Unit.OUTSIDE_INTRINSICS) {
             notes.add(

@@ -30,6 +30,7 @@ record SuiteWarnings(TestSuite suite, boolean upgrade) {
         List<String> notes =
                 new ArrayList<>(suite.notCompared().map(SuiteWarnings::gaps).orElse(List.of()));
         suite.baseline().map(this::baselineWarnings).ifPresent(notes::addAll);
+        notes.addAll(0, limitWarnings());
         notes.addAll(serviceWarnings());
         notes.addAll(countingWarnings());
         waivedByReason()
@@ -69,6 +70,30 @@ record SuiteWarnings(TestSuite suite, boolean upgrade) {
                 "Compared without the work handed to other threads, until you save the baseline again: %s.",
                 gaps.handedOver());
         return notes;
+    }
+
+    private List<String> limitWarnings() {
+        List<String> notes = new ArrayList<>();
+        addList(
+                notes,
+                "Small steps have added up over several saves, so 'before' is the cost before the first step: %s.",
+                checked(check ->
+                        check.outcome() == Outcome.BROKEN && check.lastSaved().isPresent()));
+        Set<String> handing = Set.copyOf(names(test -> test.handsOver().isPresent()));
+        addList(
+                notes,
+                "Fixed limits do not cover the work that these tests hand to other threads: %s.",
+                checked(check -> handing.contains(check.name())
+                        && check.limit().filter(limit -> !limit.needsBaseline()).isPresent()));
+        return notes;
+    }
+
+    private List<String> checked(Predicate<TestSuite.Check> chosen) {
+        return suite.limits().stream()
+                .filter(chosen)
+                .map(TestSuite.Check::name)
+                .distinct()
+                .toList();
     }
 
     private List<String> serviceWarnings() {

@@ -88,7 +88,12 @@ public record SuiteGate(
     private JudgedSuite check(SuiteCost suite, Optional<SavedSuite> recorded) throws LimitException, IOException {
         List<ScopedLimit> parsed = new ArrayList<>();
         for (String text : limits) {
-            parsed.add(applicable(text, suite));
+            // when only saving, a limit on growth merely selects the entries to rewrite
+            if (baseline.isPresent()
+                    || savedBaseline.isEmpty()
+                    || !ScopedLimit.parse(text).limit().needsBaseline()) {
+                parsed.add(applicable(text, suite));
+            }
         }
         JudgedSuite judged = new SuiteJudge(recorded, parsed).judge(suite);
         for (JudgedTest test : judged.tests()) {
@@ -180,7 +185,7 @@ public record SuiteGate(
             requireNotLeftOut(scoped, text, suite);
             throw new LimitException(text, noMatch(suite));
         }
-        if (scoped.limit().needsBaseline() && baseline.isEmpty() && savedBaseline.isEmpty()) {
+        if (scoped.limit().needsBaseline() && baseline.isEmpty()) {
             throw new LimitException(text, "limits growth, which needs a baseline. Add --baseline NAME");
         }
         return scoped;

@@ -5,6 +5,7 @@ import static dev.postage.report.runs.NoiseThresholds.SHARED_STATE_GROWTH_FACTOR
 import static dev.postage.report.runs.NoiseThresholds.UNLINKED_GROWTH_FACTOR;
 
 import dev.postage.report.baseline.SavedSuite;
+import dev.postage.report.cost.Metric;
 import dev.postage.report.cost.RowKind;
 import dev.postage.report.cost.SuiteCost;
 import dev.postage.report.cost.TestCost;
@@ -15,6 +16,7 @@ import dev.postage.report.runs.MethodKey;
 import dev.postage.report.verdict.GrowthCause;
 import dev.postage.report.verdict.JudgedSuite;
 import dev.postage.report.verdict.JudgedTest;
+import dev.postage.report.verdict.Origin;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -134,8 +136,12 @@ final class CauseFinder {
         return suspect.ran() && (requests.hasSameRequests(row) ? suspect.isHeavier(List.of(row)) : change.callsMore());
     }
 
-    private void explainTests(List<OwnGrowth> tests) {
-        tests.forEach(this::add);
+    private void explainTests(List<OwnGrowth> all) {
+        all.forEach(this::add);
+        Map<Boolean, List<OwnGrowth>> inexplicable =
+                all.stream().collect(Collectors.partitioningBy(this::isInexplicable));
+        inexplicable.get(true).forEach(test -> waivers.put(test.method(), Waiver.UNEXPLAINED));
+        List<OwnGrowth> tests = inexplicable.get(false);
         NoiseFilter filter = new NoiseFilter(unaffected, wholeSuite);
         Set<CodeChange> confirmed = affected.keySet().stream()
                 .filter(change -> filter.confirms(suspect(change, affected.get(change))))
@@ -148,6 +154,23 @@ final class CauseFinder {
         blameLargeGrowth(tests, UNLINKED_GROWTH_FACTOR, test -> isEdited(test) ? List.of() : reach.indirect());
         blameLargeGrowth(
                 tests, SHARED_STATE_GROWTH_FACTOR, test -> isEdited(test) ? List.of() : reach.stateReadBy(test));
+    }
+
+    /** An edit that calls nothing can still return another value. That shows as large growth, or in most of its tests. */
+    private boolean isInexplicable(OwnGrowth test) {
+        return !baseline.released()
+                && waivers.get(test.method()) == Waiver.UNCONFIRMED
+                && !test.grown().isEmpty()
+                && test.grown().stream()
+                        .allMatch(check -> check.limit().origin() instanceof Origin.BuiltIn
+                                && check.limit().measure().id() instanceof Metric)
+                && test.largestGrowth() < 1.5
+                && reached(test).stream()
+                        .allMatch(change -> reach.callsNothing(change)
+                                && !suspect(change, affected.get(change))
+                                        .showsIn(
+                                                test,
+                                                reach.of(test.test().cost()).get(change)));
     }
 
     private void add(OwnGrowth test) {

@@ -111,6 +111,10 @@ final class ChangeReach {
                         .allMatch(line -> line.calls().isEmpty());
     }
 
+    boolean calls(CodeChange caller, CodeChange callee) {
+        return methods.containsKey(caller.key()) && methods.get(caller.key()).calls(callee.key());
+    }
+
     /** The changes that can affect any test, through reflection or through state that was set up outside the tests. */
     List<CodeChange> indirect() {
         return indirect;

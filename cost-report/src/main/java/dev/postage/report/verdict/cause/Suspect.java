@@ -16,6 +16,13 @@ import java.util.Optional;
  */
 record Suspect(CodeChange change, List<OwnGrowth> tests, boolean ran, Optional<Counts> selfGrowth) {
 
+    /** Whether most of several tests grew, or its own cost in this one is enough to be half of that test's growth. */
+    boolean showsIn(OwnGrowth test, Counts selfCost) {
+        long grown = tests.stream().filter(each -> !each.grown().isEmpty()).count();
+        return (grown > 1 && 2 * grown > tests.size())
+                || share(selfGrowth.orElse(selfCost).combine(selfCost, Math::min), List.of(test)) >= 0.5;
+    }
+
     /** Whether the method visibly does more than before, compared with the growth of these tests. */
     boolean isHeavier(List<OwnGrowth> grown) {
         return change.callsMore() || change.kind() == CodeChange.Kind.LIBRARY || accountsFor(grown, 0.05);

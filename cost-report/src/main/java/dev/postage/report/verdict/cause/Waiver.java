@@ -8,6 +8,7 @@ enum Waiver {
     OTHER_REQUESTS("its requests may not be the same as in the baseline"),
     POLLING("it had to wait longer for the server"),
     OTHER_TEST("the test itself has changed"),
+    UNEXPLAINED("the changed code that it ran allocates nothing and calls nothing"),
     UNCONFIRMED("it ran changed code, but its growth is within the noise of this run");
 
     private final String reason;
