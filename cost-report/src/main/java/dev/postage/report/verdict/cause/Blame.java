@@ -20,8 +20,8 @@ final class Blame {
     /** A loop spends most of its work in callees, so even this share of the growth in its own instructions points to it. */
     private static final double NOTABLE_SHARE = 0.05;
 
-/** One more line doubles a tiny method, so doubling only suggests a loop if it adds this much. */
-private static final long LOOP_INSTRUCTIONS = 10_000;
+    /** One more line doubles a tiny method, so doubling only suggests a loop if it adds this much. */
+    private static final long LOOP_INSTRUCTIONS = 10_000;
 
     private final ChangeReach reach;
 
@@ -51,13 +51,11 @@ private static final long LOOP_INSTRUCTIONS = 10_000;
     }
 
     private List<CodeChange> ranked(List<Suspect> suspects) {
-        List<CodeChange> heavier = suspects.stream()
-                .filter(this::worksHarder)
-                .map(Suspect::change)
-                .toList();
+        List<CodeChange> heavier =
+                suspects.stream().filter(this::worksHarder).map(Suspect::change).toList();
         Map<CodeChange, Double> scores = new HashMap<>();
-        suspects.forEach(
-                suspect -> scores.put(suspect.change(), correlation(suspect) * plausibility(suspect, heavier) * activity(suspect)));
+        suspects.forEach(suspect -> scores.put(
+                suspect.change(), correlation(suspect) * plausibility(suspect, heavier) * activity(suspect)));
         return suspects.stream()
                 .map(Suspect::change)
                 .sorted(Comparator.comparing((CodeChange change) -> -scores.get(change))
@@ -77,49 +75,69 @@ private static final long LOOP_INSTRUCTIONS = 10_000;
                                 .count());
     }
 
-/** A weight for what the method itself is seen to do. Only the order of the resulting scores has a meaning. */
-private double plausibility(Suspect suspect, List<CodeChange> heavier) {
-CodeChange change = suspect.change();
-if (heavier.contains(change) && !onlyRunsMoreOften(change, heavier)) {
-return (change.callsMore() ? 2 : 1.5) + Math.min(1, share(suspect));
-}
-if (!suspect.ran()) { return 0.7; }
-if (change.callsMore()) {
-// a new method that does little itself is usually called by a changed one, which is the better place to look
-return change.kind() == CodeChange.Kind.ADDED ? 1.2 : 1.4;
-}
-if (reach.callsNothing(change)) { return 0.5; }
-return suspect.selfGrowth().filter(growth -> !growth.any(more -> more > 0)).isPresent() ? 0.7 : 1;
-}
+    /** A weight for what the method itself is seen to do. Only the order of the resulting scores has a meaning. */
+    private double plausibility(Suspect suspect, List<CodeChange> heavier) {
+        CodeChange change = suspect.change();
+        if (heavier.contains(change) && !onlyRunsMoreOften(change, heavier)) {
+            return (change.callsMore() ? 2 : 1.5) + Math.min(1, share(suspect));
+        }
+        if (!suspect.ran()) {
+            return 0.7;
+        }
+        if (change.callsMore()) {
+            // a new method that does little itself is usually called by a changed one, which is the better place to
+            // look
+            return change.kind() == CodeChange.Kind.ADDED ? 1.2 : 1.4;
+        }
+        if (reach.callsNothing(change)) {
+            return 0.5;
+        }
+        return suspect.selfGrowth()
+                        .filter(growth -> !growth.any(more -> more > 0))
+                        .isPresent()
+                ? 0.7
+                : 1;
+    }
 
-/** Whether the method's own cost has doubled, or is a notable part of the growth. */
-private boolean worksHarder(Suspect suspect) {
-long before = suspect.change().costBefore().map(Counts::instructions).orElse(0L);
-return share(suspect) >= NOTABLE_SHARE || (before > 0 && selfGrowth(suspect).instructions() > Math.max(before, LOOP_INSTRUCTIONS));
-}
+    /** Whether the method's own cost has doubled, or is a notable part of the growth. */
+    private boolean worksHarder(Suspect suspect) {
+        long before = suspect.change().costBefore().map(Counts::instructions).orElse(0L);
+        return share(suspect) >= NOTABLE_SHARE
+                || (before > 0 && selfGrowth(suspect).instructions() > Math.max(before, LOOP_INSTRUCTIONS));
+    }
 
-/** A method in the body of a new loop grows most, but the loop is to blame. */
-private boolean onlyRunsMoreOften(CodeChange change, List<CodeChange> heavier) {
-return !change.callsMore() && change.kind() == CodeChange.Kind.CHANGED && heavier.stream().anyMatch(caller -> !caller.equals(change) && reach.calls(caller, change));
-}
+    /** A method in the body of a new loop grows most, but the loop is to blame. */
+    private boolean onlyRunsMoreOften(CodeChange change, List<CodeChange> heavier) {
+        return !change.callsMore()
+                && change.kind() == CodeChange.Kind.CHANGED
+                && heavier.stream().anyMatch(caller -> !caller.equals(change) && reach.calls(caller, change));
+    }
 
-/** Of two similar suspects, prefers the one that ran more: by 3 % for each factor of ten. */
-private double activity(Suspect suspect) { return 1 + 0.03 * Math.log10(1.0 + selfCost(suspect.change()).instructions()); }
+    /** Of two similar suspects, prefers the one that ran more: by 3 % for each factor of ten. */
+    private double activity(Suspect suspect) {
+        return 1 + 0.03 * Math.log10(1.0 + selfCost(suspect.change()).instructions());
+    }
 
+    /** The part of its rows' growth that happened in the method itself. */
+    private double share(Suspect suspect) {
+        return Suspect.share(selfGrowth(suspect), open.get(suspect.change()));
+    }
 
-/** The part of its rows' growth that happened in the method itself. */
-private double share(Suspect suspect) { return Suspect.share(selfGrowth(suspect), open.get(suspect.change())); }
+    /** An estimate, because the baseline has only the method's total, part of whose growth may belong to rows that pass. */
+    private Counts selfGrowth(Suspect suspect) {
+        CodeChange change = suspect.change();
+        Counts now = selfCost(change);
+        return suspect.selfGrowth()
+                .map(total -> total.combine(now, Math::min))
+                .or(() -> change.costBefore().map(now::minus))
+                .orElse(change.kind() == CodeChange.Kind.ADDED ? now : Counts.ZERO);
+    }
 
-/** An estimate, because the baseline has only the method's total, part of whose growth may belong to rows that pass. */
-private Counts selfGrowth(Suspect suspect) {
-CodeChange change = suspect.change();
-Counts now = selfCost(change);
-return suspect.selfGrowth().map(total -> total.combine(now, Math::min)).or(() -> change.costBefore().map(now::minus)).orElse(change.kind() == CodeChange.Kind.ADDED ? now : Counts.ZERO);
-}
-
-private Counts selfCost(CodeChange change) {
-return open.get(change).stream().map(row -> reach.of(row.test().cost()).getOrDefault(change, Counts.ZERO)).reduce(Counts.ZERO, Counts::plus);
-}
+    private Counts selfCost(CodeChange change) {
+        return open.get(change).stream()
+                .map(row -> reach.of(row.test().cost()).getOrDefault(change, Counts.ZERO))
+                .reduce(Counts.ZERO, Counts::plus);
+    }
 
     private GrowthCause blameFirst(List<CodeChange> ranked) {
         List<OwnGrowth> grown = open.get(ranked.get(0)).stream()
