@@ -182,7 +182,7 @@ final class ReadRequestsTest extends ReadCommandFixture {
 
         assertThat(check(0, now.row(Kind.LISTENER, "ship", 21_000, 21_000)))
                 .contains("same  Shop.ship", "Compared without the work");
-        check(3, service("edited").row(Kind.LISTENER, "ship", 1_000, 1_100));
+        check(3, service("heavier").row(Kind.LISTENER, "ship", 1_000, 1_100));
     }
 
     @Test

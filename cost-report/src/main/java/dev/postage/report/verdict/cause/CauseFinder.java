@@ -44,8 +44,12 @@ final class CauseFinder {
     private final NoiseLevel noise;
     private final RequestRule requests;
     private final boolean wholeSuite;
+private final Growth growth;
 
-    private CauseFinder(SavedSuite baseline, SuiteCost suite, List<JudgedTest> tests) {
+/** Which limits the tests were checked against. Only small growth needs statistics to tell it from noise. */
+enum Growth { SMALL, LARGE }
+
+private CauseFinder(SavedSuite baseline, SuiteCost suite, List<JudgedTest> tests, Growth growth) { this.growth = growth;
         this.baseline = baseline;
         this.reach = new ChangeReach(
                 CodeDiff.between(baseline.code(), suite.code()),
@@ -71,12 +75,12 @@ final class CauseFinder {
     }
 
     /** The same verdicts with causes and waivers. Nothing changes if an earlier release saved the baseline. */
-    static JudgedSuite explain(JudgedSuite judged, SavedSuite baseline) {
+    static JudgedSuite explain(JudgedSuite judged, SavedSuite baseline, Growth growth) {
         List<JudgedTest> tests = judged.tests();
         if (tests.stream().allMatch(test -> test.grown().isEmpty())) {
             return judged;
         }
-        CauseFinder finder = new CauseFinder(baseline, judged.cost(), tests);
+        CauseFinder finder = new CauseFinder(baseline, judged.cost(), tests, growth);
         List<GrowthCause> causes = finder.causes(tests.stream()
                 .filter(JudgedTest::comparesOwnCost)
                 .map(OwnGrowth::of)
@@ -142,13 +146,8 @@ final class CauseFinder {
                 all.stream().collect(Collectors.partitioningBy(this::isInexplicable));
         inexplicable.get(true).forEach(test -> waivers.put(test.method(), Waiver.UNEXPLAINED));
         List<OwnGrowth> tests = inexplicable.get(false);
-        NoiseFilter filter = new NoiseFilter(unaffected, wholeSuite);
-        Set<CodeChange> confirmed = affected.keySet().stream()
-                .filter(change -> filter.confirms(suspect(change, affected.get(change))))
-                .collect(Collectors.toSet());
-        blameEach(
-                tests,
-                test -> isEdited(test) || Collections.disjoint(confirmed, reached(test)) ? List.of() : reached(test));
+        Set<CodeChange> confirmed = affected.keySet().stream().filter(this::isConfirmed).collect(Collectors.toSet());
+blameEach(tests, test -> !isEdited(test) && (!Collections.disjoint(confirmed, reached(test)) || isNewWork(test)) ? reached(test) : List.of());
         blameLargeGrowth(tests, 0, this::reached);
         blameLargeGrowth(tests, 0, reach::declarationsUsedBy);
         blameLargeGrowth(tests, UNLINKED_GROWTH_FACTOR, test -> isEdited(test) ? List.of() : reach.indirect());
@@ -156,15 +155,23 @@ final class CauseFinder {
                 tests, SHARED_STATE_GROWTH_FACTOR, test -> isEdited(test) ? List.of() : reach.stateReadBy(test));
     }
 
-    /** An edit that calls nothing can still return another value. That shows as large growth, or in most of its tests. */
+    private boolean isConfirmed(CodeChange change) {
+Suspect suspect = suspect(change, affected.get(change));
+return growth == Growth.LARGE ? suspect.isEvident() : new NoiseFilter(unaffected, wholeSuite).confirms(suspect);
+}
+
+private boolean isNewWork(OwnGrowth test) {
+return growth == Growth.LARGE && !noise.mayHaveInherited(test, reached(test).stream().anyMatch(CodeChange::callsMore));
+}
+
+/** An edit that calls nothing can still return another value. That shows as large growth, or in most of its tests. */
     private boolean isInexplicable(OwnGrowth test) {
-        return !baseline.released()
+        return growth == Growth.SMALL && !baseline.released()
                 && waivers.get(test.method()) == Waiver.UNCONFIRMED
-                && !test.grown().isEmpty()
-                && test.grown().stream()
+                && (test.breaks(Metric.BLOCKS) || test.breaks(Metric.BYTES)) && test.grown().stream()
                         .allMatch(check -> check.limit().origin() instanceof Origin.BuiltIn
                                 && check.limit().measure().id() instanceof Metric)
-                && test.largestGrowth() < 1.5
+                && test.largestGrowth() < 2
                 && reached(test).stream()
                         .allMatch(change -> reach.callsNothing(change)
                                 && !suspect(change, affected.get(change))
@@ -226,9 +233,9 @@ final class CauseFinder {
 
     private Suspect suspect(CodeChange change, List<OwnGrowth> tests) {
         Counts now = selfCosts.getOrDefault(change, Counts.ZERO);
-        Optional<Counts> growth =
+        Optional<Counts> selfGrowth =
                 change.costBefore().filter(before -> wholeSuite).map(now::minus);
-        return new Suspect(change, tests, now.instructions() > 0, growth);
+        return new Suspect(change, tests, now.instructions() > 0, selfGrowth);
     }
 
     private JudgedTest waived(JudgedTest test) {

@@ -11,7 +11,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-
 /**
  * Decides which growth fails a suite, and which only gets a notice.
  *
@@ -19,41 +18,35 @@ import java.util.stream.IntStream;
  */
 public record GateRule(SavedSuite baseline, boolean strict, Rerun rerun) {
 
-    /** The verdict on a suite that was checked against its strict limits. */
-    public JudgedSuite apply(JudgedSuite checked) {
-        JudgedSuite strictly = CauseFinder.explain(checked.map(rerun::clear), baseline);
-        if (strict) {
-            return strictly;
-        }
-        JudgedSuite widely = CauseFinder.explain(
-                checked.map(test ->
-                        rerun.clear(WideLimits.check(test, checked.cost().metrics()))),
-                baseline);
-        List<JudgedTest> tests = IntStream.range(0, checked.tests().size())
-                .mapToObj(row ->
-                        combined(widely.tests().get(row), strictly.tests().get(row)))
-                .toList();
-        return widely.explained(tests, widely.causes(), notices(strictly.causes(), tests));
-    }
+/** The verdict on a suite that was checked against its strict limits. */
+public JudgedSuite apply(JudgedSuite checked) {
+JudgedSuite small = CauseFinder.explain(checked.map(rerun::clear), baseline, CauseFinder.Growth.SMALL);
+if (strict && baseline.released()) { return small; }
+JudgedSuite large = CauseFinder.explain(checked.map(test -> rerun.clear(WideLimits.check(test, checked.cost().metrics()))), baseline, CauseFinder.Growth.LARGE);
+List<JudgedTest> tests = IntStream.range(0, checked.tests().size()).mapToObj(row -> combined(large.tests().get(row), small.tests().get(row))).toList();
+List<GrowthCause> further = without(small.causes(), strict ? large.causes().stream().flatMap(cause -> cause.tests().stream()) : large.tests().stream().filter(test -> !test.grown().isEmpty()));
+return strict ? large.explained(tests, merged(large.causes(), further), List.of()) : large.explained(tests, large.causes(), further);
+}
 
-    private static JudgedTest combined(JudgedTest wide, JudgedTest strict) {
-        return wide.grown().isEmpty() ? WideLimits.withSmallGrowth(wide, strict.waived(Waiver.SMALL.reason())) : wide;
-    }
+private JudgedTest combined(JudgedTest large, JudgedTest small) {
+if (large.grown().isEmpty()) { return strict ? small : WideLimits.withSmallGrowth(large, small.waived(Waiver.SMALL.reason())); }
+return strict && !small.grown().isEmpty() ? small : large;
+}
 
-    /** The causes that would fail a strict gate, without the rows that fail anyway. */
-    private static List<GrowthCause> notices(List<GrowthCause> causes, List<JudgedTest> tests) {
-        Set<MethodKey> failed = tests.stream()
-                .filter(test -> !test.grown().isEmpty())
-                .map(test -> test.cost().method())
-                .collect(Collectors.toSet());
-        return causes.stream()
-                .map(cause -> new GrowthCause(
-                        cause.change(),
-                        cause.tests().stream()
-                                .filter(test -> !failed.contains(test.cost().method()))
-                                .toList(),
-                        cause.alternatives()))
-                .filter(cause -> !cause.tests().isEmpty())
-                .toList();
-    }
+private static List<GrowthCause> without(List<GrowthCause> causes, Stream<JudgedTest> tests) {
+Set<MethodKey> listed = tests.map(test -> test.cost().method()).collect(Collectors.toSet());
+return causes.stream()
+.map(cause -> new GrowthCause(cause.change(), cause.tests().stream().filter(test -> !listed.contains(test.cost().method())).toList(), cause.alternatives()))
+.filter(cause -> !cause.tests().isEmpty()).toList();
+}
+
+private static List<GrowthCause> merged(List<GrowthCause> first, List<GrowthCause> further) {
+Map<CodeChange, GrowthCause> causes = new LinkedHashMap<>();
+Stream.concat(first.stream(), further.stream()).forEach(cause -> causes.merge(cause.change(), cause, GateRule::merged));
+return List.copyOf(causes.values());
+}
+
+private static GrowthCause merged(GrowthCause one, GrowthCause other) {
+return new GrowthCause(one.change(), Stream.concat(one.tests().stream(), other.tests().stream()).toList(), one.alternatives().stream().filter(other.alternatives()::contains).toList());
+}
 }

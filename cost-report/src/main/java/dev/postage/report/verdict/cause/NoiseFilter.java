@@ -21,9 +21,9 @@ record NoiseFilter(List<OwnGrowth> unaffected, boolean wholeSuite) {
     boolean confirms(Suspect suspect) {
         List<OwnGrowth> tests = suspect.tests();
         List<OwnGrowth> grown =
-                tests.stream().filter(test -> !test.grown().isEmpty()).toList();
+                suspect.grown();
         boolean heavier = suspect.isHeavier(grown);
-        if (suspect.accountsFor(grown, 0.5) || (heavier && 2 * grown.size() > tests.size())) {
+        if (suspect.isEvident()) {
             return true;
         }
         double minRate = !wholeSuite && grown.stream().allMatch(OwnGrowth::hasMoreOneTimeWork)

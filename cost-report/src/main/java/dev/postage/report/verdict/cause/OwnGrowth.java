@@ -55,10 +55,10 @@ record OwnGrowth(JudgedTest test, List<LimitCheck> grown) {
     }
 
     /** If so, it has probably become the first test to use something. */
-    boolean hasMoreOneTimeWork() {
-        return now().oneTime(test.compared().available(Phase.STEADY)).instructions()
-                > before().oneTime().instructions();
-    }
+    boolean hasMoreOneTimeWork() { return oneTimeGrowth() > 0; }
+
+/** In instructions, over all its runs. */
+long oneTimeGrowth() { return now().oneTime(test.compared().available(Phase.STEADY)).instructions() - before().oneTime().instructions(); }
 
     /** The methods and libraries that it ran. */
     Stream<MethodKey> code() {
