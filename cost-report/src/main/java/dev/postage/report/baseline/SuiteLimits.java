@@ -33,14 +33,23 @@ public final class SuiteLimits {
             MetricType.FILE_BYTES_WRITTEN);
 
     /**
- * A baseline does not list these, so other values need a new version of its format. Observed in three projects: ordinary commits
- * grew no test by more than 61 %, and each reverted fix that showed at all grew one by 82 % or more. The floor on bytes leaves room
- * for pooled buffers. Copying includes one-time work, and has doubled in an ordinary commit. The limits on I/O have no data behind them.
- */
-private static final List<DefaultLimit> FAILING = DefaultLimit.parseAll(List.of(
-"instructions<=+75%+2000","objects<=+75%+100","bytes<=+75%+100000","bytes.copied<=+300%+20000000",
-"sql.statements<=+0%+0.2","sql.commits<=+0%+0.2","http.calls<=+0%+0.2","file.syncs<=+5%+0.1",
-"socket.writes<=+75%+10","socket.connections<=+75%+3","file.writes<=+75%+10","waits.micros<=+75%+4000"));
+     * A baseline does not list these, so other values need a new version of its format. Observed in three projects: ordinary commits
+     * grew no test by more than 61 %, and each reverted fix that showed at all grew one by 82 % or more. The floor on bytes leaves room
+     * for pooled buffers. Copying includes one-time work, and has doubled in an ordinary commit. The limits on I/O have no data behind them.
+     */
+    private static final List<DefaultLimit> FAILING = DefaultLimit.parseAll(List.of(
+            "instructions<=+75%+2000",
+            "objects<=+75%+100",
+            "bytes<=+75%+100000",
+            "bytes.copied<=+300%+20000000",
+            "sql.statements<=+0%+0.2",
+            "sql.commits<=+0%+0.2",
+            "http.calls<=+0%+0.2",
+            "file.syncs<=+5%+0.1",
+            "socket.writes<=+75%+10",
+            "socket.connections<=+75%+3",
+            "file.writes<=+75%+10",
+            "waits.micros<=+75%+4000"));
 
     private SuiteLimits() {}
 

@@ -162,8 +162,8 @@ public final class NoiseThresholds {
     /** Work rarely costs exactly the same in another test, so amounts within this factor may be the same work. */
     public static final int SIMILAR_WORK_FACTOR = 2;
 
-/** Large growth is only taken for work that has moved if another test's saving matches it this closely. */
-public static final int MOVED_WORK_PERCENT = 25;
+    /** Large growth is only taken for work that has moved if another test's saving matches it this closely. */
+    public static final int MOVED_WORK_PERCENT = 25;
 
     /**
      * If a run has any noise, smaller growth may be part of it. Observed: shuffling jsoup's tests made three of them

@@ -37,7 +37,9 @@ public final class WideLimits {
                 .filter(check -> check.before().isPresent()
                         && (check.actual().difference() > 0
                                 || check.limit().measure().id() instanceof Metric))
-                .map(check -> buysSpeed(strict, check) ? check.waived("it trades memory for fewer instructions") : check).forEach(checks::add);
+                .map(check ->
+                        buysSpeed(strict, check) ? check.waived("it trades memory for fewer instructions") : check)
+                .forEach(checks::add);
         return strict.with(List.copyOf(checks));
     }
 
@@ -45,7 +47,9 @@ public final class WideLimits {
     private static LimitCheck sinceAccepted(JudgedTest strict, LimitCheck check) {
         Limit limit = check.limit();
         boolean stepped = limit.measure().id() instanceof Metric
-                && check.before().filter(before -> check.actual().compareTo(before) > 0).isPresent();
+                && check.before()
+                        .filter(before -> check.actual().compareTo(before) > 0)
+                        .isPresent();
         return strict.entry(Phase.STEADY)
                 .flatMap(SavedSuite.Entry::details)
                 .flatMap(SavedSuite.Details::accepted)
@@ -58,19 +62,21 @@ public final class WideLimits {
     }
 
     /** A cache or an index is no regression if it saves an instruction for each byte that it adds. */
-private static boolean buysSpeed(JudgedTest test, LimitCheck check) {
-MetricId metric = check.limit().measure().id();
-return check.breaksDefault() && (metric == Metric.BLOCKS || metric == Metric.BYTES) && -growth(test, Metric.INSTRUCTIONS) > Math.max(0, growth(test, Metric.BYTES));
-}
+    private static boolean buysSpeed(JudgedTest test, LimitCheck check) {
+        MetricId metric = check.limit().measure().id();
+        return check.breaksDefault()
+                && (metric == Metric.BLOCKS || metric == Metric.BYTES)
+                && -growth(test, Metric.INSTRUCTIONS) > Math.max(0, growth(test, Metric.BYTES));
+    }
 
-private static long growth(JudgedTest test, MetricId metric) {
-Amount now = test.mean(Measure.steady(metric));
-Amount before = test.meanBefore(Measure.steady(metric)).orElseThrow();
-return now.difference() / now.messages() - before.difference() / before.messages();
-}
+    private static long growth(JudgedTest test, MetricId metric) {
+        Amount now = test.mean(Measure.steady(metric));
+        Amount before = test.meanBefore(Measure.steady(metric)).orElseThrow();
+        return now.difference() / now.messages() - before.difference() / before.messages();
+    }
 
-/**
- * The checks of a row that passes, with each strict limit that it exceeds in place of the wide one.
+    /**
+     * The checks of a row that passes, with each strict limit that it exceeds in place of the wide one.
      *
      * @param strict the same row, whose broken strict limits are all waived
      */

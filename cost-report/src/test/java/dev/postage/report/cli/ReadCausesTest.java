@@ -93,7 +93,7 @@ final class ReadCausesTest extends ReadCommandFixture {
         return new CodeCounts.Method(new MethodName("Cart", name, "()V"));
     }
 
-    private static RawCounts file(List<PointCounts> points, CodeCounts code) {
+    static RawCounts file(List<PointCounts> points, CodeCounts code) {
         return new RawCounts(
                 new TreeMap<>(Map.of("java.runtime.version", "17.0.15+6", "unit.counted", "outside-intrinsics")),
                 0,

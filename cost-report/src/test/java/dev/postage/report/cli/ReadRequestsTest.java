@@ -236,4 +236,12 @@ final class ReadRequestsTest extends ReadCommandFixture {
         output(0, counts, "--limit", "*:instructions<=1000");
         output(3, counts, "--limit", "* /*:instructions<=1000");
     }
+
+    @Test
+    void oneMoreStatementFailsTheDefaultGateAndNamesTheListener() throws IOException {
+        output(0, service("same").row(Kind.LISTENER, "ship", 19_900, 19_900), "--save-baseline", "main");
+
+        assertThat(check(3, service("heavier").row(Kind.LISTENER, "ship", 20_000, 20_000)))
+                .contains("has changed, and the listener Shop.ship costs more");
+    }
 }

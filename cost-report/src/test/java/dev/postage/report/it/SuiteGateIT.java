@@ -42,7 +42,7 @@ final class SuiteGateIT {
                 "classes",
                 "apples pears earlier check labels total priced extended sized=10 ring skips drops refuses nests generated"
                         + " configures setUp copies reworded");
-        saving = CommandLineRun.of(folder, "read", "saved.counts", "--save-baseline", "main", "--json", "-")
+        saving = CommandLineRun.of(folder, "read", "saved.counts", "--save-baseline", "main", "--strict", "--json", "-")
                 .ends(0);
     }
 

@@ -44,12 +44,16 @@ final class CauseFinder {
     private final NoiseLevel noise;
     private final RequestRule requests;
     private final boolean wholeSuite;
-private final Growth growth;
+    private final Growth growth;
 
-/** Which limits the tests were checked against. Only small growth needs statistics to tell it from noise. */
-enum Growth { SMALL, LARGE }
+    /** Which limits the tests were checked against. Only small growth needs statistics to tell it from noise. */
+    enum Growth {
+        SMALL,
+        LARGE
+    }
 
-private CauseFinder(SavedSuite baseline, SuiteCost suite, List<JudgedTest> tests, Growth growth) { this.growth = growth;
+    private CauseFinder(SavedSuite baseline, SuiteCost suite, List<JudgedTest> tests, Growth growth) {
+        this.growth = growth;
         this.baseline = baseline;
         this.reach = new ChangeReach(
                 CodeDiff.between(baseline.code(), suite.code()),
@@ -98,7 +102,8 @@ private CauseFinder(SavedSuite baseline, SuiteCost suite, List<JudgedTest> tests
         explainRequests(served);
         Map<Boolean, List<OwnGrowth>> polled = rows.stream()
                 .filter(row -> !row.isRequest() && hasKnownCode(row))
-                .collect(Collectors.partitioningBy(test -> !served.isEmpty() && test.polledLonger()));
+                .collect(Collectors.partitioningBy(test ->
+                        test.polledLonger() && (!served.isEmpty() || (growth == Growth.LARGE && !callsMore(test)))));
         polled.get(true).forEach(test -> waivers.put(test.method(), Waiver.POLLING));
         explainTests(polled.get(false));
         return blame.causes(change -> suspect(
@@ -131,7 +136,11 @@ private CauseFinder(SavedSuite baseline, SuiteCost suite, List<JudgedTest> tests
                         .filter(change -> requests.confirms(row, isHeavier(change, row)))
                         .toList());
         blameEach(open, row -> requests.confirms(row, false) ? reach.declarationsUsedBy(row) : List.of());
-        blameEach(open, row -> requests.confirmsIndirect(row) ? reach.indirect() : List.of());
+        blameEach(
+                open,
+                row -> requests.confirmsIndirect(row) && (growth == Growth.SMALL || row.breaksRepeatableMetric())
+                        ? reach.indirect()
+                        : List.of());
     }
 
     /** A method's total also grows if it only gets more requests. */
@@ -146,9 +155,22 @@ private CauseFinder(SavedSuite baseline, SuiteCost suite, List<JudgedTest> tests
                 all.stream().collect(Collectors.partitioningBy(this::isInexplicable));
         inexplicable.get(true).forEach(test -> waivers.put(test.method(), Waiver.UNEXPLAINED));
         List<OwnGrowth> tests = inexplicable.get(false);
-        Set<CodeChange> confirmed = affected.keySet().stream().filter(this::isConfirmed).collect(Collectors.toSet());
-blameEach(tests, test -> !isEdited(test) && (!Collections.disjoint(confirmed, reached(test)) || isNewWork(test)) ? reached(test) : List.of());
+        Set<CodeChange> confirmed =
+                affected.keySet().stream().filter(this::isConfirmed).collect(Collectors.toSet());
+        blameEach(
+                tests,
+                test -> !isEdited(test) && (!Collections.disjoint(confirmed, reached(test)) || isNewWork(test))
+                        ? reached(test)
+                        : List.of());
         blameLargeGrowth(tests, 0, this::reached);
+        blameIndirectly(tests);
+    }
+
+    /** These leads are too weak for metrics that depend on timing. */
+    private void blameIndirectly(List<OwnGrowth> all) {
+        List<OwnGrowth> tests = all.stream()
+                .filter(test -> growth == Growth.SMALL || test.breaksRepeatableMetric())
+                .toList();
         blameLargeGrowth(tests, 0, reach::declarationsUsedBy);
         blameLargeGrowth(tests, UNLINKED_GROWTH_FACTOR, test -> isEdited(test) ? List.of() : reach.indirect());
         blameLargeGrowth(
@@ -156,19 +178,25 @@ blameEach(tests, test -> !isEdited(test) && (!Collections.disjoint(confirmed, re
     }
 
     private boolean isConfirmed(CodeChange change) {
-Suspect suspect = suspect(change, affected.get(change));
-return growth == Growth.LARGE ? suspect.isEvident() : new NoiseFilter(unaffected, wholeSuite).confirms(suspect);
-}
+        Suspect suspect = suspect(change, affected.get(change));
+        return growth == Growth.LARGE ? suspect.isEvident() : new NoiseFilter(unaffected, wholeSuite).confirms(suspect);
+    }
 
-private boolean isNewWork(OwnGrowth test) {
-return growth == Growth.LARGE && !noise.mayHaveInherited(test, reached(test).stream().anyMatch(CodeChange::callsMore));
-}
+    private boolean isNewWork(OwnGrowth test) {
+        return growth == Growth.LARGE && !noise.mayHaveInherited(test, callsMore(test));
+    }
 
-/** An edit that calls nothing can still return another value. That shows as large growth, or in most of its tests. */
+    private boolean callsMore(OwnGrowth test) {
+        return reached(test).stream().anyMatch(CodeChange::callsMore);
+    }
+
+    /** An edit that calls nothing can still return another value. That shows as large growth, or in most of its tests. */
     private boolean isInexplicable(OwnGrowth test) {
-        return growth == Growth.SMALL && !baseline.released()
+        return growth == Growth.SMALL
+                && !baseline.released()
                 && waivers.get(test.method()) == Waiver.UNCONFIRMED
-                && (test.breaks(Metric.BLOCKS) || test.breaks(Metric.BYTES)) && test.grown().stream()
+                && (test.breaks(Metric.BLOCKS) || test.breaks(Metric.BYTES))
+                && test.grown().stream()
                         .allMatch(check -> check.limit().origin() instanceof Origin.BuiltIn
                                 && check.limit().measure().id() instanceof Metric)
                 && test.largestGrowth() < 2

@@ -20,8 +20,7 @@ import org.apache.commons.statistics.distribution.BinomialDistribution;
 record NoiseFilter(List<OwnGrowth> unaffected, boolean wholeSuite) {
     boolean confirms(Suspect suspect) {
         List<OwnGrowth> tests = suspect.tests();
-        List<OwnGrowth> grown =
-                suspect.grown();
+        List<OwnGrowth> grown = suspect.grown();
         boolean heavier = suspect.isHeavier(grown);
         if (suspect.isEvident()) {
             return true;

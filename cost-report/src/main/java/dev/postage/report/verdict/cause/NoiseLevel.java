@@ -11,6 +11,7 @@ import dev.postage.report.baseline.SavedSuite;
 import dev.postage.report.cost.MetricId;
 import dev.postage.report.cost.code.SavedCode;
 import dev.postage.report.runs.Counts;
+import dev.postage.report.runs.NoiseThresholds;
 import dev.postage.report.verdict.JudgedTest;
 import java.util.HashMap;
 import java.util.List;
@@ -64,25 +65,33 @@ final class NoiseLevel {
     }
 
     /**
- * Whether other tests have shed the work that this one gained. Either one has saved about as much, or one has saved more and
- * passed on its one-time work too.
- *
- * @param callsMore whether it ran a new call, which says more than a skipped test that happened to cost as much
- */
-boolean mayHaveInherited(OwnGrowth test, boolean callsMore) {
-return test.grown().stream().map(check -> check.limit().measure().id()).allMatch(metric -> {
-double growth = test.growth(metric) * test.runs();
-boolean first = test.hasMoreOneTimeWork();
-return compared.stream().anyMatch(other -> other.knows(metric) && covers(-other.growth(metric) * other.runs(), growth, first && other.oneTimeGrowth() < 0))
-|| ((first || !callsMore) && absent.values().stream().anyMatch(cost -> covers(metric.of(cost), growth, first)));
-});
-}
+     * Whether other tests have shed the work that this one gained. Either one has saved about as much, or one has saved more and
+     * passed on its one-time work too.
+     *
+     * @param callsMore whether it ran a new call, which says more than a skipped test that happened to cost as much
+     */
+    boolean mayHaveInherited(OwnGrowth test, boolean callsMore) {
+        return test.grown().stream().map(check -> check.limit().measure().id()).allMatch(metric -> {
+            double growth = test.growth(metric) * test.runs();
+            boolean first = test.hasMoreOneTimeWork();
+            return compared.stream()
+                            .anyMatch(other -> other.knows(metric)
+                                    && covers(
+                                            -other.growth(metric) * other.runs(),
+                                            growth,
+                                            first && other.oneTimeGrowth() < 0))
+                    || ((first || !callsMore)
+                            && absent.values().stream()
+                                    .anyMatch(cost -> covers((double) metric.of(cost), growth, first)));
+        });
+    }
 
-private static boolean covers(double saving, double growth, boolean orMore) {
-return Math.abs(saving - growth) <= growth * NoiseThresholds.MOVED_WORK_PERCENT / 100 || (orMore && saving > growth);
-}
+    private static boolean covers(double saving, double growth, boolean orMore) {
+        return Math.abs(saving - growth) <= growth * NoiseThresholds.MOVED_WORK_PERCENT / 100
+                || (orMore && saving > growth);
+    }
 
-/** A test cannot inherit more of a method's work than all tests together used to do. */
+    /** A test cannot inherit more of a method's work than all tests together used to do. */
     private boolean doesNewWork(OwnGrowth test, MetricId metric) {
         return test.relativeGrowth(metric) >= LARGE_GROWTH_FACTOR
                 && test.selfCosts().entrySet().stream().anyMatch(method -> {

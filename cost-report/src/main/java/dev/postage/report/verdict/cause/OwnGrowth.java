@@ -1,6 +1,7 @@
 package dev.postage.report.verdict.cause;
 
 import dev.postage.report.baseline.SavedSuite;
+import dev.postage.report.baseline.SuiteLimits;
 import dev.postage.report.cost.Amount;
 import dev.postage.report.cost.Measure;
 import dev.postage.report.cost.MetricId;
@@ -55,10 +56,15 @@ record OwnGrowth(JudgedTest test, List<LimitCheck> grown) {
     }
 
     /** If so, it has probably become the first test to use something. */
-    boolean hasMoreOneTimeWork() { return oneTimeGrowth() > 0; }
+    boolean hasMoreOneTimeWork() {
+        return oneTimeGrowth() > 0;
+    }
 
-/** In instructions, over all its runs. */
-long oneTimeGrowth() { return now().oneTime(test.compared().available(Phase.STEADY)).instructions() - before().oneTime().instructions(); }
+    /** In instructions, over all its runs. */
+    long oneTimeGrowth() {
+        return now().oneTime(test.compared().available(Phase.STEADY)).instructions()
+                - before().oneTime().instructions();
+    }
 
     /** The methods and libraries that it ran. */
     Stream<MethodKey> code() {
@@ -81,6 +87,12 @@ long oneTimeGrowth() { return now().oneTime(test.compared().available(Phase.STEA
 
     boolean breaks(MetricId metric) {
         return grown.stream().anyMatch(check -> check.limit().measure().id().equals(metric));
+    }
+
+    boolean breaksRepeatableMetric() {
+        return grown.stream()
+                .map(check -> check.limit().measure().id())
+                .anyMatch(metric -> !metric.type().isBuiltIn() || SuiteLimits.isOperation(metric));
     }
 
     boolean grewAtAll() {

@@ -17,15 +17,17 @@ import java.util.Optional;
 record Suspect(CodeChange change, List<OwnGrowth> tests, boolean ran, Optional<Counts> selfGrowth) {
 
     /** Those of its tests that break a limit on growth. */
-List<OwnGrowth> grown() { return tests.stream().filter(test -> !test.grown().isEmpty()).toList(); }
+    List<OwnGrowth> grown() {
+        return tests.stream().filter(test -> !test.grown().isEmpty()).toList();
+    }
 
-/** Whether half of the growth is in the method itself, or it visibly does more and most of its tests grew. */
-boolean isEvident() {
-List<OwnGrowth> grown = grown();
-return accountsFor(grown, 0.5) || (isHeavier(grown) && 2 * grown.size() > tests.size());
-}
+    /** Whether half of the growth is in the method itself, or it visibly does more and most of its tests grew. */
+    boolean isEvident() {
+        List<OwnGrowth> grown = grown();
+        return accountsFor(grown, 0.5) || (isHeavier(grown) && 2 * grown.size() > tests.size());
+    }
 
-/** Whether most of several tests grew, or its own cost in this one is enough to be half of that test's growth. */
+    /** Whether most of several tests grew, or its own cost in this one is enough to be half of that test's growth. */
     boolean showsIn(OwnGrowth test, Counts selfCost) {
         long grown = grown().size();
         return (grown > 1 && 2 * grown > tests.size())
