@@ -110,7 +110,14 @@ final class ReadCausesTest extends ReadCommandFixture {
                 Optional.of(code));
     }
 
-    private String check(int exitCode, String... options) {
+    /** Such a baseline is judged by its strict limits and the noise alone. */
+private void saveVersion4(IntToLongFunction own) throws IOException {
+String entries = IntStream.range(0, TESTS).mapToObj(test -> "scenario shop.CartTest.test" + test + "()V first\n  messages 1\n  steady " + own.applyAsLong(test) + " 10 240\n  one-time 0 0 0\n").collect(Collectors.joining());
+Files.writeString(folder.resolve("baselines/main.tests"), Files.readString(STORED.resolve("03a0c88-cart.tests"))
+.replaceFirst("(?s)scenario shop.*?\n\n", entries).replaceFirst(" 3 0 0", " " + 3 * TESTS + " 0 0").replaceFirst(" 3 0 0", " " + 3 * PAYING + " 0 0"));
+}
+
+private String check(int exitCode, String... options) {
         List<String> words = new ArrayList<>(List.of("suite.counts", "--baseline", "main"));
         words.addAll(List.of(options));
         return read(exitCode, words.toArray(String[]::new)).out();
@@ -179,7 +186,7 @@ final class ReadCausesTest extends ReadCommandFixture {
     }
 
     @Test
-    void growthFarBeyondTheNoiseFailsAlthoughOtherTestsBecameCheaper() throws IOException {
+    void growthFarBeyondTheNoiseFailsAlthoughOtherTestsBecameCheaper() throws IOException { saveVersion4(test -> 1_000);
         counts(reworded, TESTS, test -> test == 20 ? 3_001 : test > 20 ? 500 : 1_000, 0);
         assertThat(check(3)).contains("Cart.add(Cart.java:3) has changed, and 1 test");
 
@@ -189,8 +196,7 @@ final class ReadCausesTest extends ReadCommandFixture {
 
     @Test
     void aHugeTestThatIsGoneOrCheaperExcusesOnlyWorkThatCanHaveMoved() throws IOException {
-        counts(original, TESTS, test -> test == TESTS - 1 ? 9_000_000 : 1_000, 0);
-        read(0, "suite.counts", "--strict", "--save-baseline", "main");
+        saveVersion4(test -> test == TESTS - 1 ? 9_000_000 : 1_000);
 
         for (int tests : List.of(TESTS, TESTS - 1)) {
             counts(reworded, tests, test -> test == 20 ? 500_000 : test == 21 ? 500 : 1_000, 0);

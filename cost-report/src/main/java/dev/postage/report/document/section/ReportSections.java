@@ -66,7 +66,7 @@ public final class ReportSections {
         SuiteNotices notices = new SuiteNotices(report.suites());
         Section details =
                 notices.details(leadIf(verbosity.allTests()), verbosity.allTests() ? Integer.MAX_VALUE : MAX_TESTS);
-        return failures(report) == 0 ? List.of(notices.brief(), details) : List.of(details);
+        return failures(report) == 0 ? List.of(notices.brief(report.upgrade().isPresent()), details) : List.of(details);
     }
 
     private static List<Section> scenarios(
