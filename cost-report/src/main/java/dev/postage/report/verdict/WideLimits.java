@@ -6,16 +6,21 @@ import dev.postage.report.cost.Amount;
 import dev.postage.report.cost.Measure;
 import dev.postage.report.cost.Metric;
 import dev.postage.report.cost.MetricId;
+import dev.postage.report.cost.MetricType;
 import dev.postage.report.cost.Phase;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** Replaces the strict default limits of a row with {@linkplain SuiteLimits#failing those that fail any gate}. */
 public final class WideLimits {
+    /** Only a row with many runs has strict limits on these. One more write in each is no accident, so they stay. */
+    private static final Set<MetricType> WRITES = Set.of(MetricType.SOCKET_WRITES, MetricType.FILE_WRITES);
+
     private WideLimits() {}
 
     /**
@@ -29,7 +34,8 @@ public final class WideLimits {
             return strict;
         }
         List<LimitCheck> checks = new ArrayList<>(strict.checks());
-        checks.removeIf(LimitCheck::isDefault);
+        checks.removeIf(check -> check.isDefault()
+                && !WRITES.contains(check.limit().measure().id().type()));
         List<Limit> given = checks.stream().map(LimitCheck::limit).toList();
         AppliedLimits.remainingDefaults(Limit.of(SuiteLimits.failing(metrics)), given).stream()
                 .map(limit -> sinceAccepted(strict, strict.check(limit)))

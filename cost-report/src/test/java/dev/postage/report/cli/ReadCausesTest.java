@@ -24,6 +24,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.IntToLongFunction;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -111,13 +112,20 @@ final class ReadCausesTest extends ReadCommandFixture {
     }
 
     /** Such a baseline is judged by its strict limits and the noise alone. */
-private void saveVersion4(IntToLongFunction own) throws IOException {
-String entries = IntStream.range(0, TESTS).mapToObj(test -> "scenario shop.CartTest.test" + test + "()V first\n  messages 1\n  steady " + own.applyAsLong(test) + " 10 240\n  one-time 0 0 0\n").collect(Collectors.joining());
-Files.writeString(folder.resolve("baselines/main.tests"), Files.readString(STORED.resolve("03a0c88-cart.tests"))
-.replaceFirst("(?s)scenario shop.*?\n\n", entries).replaceFirst(" 3 0 0", " " + 3 * TESTS + " 0 0").replaceFirst(" 3 0 0", " " + 3 * PAYING + " 0 0"));
-}
+    private void saveVersion4(IntToLongFunction own) throws IOException {
+        String entries = IntStream.range(0, TESTS)
+                .mapToObj(test -> "scenario shop.CartTest.test" + test + "()V first\n  messages 1\n  steady "
+                        + own.applyAsLong(test) + " 10 240\n  one-time 0 0 0\n")
+                .collect(Collectors.joining());
+        Files.writeString(
+                folder.resolve("baselines/main.tests"),
+                Files.readString(STORED.resolve("03a0c88-cart.tests"))
+                        .replaceFirst("(?s)scenario shop.*?\n\n", entries)
+                        .replaceFirst(" 3 0 0", " " + 3 * TESTS + " 0 0")
+                        .replaceFirst(" 3 0 0", " " + 3 * PAYING + " 0 0"));
+    }
 
-private String check(int exitCode, String... options) {
+    private String check(int exitCode, String... options) {
         List<String> words = new ArrayList<>(List.of("suite.counts", "--baseline", "main"));
         words.addAll(List.of(options));
         return read(exitCode, words.toArray(String[]::new)).out();
@@ -186,7 +194,8 @@ private String check(int exitCode, String... options) {
     }
 
     @Test
-    void growthFarBeyondTheNoiseFailsAlthoughOtherTestsBecameCheaper() throws IOException { saveVersion4(test -> 1_000);
+    void growthFarBeyondTheNoiseFailsAlthoughOtherTestsBecameCheaper() throws IOException {
+        saveVersion4(test -> 1_000);
         counts(reworded, TESTS, test -> test == 20 ? 3_001 : test > 20 ? 500 : 1_000, 0);
         assertThat(check(3)).contains("Cart.add(Cart.java:3) has changed, and 1 test");
 

@@ -49,7 +49,8 @@ final class SuiteNotices {
                 .count();
     }
 
-    /** One sentence for each of the first few changes, with the largest growth. An upgrade has no baseline to save. */ Section brief(boolean upgrade) {
+    /** One sentence for each of the first few changes, with the largest growth. An upgrade has no baseline to save. */
+    Section brief(boolean upgrade) {
         Content content = new Content()
                 .items(notices.values().stream()
                         .limit(MAX_BRIEF)
@@ -58,8 +59,10 @@ final class SuiteNotices {
         if (notices.size() > MAX_BRIEF) {
             content.paragraph(Content.andMore(notices.size() - MAX_BRIEF));
         }
-        if (!notices.isEmpty() && !upgrade) { content.paragraph("To accept this growth, save the baseline again."); }
-return content.toSection("Notices", Tone.WARNING, Prominence.FINDING).withRemark("which do not fail the build");
+        if (!notices.isEmpty() && !upgrade) {
+            content.paragraph("To accept this growth, save the baseline again.");
+        }
+        return content.toSection("Notices", Tone.WARNING, Prominence.FINDING).withRemark("which do not fail the build");
     }
 
     /** Every change, with a table of at most so many rows. */
