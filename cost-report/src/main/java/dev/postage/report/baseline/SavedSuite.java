@@ -49,7 +49,7 @@ public record SavedSuite(
      * @param arguments as in {@link dev.postage.report.cost.TestDetails}
      * @param request empty for a test, and for a listener that was counted without the work that it hands over
      * @param ownThread whether it is a test that was counted without the work that it hands over
-     * @param accepted if it has drifted, its own cost per run before that or now, whichever is lower. Small steps add up from there
+     * @param accepted if it has drifted past a gate that is not strict, its own cost per run before that or now, whichever is lower. Small steps add up from there
      */
     public record Details(
             Counts oneTime, int arguments, Optional<Request> request, boolean ownThread, Optional<Counts> accepted) {
@@ -82,7 +82,7 @@ public record SavedSuite(
             return costs.figures().messages();
         }
 
-        private Entry moved(Counts drift) {
+        private Entry moved(Counts drift, boolean strict) {
             if (drift.equals(Counts.ZERO) || details.isEmpty()) {
                 return this;
             }
@@ -108,13 +108,17 @@ public record SavedSuite(
                             costs.fingerprint(),
                             costs.defaultLimits()),
                     Optional.of(new Details(
-                            known.oneTime(), known.arguments(), request, known.ownThread(), Optional.of(accepted))));
+                            known.oneTime(),
+                            known.arguments(),
+                            request,
+                            known.ownThread(),
+                            strict ? Optional.empty() : Optional.of(accepted))));
         }
     }
 
     /** The entry for a test's first runs ({@link Phase#COLD}) or later runs, under either of its names and with its drift. */
     public Optional<Entry> find(TestCost test, Phase phase) {
-        return findAsWritten(test, phase).map(entry -> entry.moved(drift.of(entry.name(), entry.costs())));
+        return findAsWritten(test, phase).map(entry -> entry.moved(drift.of(entry.name(), entry.costs()), strict));
     }
 
     /** The same without its drift. */

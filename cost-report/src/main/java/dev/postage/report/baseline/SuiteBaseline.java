@@ -20,7 +20,7 @@ import java.util.Set;
 public final class SuiteBaseline {
 
     /** Where two branches add lines at the same place, Git is to keep both. */
-    private static final String GIT_ATTRIBUTES = "*.tests merge=union\n";
+    private static final String GIT_ATTRIBUTES = LeadingComments.GENERATED_FILE + "\n*.tests merge=union\n";
 
     private final String name;
     private final Path file;
@@ -75,12 +75,19 @@ public final class SuiteBaseline {
         SavedSuite empty = new SavedSuite(
                 BaselineFile.missing(name), Map.of(), SavedCode.NONE, Drift.NONE, false, false, Set.of());
         SavedSuite renewed = new SuiteUpdate(earlier.orElse(empty), suite, renewal).result();
+        String text = SuiteFileWriter.text(renewed);
+        if (earlier.filter(saved -> !saved.released() && saved.duplicates().isEmpty())
+                .map(SuiteFileWriter::text)
+                .equals(Optional.of(text))) {
+            // a checkout or a merge may have changed its line ends or the order of its lines
+            return;
+        }
         Files.createDirectories(file.toAbsolutePath().getParent());
         Path attributes = file.resolveSibling(".gitattributes");
         if (earlier.map(SavedSuite::released).orElse(true) && Files.notExists(attributes, LinkOption.NOFOLLOW_LINKS)) {
             OutputFile.write(attributes, GIT_ATTRIBUTES);
         }
-        OutputFile.write(file, LeadingComments.of(file) + SuiteFileWriter.text(renewed));
+        OutputFile.write(file, LeadingComments.of(file) + text);
     }
 
     /**

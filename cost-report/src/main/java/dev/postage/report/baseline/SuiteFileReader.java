@@ -25,7 +25,7 @@ final class SuiteFileReader {
     /** The same file in version 4, without what has been read here. A file of an earlier version stays as it is. */
     List<Line> unfold(List<Line> file) {
         List<Line> lines = file.stream().filter(line -> !line.isComment()).toList();
-        if (lines.isEmpty() || lines.get(0).text().matches("baseline-version [1-4]|postage tests 1")) {
+        if (!lines.isEmpty() && lines.get(0).text().matches("baseline-version [1-4]|postage tests 1")) {
             return file;
         }
         Header.read(lines, SuiteFileWriter.VERSION);

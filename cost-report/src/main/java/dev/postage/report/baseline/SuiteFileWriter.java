@@ -58,7 +58,7 @@ final class SuiteFileWriter {
                     .orElse("");
             file.add(SavedSuite.rowName(name), folded(entries.section(name, entry) + details));
         });
-        return Header.text(VERSION) + (suite.strict() ? STRICT : DEFAULT) + "\n"
+        return LeadingComments.GENERATED_FILE + "\n" + Header.text(VERSION) + (suite.strict() ? STRICT : DEFAULT) + "\n"
                 + file.paragraphs.values().stream()
                         .map(lines -> "\n" + String.join("\n", lines) + "\n")
                         .collect(Collectors.joining())

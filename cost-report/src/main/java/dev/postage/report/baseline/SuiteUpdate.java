@@ -86,7 +86,7 @@ final class SuiteUpdate {
         boolean changed = renewal.cause().isPresent()
                 || hasNewClasses(loaded)
                 || suite.tests().stream().anyMatch(test -> renewal.of(test) == Renewal.Action.REWRITE);
-        if (allRan && changed && (renewal.strict() || renewal.actions().isEmpty())) {
+        if (allRan && renewal.actions().isEmpty()) {
             return loaded;
         }
         SavedCode updated = earlier.code()
@@ -103,11 +103,9 @@ final class SuiteUpdate {
 
     /** Such as a component that a framework has discovered, and that no changed method leads to. */
     private boolean hasNewClasses(SavedCode loaded) {
-        Stream<String> used = renewal.strict()
-                ? loaded.topLevelClasses().stream()
-                : suite.methodCosts().keySet().stream()
-                        .filter(code -> !code.name().equals(MethodCode.LIBRARY))
-                        .map(MethodKey::className);
+        Stream<String> used = suite.methodCosts().keySet().stream()
+                .filter(code -> !code.name().equals(MethodCode.LIBRARY))
+                .map(MethodKey::className);
         return used.anyMatch(name -> loaded.knows(name) && !earlier.code().knows(name));
     }
 

@@ -246,6 +246,7 @@ final class ReadCausesTest extends ReadCommandFixture {
 
     @Test
     void aDeclarationThatNoTestIsSeenToUseFailsOnlyTestsThatDouble() throws IOException {
+        Files.delete(folder.resolve("baselines/main.tests"));
         String source = CART + "@interface Batch { int size() default 50; }";
         counts(Sources.classFiles(folder, "Cart", source), TESTS, test -> 1_000, 0);
         read(0, "suite.counts", "--strict", "--save-baseline", "main");
@@ -262,6 +263,7 @@ final class ReadCausesTest extends ReadCommandFixture {
 
     @Test
     void codeThatTheBaselineLacksIsNotCalledUnchanged() throws IOException {
+        Files.delete(folder.resolve("baselines/main.tests"));
         counts(Sources.classFiles(folder, "Other", "class Other {}"), TESTS, test -> 1_000, 0);
         read(0, "suite.counts", "--strict", "--save-baseline", "main");
         counts(original, TESTS, test -> 2_000, 0);

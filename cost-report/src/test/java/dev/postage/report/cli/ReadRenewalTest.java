@@ -24,8 +24,11 @@ final class ReadRenewalTest extends ReadCommandFixture {
         original = save(cart(0, 0));
     }
 
-    @Test
-    void unchangedCodeChangesNoLine() throws IOException {
+    @ParameterizedTest
+    @ValueSource(strings = {"--strict", "--no-strict"})
+    void unchangedCodeChangesNoLine(String gate) throws IOException {
+        original = save(cart(0, 0), gate).replace("\n", "\r\n");
+        Files.writeString(folder.resolve(FILE), original);
         CartCountsFile byChance = new CartCountsFile(0, 0);
         byChance.oneTime = 500;
 
@@ -44,12 +47,21 @@ final class ReadRenewalTest extends ReadCommandFixture {
 
     @Test
     void smallStepsAddUpAcrossRenewals() throws IOException {
+        save(cart(1, 0));
+        check(0, cart(2, 0));
         save(cart(2, 0));
-        check(0, cart(3, 0));
-        save(cart(3, 0));
         check(3, cart(4, 0));
         save(cart(4, 0));
         check(0, cart(5, 0));
+    }
+
+    @Test
+    void growthThatNoOtherTestHasShedIsSavedEvenOnUnchangedCode() throws IOException {
+        assertThat(save(new CartCountsFile(0, 0)
+                        .test("adds", 5 * COST)
+                        .test("pays", COST)
+                        .test("adds_pays", COST)))
+                .contains("steady 5000000 ");
     }
 
     @Test
@@ -65,8 +77,10 @@ final class ReadRenewalTest extends ReadCommandFixture {
         assertThat(save(new CartCountsFile(0, 0).test("adds", COST))).doesNotContain("pays");
     }
 
-    @Test
-    void editsOfNeighbouringMethodsMergeAndAddUpWithoutAnyAttributes() throws Exception {
+    @ParameterizedTest
+    @ValueSource(strings = {"--strict", "--no-strict"})
+    void editsOfNeighbouringMethodsMergeAndAddUpWithoutAnyAttributes(String gate) throws Exception {
+        save(cart(0, 0), gate);
         Files.delete(folder.resolve("baselines/.gitattributes"));
         String merged = merge(cart(1, 0), cart(0, 1));
 
@@ -99,9 +113,10 @@ final class ReadRenewalTest extends ReadCommandFixture {
         String licence = "# Licensed to you\n#\n\n";
         Files.writeString(folder.resolve(FILE), licence + Files.readString(STORED.resolve(name)));
 
-        assertThat(save(cart(0, 0))).startsWith(licence + "baseline-version 5").contains("gate strict");
+        assertThat(save(cart(0, 0))).startsWith(licence + "# This file").contains("gate strict");
         assertThat(save(cart(0, 0), "--no-strict"))
-                .startsWith(licence + "baseline-version 5")
+                .startsWith(licence)
+                .containsOnlyOnce("# This file")
                 .contains("gate default");
     }
 

@@ -6,7 +6,9 @@ import dev.postage.report.baseline.Renewal.Action;
 import dev.postage.report.baseline.SavedSuite;
 import dev.postage.report.baseline.SuiteLimits;
 import dev.postage.report.cost.Amount;
+import dev.postage.report.cost.Metric;
 import dev.postage.report.cost.MetricId;
+import dev.postage.report.cost.MetricType;
 import dev.postage.report.cost.Phase;
 import dev.postage.report.cost.RowKind;
 import dev.postage.report.cost.SuiteCost;
@@ -15,12 +17,14 @@ import dev.postage.report.cost.code.CodeChange;
 import dev.postage.report.cost.code.CodeDiff;
 import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.MethodKey;
+import dev.postage.report.runs.NoiseThresholds;
 import dev.postage.report.runs.SourceNames;
 import dev.postage.report.verdict.Allowance;
 import dev.postage.report.verdict.Bound;
 import dev.postage.report.verdict.JudgedSuite;
 import dev.postage.report.verdict.JudgedTest;
 import dev.postage.report.verdict.Limit;
+import dev.postage.report.verdict.Origin;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -40,6 +44,11 @@ public final class RenewalPlanner {
     private final Set<MethodKey> noticed;
     private final boolean hasNewRows;
 
+    /** The instructions that all rows together have lost and gained. A row that did not run has lost all of them. */
+    private double lost;
+
+    private double gained;
+
     private RenewalPlanner(SavedSuite baseline, SuiteCost suite, JudgedSuite judged) {
         this.baseline = baseline;
         this.suite = suite;
@@ -47,8 +56,12 @@ public final class RenewalPlanner {
         this.changes = CodeDiff.between(
                 baseline.isMostlyIn(suite) ? baseline.code().withoutProvisional() : baseline.code(), suite.code());
         this.reach = new ChangeReach(changes, suite.code(), suite.methodCosts());
-        this.failed = names(judged.tests().stream().filter(test -> !test.grown().isEmpty()));
-        this.noticed = names(judged.notices().stream().flatMap(notice -> notice.tests().stream()));
+        this.failed = names(judged.tests().stream()
+                .filter(test -> test.grown().stream()
+                        .anyMatch(check ->
+                                !strict || !(check.limit().origin() instanceof Origin.BuiltIn) || changes.isEmpty())));
+        this.noticed = names(Stream.concat(judged.notices().stream(), judged.causes().stream())
+                .flatMap(notice -> notice.tests().stream()));
         this.hasNewRows = judged.tests().stream().anyMatch(test -> test.runsBefore() == 0);
     }
 
@@ -62,6 +75,7 @@ public final class RenewalPlanner {
     }
 
     private Renewal plan() {
+        addUpMoves();
         Map<MethodKey, Action> actions =
                 suite.tests().stream().collect(Collectors.toMap(TestCost::method, this::action));
         Map<CodeChange, Long> drifting = suite.tests().stream()
@@ -74,6 +88,26 @@ public final class RenewalPlanner {
         return new Renewal(strict, actions, cause);
     }
 
+    private void addUpMoves() {
+        baseline.absentFrom(suite)
+                .forEach(name -> lost += (double)
+                        baseline.file().scenarios().get(name).figures().steady().instructions());
+        for (TestCost test : suite.tests()) {
+            for (Phase phase : List.of(Phase.COLD, Phase.STEADY)) {
+                double growth = test.available(phase) == phase ? growth(test, phase) : 0;
+                lost += Math.max(0, -growth);
+                gained += Math.max(0, growth);
+            }
+        }
+    }
+
+    private double growth(TestCost test, Phase phase) {
+        return (double) (test.own(phase).instructions()
+                - baseline.find(test, phase)
+                        .map(entry -> entry.own().instructions())
+                        .orElse(0L));
+    }
+
     private Action action(TestCost test) {
         Optional<SavedSuite.Entry> entry =
                 baseline.findAsWritten(test, test.available(Phase.STEADY)).filter(found -> describes(found, test));
@@ -81,10 +115,10 @@ public final class RenewalPlanner {
             return Action.REWRITE;
         }
         SavedSuite.Entry written = entry.get();
-        if (strict) {
-            return differs(written, test) ? Action.REWRITE : Action.KEEP;
+        if (isAffected(test)) {
+            return ofAffected(written, test);
         }
-        return isAffected(test) ? ofAffected(written, test) : Action.KEEP;
+        return isOutdated(test) ? Action.REWRITE : Action.KEEP;
     }
 
     /** Whether the entry was measured in the same way, and for the same runs. */
@@ -114,21 +148,29 @@ public final class RenewalPlanner {
         boolean sameClients =
                 suite.hasTests() && !hasNewRows && changes.stream().noneMatch(CodeChange::ofTests);
         return before == test.allRuns().runs()
-                || (!strict && (test.row().kind() == RowKind.JOB || (test.row().isRequest() && sameClients)));
+                || test.row().kind() == RowKind.JOB
+                || (test.row().isRequest() && sameClients);
     }
 
-    /** A strict gate may come with any limit on growth, so only one-time work that has merely moved is ignored. */
-    private boolean differs(SavedSuite.Entry entry, TestCost test) {
+    /**
+     * Whether a test that ran no changed code has moved too far for timing or the order of tests to explain it, as after a merge or with
+     * other test data. If it kept its entry, the next harmless edit would fail.
+     */
+    private boolean isOutdated(TestCost test) {
         Phase phase = test.available(Phase.STEADY);
-        // a changed static initialiser shows only in one-time work
-        boolean affected = isAffected(test)
-                || changes.stream().anyMatch(change -> change.key().name().equals("<clinit>"));
-        if (affected || !entry.own().exactPart().equals(test.own(phase).exactPart())) {
-            return true;
-        }
-        return entry.costs().defaultLimits().stream()
-                .map(DefaultLimit::metric)
-                .anyMatch(metric -> metric.of(entry.own()) != metric.of(test.own(phase)));
+        double growth = growth(test, phase);
+        boolean timed = test.row().isRequest()
+                || test.row().handsOver()
+                || Stream.of(MetricType.WAITS, MetricType.SOCKET_WRITES)
+                        .anyMatch(metric -> test.own(phase).extra(metric.key()) > 0);
+        double factor = NoiseThresholds.INHERITED_WORK_FACTOR;
+        return !timed
+                && (growth > factor * lost || (!reach.indirect().isEmpty() && -growth > factor * gained))
+                && !moved(
+                                baseline.find(test, phase).orElseThrow(),
+                                test,
+                                SuiteLimits.failing(List.of(Metric.INSTRUCTIONS)))
+                        .isEmpty();
     }
 
     private boolean isAffected(TestCost test) {
@@ -145,10 +187,19 @@ public final class RenewalPlanner {
                 baseline.find(test, test.available(Phase.STEADY)).orElseThrow();
         List<MetricId> moved = moved(current, test, written.costs().defaultLimits());
         if (moved.isEmpty()) {
-            return Action.KEEP;
+            return !changes.isEmpty() && grewSlightly(current, test) ? Action.DRIFT : Action.KEEP;
         }
         boolean edited = reach.of(test).keySet().stream().anyMatch(CodeChange::ofTests);
         return edited || changes.isEmpty() || !MetricId.standard().containsAll(moved) ? Action.REWRITE : Action.DRIFT;
+    }
+
+    /** Users may check with tighter limits than the default ones. */
+    private boolean grewSlightly(SavedSuite.Entry entry, TestCost test) {
+        Counts now = test.own(test.available(Phase.STEADY));
+        double factor = strict ? 1 : 1 + NoiseThresholds.SLIGHT_CHANGE_PERCENT / 100.0;
+        return entry.runs() == test.runs(Phase.STEADY).runs()
+                && MetricId.standard().stream()
+                        .anyMatch(metric -> (double) metric.of(now) > factor * (double) metric.of(entry.own()));
     }
 
     /** The metrics in which a test has risen beyond one of these limits, or has fallen so far that going back would break it. */
