@@ -7,6 +7,7 @@ import dev.postage.report.document.text.MetricFormatter;
 import dev.postage.report.verdict.Limit;
 import dev.postage.report.verdict.LimitCheck;
 import dev.postage.report.verdict.LimitCheck.Outcome;
+import dev.postage.report.verdict.Origin;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -33,7 +34,14 @@ final class Advice {
                 .flatMap(suite -> suite.limits(Outcome.BROKEN).stream())
                 .flatMap(check -> check.limit().stream())
                 .toList();
-        return toAccept(broken, report.upgrade().isPresent(), "save the baseline again", "");
+        // a save only rewrites the entries that break the limits which it is given
+        boolean own =
+                broken.stream().anyMatch(limit -> limit.needsBaseline() && !(limit.origin() instanceof Origin.BuiltIn));
+        return toAccept(
+                broken,
+                report.upgrade().isPresent(),
+                "save the baseline again" + (own ? " with the same --limit" : ""),
+                "");
     }
 
     private static String toAccept(List<Limit> broken, boolean upgrade, String renewal, String place) {

@@ -110,7 +110,7 @@ final class Blame {
     private boolean onlyRunsMoreOften(CodeChange change, List<CodeChange> heavier) {
         return !change.callsMore()
                 && change.kind() == CodeChange.Kind.CHANGED
-                && heavier.stream().anyMatch(caller -> !caller.equals(change) && reach.calls(caller, change));
+                && heavier.stream().anyMatch(caller -> !caller.equals(change) && reach.calls(caller, change.key()));
     }
 
     /** Of two similar suspects, prefers the one that ran more: by 3 % for each factor of ten. */

@@ -102,8 +102,8 @@ final class CauseFinder {
         explainRequests(served);
         Map<Boolean, List<OwnGrowth>> polled = rows.stream()
                 .filter(row -> !row.isRequest() && hasKnownCode(row))
-                .collect(Collectors.partitioningBy(test ->
-                        test.polledLonger() && (!served.isEmpty() || (growth == Growth.LARGE && !callsMore(test)))));
+                .collect(Collectors.partitioningBy(
+                        test -> test.polledLonger() && (!served.isEmpty() || waitsInUnchangedCode(test))));
         polled.get(true).forEach(test -> waivers.put(test.method(), Waiver.POLLING));
         explainTests(polled.get(false));
         return blame.causes(change -> suspect(
@@ -113,6 +113,12 @@ final class CauseFinder {
 
     private Set<CodeChange> reached(OwnGrowth row) {
         return reach.of(row.test().cost()).keySet();
+    }
+
+    private boolean waitsInUnchangedCode(OwnGrowth test) {
+        return growth == Growth.LARGE
+                && !callsMore(test)
+                && reached(test).stream().noneMatch(change -> reach.maySleep(change, test));
     }
 
     private boolean hasKnownCode(OwnGrowth row) {

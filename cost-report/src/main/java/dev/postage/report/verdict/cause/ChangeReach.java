@@ -9,6 +9,7 @@ import dev.postage.report.cost.code.SavedCode;
 import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.MethodKey;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -21,6 +22,9 @@ import java.util.Set;
  * static initialisers and set-up methods often run before a test begins, and declarations and removed methods never run.
  */
 final class ChangeReach {
+    private static final Set<String> SLEEPING =
+            Set.of("java.lang.Thread", "java.util.concurrent.TimeUnit", "java.util.concurrent.locks.LockSupport");
+
     private final Map<MethodKey, List<CodeChange>> byMethod = new HashMap<>();
 
     /** The changes that affect a method without being its own. */
@@ -111,8 +115,16 @@ final class ChangeReach {
                         .allMatch(line -> line.calls().isEmpty());
     }
 
-    boolean calls(CodeChange caller, CodeChange callee) {
-        return methods.containsKey(caller.key()) && methods.get(caller.key()).calls(callee.key());
+    /** Whether the test ran a method of the changed class, or a direct callee of the change, that uses one of the JDK's ways to sleep. */
+    boolean maySleep(CodeChange change, OwnGrowth test) {
+        return test.code()
+                .filter(method -> methods.containsKey(method)
+                        && !Collections.disjoint(SLEEPING, methods.get(method).classesUsed()))
+                .anyMatch(method -> method.className().equals(change.key().className()) || calls(change, method));
+    }
+
+    boolean calls(CodeChange caller, MethodKey callee) {
+        return methods.containsKey(caller.key()) && methods.get(caller.key()).calls(callee);
     }
 
     /** The changes that can affect any test, through reflection or through state that was set up outside the tests. */
