@@ -103,7 +103,7 @@ final class PostagePluginIT {
     private void writePlainTest() throws IOException {
         gradle.write("till/src/test/java/TillTest.java", """
                 class TillTest {
-                    @org.junit.jupiter.api.Test void adds() { for (int i = 0; i < 100; i++) Till.add(); }
+                    @org.junit.jupiter.api.Test void adds() { for (int i = 0; i < 50; i++) Till.add(); }
                 }""");
     }
 
@@ -185,7 +185,8 @@ final class PostagePluginIT {
                 """.formatted(GradleBuild.jars("org.jacoco.agent")),
                 StandardOpenOption.APPEND);
         writePlainTest();
-        assertThat(gradle.passes("postageSaveTestBaseline", "-Ppostage.strict")).contains("Nothing to do: no tests ran in [:shop:test]");
+        assertThat(gradle.passes("postageSaveTestBaseline", "-Ppostage.strict"))
+                .contains("Nothing to do: no tests ran in [:shop:test]");
         assertThat(folder.resolve("till/baselines/main.tests")).content().contains("TillTest.adds", "jacoco");
         assertThat(folder.resolve("till/test.exec")).isNotEmptyFile();
         assertThat(gradle.passes("clean", ":till:check", "-Ppostage.countTests"))
@@ -195,7 +196,9 @@ final class PostagePluginIT {
         assertThat(gradle.fails("clean", ":till:check", "-Ppostage.countTests"))
                 .contains("Reusing configuration cache", "A test costs more than its limit");
         assertThat(report()).contains("TillTest");
-        assertThat(gradle.passes(":till:postageCheckTests", "-Ppostage.strict=false")).contains("1 notice (exit code 0)"); assertThat(gradle.passes(":till:postageCheckTests", "-x", ":till:test"))
+        assertThat(gradle.passes(":till:postageCheckTests", "-Ppostage.strict=false"))
+                .contains("1 notice (exit code 0)");
+        assertThat(gradle.passes(":till:postageCheckTests", "-x", ":till:test"))
                 .contains("Nothing to do: no tests ran in [:till:test]");
     }
 
