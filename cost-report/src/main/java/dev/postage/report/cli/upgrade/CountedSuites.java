@@ -39,12 +39,8 @@ record CountedSuites(
     Optional<SuiteCost> finished(String module) {
         List<ReportedTest> unfinished = unfinished();
         return Optional.ofNullable(suites.get(module))
-                .map(suite -> ModuleCounts.withRows(
-                        suite,
-                        suite.tests().stream()
-                                .filter(row ->
-                                        unfinished.stream().noneMatch(test -> test.isRunOf(module, row.method())))
-                                .toList(),
-                        suite.leftOut()));
+                .map(suite -> suite.withTests(suite.tests().stream()
+                        .filter(row -> unfinished.stream().noneMatch(test -> test.isRunOf(module, row.method())))
+                        .toList()));
     }
 }

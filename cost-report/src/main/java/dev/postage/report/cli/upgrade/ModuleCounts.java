@@ -39,28 +39,7 @@ final class ModuleCounts {
         second.get().tests().forEach(row -> rows.putIfAbsent(row.method(), row));
         // a test that now finishes may load code that the first run never reached
         SuiteCost both = SuiteReader.read(folder, List.of(".", secondFolder.toString()));
-        SortedMap<MethodKey, String> leftOut = new TreeMap<>(both.leftOut());
-        leftOut.keySet().removeAll(rows.keySet());
-        return Optional.of(withRows(both, List.copyOf(rows.values()), leftOut));
-    }
-
-    /** The same JVMs and code with other rows. */
-    static SuiteCost withRows(SuiteCost suite, List<TestCost> rows, SortedMap<MethodKey, String> leftOut) {
-        return new SuiteCost(
-                suite.jvms(),
-                suite.fingerprint(),
-                suite.metrics(),
-                rows,
-                suite.paths(),
-                suite.runsInPaths(),
-                suite.failedClasses(),
-                suite.unfinishedFiles(),
-                suite.metricProblems(),
-                suite.uncountedMetrics(),
-                leftOut,
-                suite.code(),
-                suite.process(),
-                suite.snapshots(),
-                suite.libraryWarnings());
+        rows.keySet().removeAll(both.leftOut().keySet());
+        return Optional.of(both.withTests(List.copyOf(rows.values())));
     }
 }
