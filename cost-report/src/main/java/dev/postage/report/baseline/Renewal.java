@@ -10,7 +10,7 @@ import java.util.Optional;
  *
  * @param strict whether the gate is to be strict
  * @param actions by row; any other row is rewritten
- * @param cause the changed method that most drifting rows ran, as {@code package.Class.method}; empty if no code has changed
+ * @param cause the changed method that most drifting rows ran, as {@code package.Class.method[/overload]}; empty if no code has changed
  */
 public record Renewal(boolean strict, Map<MethodKey, Action> actions, Optional<String> cause) {
 

@@ -5,6 +5,7 @@ import dev.postage.report.cost.code.SavedCode;
 import dev.postage.report.files.OutputFile;
 import dev.postage.report.runs.Fingerprint;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
@@ -87,7 +88,15 @@ public final class SuiteBaseline {
         if (earlier.map(SavedSuite::released).orElse(true) && Files.notExists(attributes, LinkOption.NOFOLLOW_LINKS)) {
             OutputFile.write(attributes, GIT_ATTRIBUTES);
         }
-        OutputFile.write(file, LeadingComments.of(file) + text);
+        OutputFile.write(file, (LeadingComments.of(file) + text).replace("\n", lineEnding()));
+    }
+
+    /** If the file was committed with CRLF, any other ending would change every line. */
+    private String lineEnding() throws IOException {
+        return Files.exists(file)
+                        && Files.readString(file, StandardCharsets.ISO_8859_1).endsWith("\r\n")
+                ? "\r\n"
+                : "\n";
     }
 
     /**

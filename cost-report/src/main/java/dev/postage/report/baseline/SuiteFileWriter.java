@@ -45,8 +45,8 @@ final class SuiteFileWriter {
         SuiteFileWriter file = new SuiteFileWriter();
         suite.code()
                 .classes()
-                .forEach((name, methods) -> methods.forEach(
-                        method -> file.add(name + "." + method.name(), SuiteLines.format(name, method))));
+                .forEach((name, methods) -> methods.forEach(method ->
+                        file.add(name + "." + method.name() + method.overload(), SuiteLines.format(name, method))));
         suite.drift()
                 .byMethod()
                 .keySet()

@@ -27,7 +27,7 @@ import java.util.stream.Stream;
  *   one-time INSTRUCTIONS OBJECTS BYTES [DIGEST-OF-ARGUMENTS]
  *   cheapest endpoint|listener|job INSTRUCTIONS OBJECTS BYTES [METRIC NUMBER]...
  *   own-thread
- * code CLASS METHOD DIGEST[/EXACT-DIGEST] [LINES CALLS [INSTRUCTIONS OBJECTS BYTES]]
+ * code CLASS METHOD[/OVERLOAD] DIGEST[/EXACT-DIGEST] [LINES CALLS [INSTRUCTIONS OBJECTS BYTES]]
  * </pre>
  *
  * <p>The numbers are totals of all runs, except for those of the cheapest request. In version 4, {@code code CLASS} is a heading above its
@@ -64,7 +64,7 @@ final class SuiteLines {
     /** The line of a method. */
     static String format(String className, SavedMethod method) {
         String outline = method.lines().isEmpty() ? "" : " " + method.lines() + " " + escape(method.calls());
-        return CODE + " " + escape(className) + " " + escape(method.name()) + " " + method.digest()
+        return CODE + " " + escape(className) + " " + escape(method.name() + method.overload()) + " " + method.digest()
                 + (method.exact().isEmpty() ? "" : "/" + method.exact()) + outline
                 + method.cost().map(cost -> " " + format(cost)).orElse("");
     }
@@ -138,7 +138,8 @@ final class SuiteLines {
     }
 
     private static SavedMethod method(Fields fields) {
-        String name = fields.name();
+        String label = fields.name();
+        String name = label.split("/", 2)[0];
         String[] digests = fields.word().split("/", 2);
         String digest = digests[0];
         if (digest.length() != 8) {
@@ -148,7 +149,8 @@ final class SuiteLines {
         String calls = lines.isEmpty() ? "" : fields.name();
         Optional<Counts> cost = fields.hasNext() ? Optional.of(counts(fields)) : Optional.empty();
         fields.end();
-        return new SavedMethod(name, digest, digests.length > 1 ? digests[1] : "", lines, calls, cost);
+        return new SavedMethod(
+                name, label.substring(name.length()), digest, digests.length > 1 ? digests[1] : "", lines, calls, cost);
     }
 
     private static Counts counts(Fields fields) {

@@ -30,6 +30,9 @@ final class CartCountsFile {
     long handedOver;
     boolean unfinished;
 
+    /** Whether {@code pay()} is declared as {@code add(int)} instead. */
+    boolean overloaded;
+
     private final String cart;
     private final List<PointCounts> points = new ArrayList<>();
     private final List<CodeCounts.Point> details = new ArrayList<>();
@@ -82,6 +85,7 @@ final class CartCountsFile {
     }
 
     private CodeCounts code(Path folder) throws IOException {
+        String source = overloaded ? cart.replace("pay()", "add(int count)") : cart;
         String tests = points.stream()
                 .map(test -> "void " + test.sourceName() + "() {}")
                 .collect(Collectors.joining(" ", "package shop; class CartTest {", "}"));
@@ -89,14 +93,20 @@ final class CartCountsFile {
                 List.of(
                         new CodeCounts.ClassFile(
                                 false,
-                                Sources.classFiles(folder, "Cart", cart, "--release", "17")
+                                Sources.classFiles(folder, "Cart", source, "--release", "17")
                                         .get(0)),
                         new CodeCounts.ClassFile(
                                 true,
                                 Sources.classFiles(folder, "CartTest", tests).get(0))),
                 METHODS.stream()
-                        .<CodeCounts.Unit>map(method -> new CodeCounts.Method(new MethodName("Cart", method, "()V")))
+                        .<CodeCounts.Unit>map(method -> new CodeCounts.Method(nameOf(method)))
                         .toList(),
                 details);
+    }
+
+    private MethodName nameOf(String method) {
+        return overloaded && method.equals("pay")
+                ? new MethodName("Cart", "add", "(I)V")
+                : new MethodName("Cart", method, "()V");
     }
 }

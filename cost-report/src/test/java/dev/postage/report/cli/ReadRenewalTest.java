@@ -89,6 +89,25 @@ final class ReadRenewalTest extends ReadCommandFixture {
     }
 
     @Test
+    void editsOfTwoOverloadsMergeInTheSameWay() throws Exception {
+        Files.delete(folder.resolve(FILE));
+        save(overloaded(0, 0), "--strict");
+        Files.delete(folder.resolve("baselines/.gitattributes"));
+        String merged = merge(overloaded(1, 0), overloaded(0, 1));
+
+        check(0, overloaded(1, 1), "--limit", "*:instructions<=+0%");
+        assertThat(save(overloaded(1, 1))).isEqualTo(merged);
+    }
+
+    @Test
+    void aRenewalKeepsWindowsLineEndings() throws IOException {
+        String renewed = save(cart(1, 0));
+        Files.writeString(folder.resolve(FILE), original.replace("\n", "\r\n"));
+
+        assertThat(save(cart(1, 0))).isEqualTo(renewed.replace("\n", "\r\n"));
+    }
+
+    @Test
     void newTestsInTheSamePlaceMergeAndSoDoTwoRewritesOfOneEntry() throws Exception {
         merge(cart(9, 0).test("addsMore", 5), cart(0, 8).test("addsMost", 6));
         CartCountsFile both = cart(9, 8).test("addsMore", 5).test("addsMost", 6);
@@ -147,6 +166,12 @@ final class ReadRenewalTest extends ReadCommandFixture {
                 .test("adds", COST + add * step)
                 .test("pays", COST + pay * step)
                 .test("adds_pays", COST + (add + pay) * step);
+    }
+
+    private static CartCountsFile overloaded(int add, int pay) {
+        CartCountsFile counts = cart(add, pay);
+        counts.overloaded = true;
+        return counts;
     }
 
     private String save(CartCountsFile counts, String... options) throws IOException {

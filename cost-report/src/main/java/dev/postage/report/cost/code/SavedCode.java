@@ -35,11 +35,23 @@ public record SavedCode(SortedMap<String, List<SavedMethod>> classes) {
                         methods.stream()
                                 .filter(method -> !method.isCoarse())
                                 .map(method -> SavedMethod.of(
-                                        method, costs.map(all -> all.getOrDefault(method.key(), Counts.ZERO))))
+                                        method,
+                                        overload(method.key(), methods),
+                                        costs.map(all -> all.getOrDefault(method.key(), Counts.ZERO))))
                                 .sorted(SavedMethod.ORDER)
                                 .distinct()
                                 .toList()));
         return new SavedCode(classes);
+    }
+
+    /** A suffix such as {@code /3fa2} that tells a method from its overloads among these methods; empty if it has none. */
+    public static String overload(MethodKey method, List<MethodCode> methods) {
+        boolean overloaded = methods.stream()
+                .map(MethodCode::key)
+                .anyMatch(other -> other.name().equals(method.name())
+                        && other.className().equals(method.className())
+                        && !other.equals(method));
+        return overloaded ? "/" + new Digest().name(method.descriptor()).shortHex() : "";
     }
 
     /**

@@ -11,24 +11,26 @@ import java.util.stream.IntStream;
  * What a baseline keeps of a {@link MethodCode}. Of the tests' own methods it keeps only the name and the digest.
  *
  * @param name its {@linkplain SourceNames stable} name; overloads share it
+ * @param overload as in {@link SavedCode#overload}. It gives the method a place in the file, and is never compared
  * @param exact the digest of its {@link MethodCode.Exact}; empty for test code, and if an earlier release saved it
  * @param lines the tokens of its lines, one after the other
  * @param calls the tokens of its calls and allocations, one after the other
  * @param cost what it cost in all tests together, without its callees; empty if only some tests ran
  */
-public record SavedMethod(String name, String digest, String exact, String lines, String calls, Optional<Counts> cost) {
+public record SavedMethod(
+        String name, String overload, String digest, String exact, String lines, String calls, Optional<Counts> cost) {
     static final Comparator<SavedMethod> ORDER = Comparator.comparing(SavedMethod::name)
             .thenComparing(SavedMethod::digest)
             .thenComparing(SavedMethod::exact);
 
-    static SavedMethod of(MethodCode method, Optional<Counts> cost) {
+    static SavedMethod of(MethodCode method, String overload, Optional<Counts> cost) {
         String name = SourceNames.stable(method.key().name());
         String exact = method.exact().map(MethodCode.Exact::digest).orElse("");
         if (method.ofTests() || method.lines().isEmpty()) {
-            return new SavedMethod(name, method.digest(), exact, "", "", Optional.empty());
+            return new SavedMethod(name, overload, method.digest(), exact, "", "", Optional.empty());
         }
         String lines = String.join("", method.lineTokens());
-        return new SavedMethod(name, method.digest(), exact, lines, String.join("", method.calls()), cost);
+        return new SavedMethod(name, overload, method.digest(), exact, lines, String.join("", method.calls()), cost);
     }
 
     /** Whether it was saved by a run of only some tests, so that the entries of the others may predate it. */

@@ -15,6 +15,7 @@ import dev.postage.report.cost.SuiteCost;
 import dev.postage.report.cost.TestCost;
 import dev.postage.report.cost.code.CodeChange;
 import dev.postage.report.cost.code.CodeDiff;
+import dev.postage.report.cost.code.SavedCode;
 import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.MethodKey;
 import dev.postage.report.runs.NoiseThresholds;
@@ -84,7 +85,8 @@ public final class RenewalPlanner {
                 .collect(Collectors.groupingBy(change -> change, Collectors.counting()));
         Optional<String> cause = changes.stream()
                 .max(Comparator.comparing(change -> drifting.getOrDefault(change, 0L)))
-                .map(change -> TestCost.nameOf(SourceNames.stable(change.key())));
+                .map(change -> TestCost.nameOf(SourceNames.stable(change.key()))
+                        + SavedCode.overload(change.key(), suite.code().methods()));
         return new Renewal(strict, actions, cause);
     }
 
