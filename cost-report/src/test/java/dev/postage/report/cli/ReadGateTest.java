@@ -186,6 +186,15 @@ final class ReadGateTest extends ReadCommandFixture {
     }
 
     @Test
+    void aCallerThatWasOnlyRedirectedIsNamedAfterItsEditedCallee() throws IOException {
+        save("toString();", costs(100));
+        weight = "2";
+        counts("now.counts", "weigh();", new Run(costs(900_000).cost(), List.of(200_000L, 100_000L)));
+
+        assertThat(check(3)).contains("Cart.weigh(Cart.java:3) has changed");
+    }
+
+    @Test
     void aNewLoopIsNamedBeforeTheEditedMethodInItsBody() throws IOException {
         save("weigh();", costs(100));
         weight = "2";

@@ -12,6 +12,7 @@ import java.util.Optional;
  * @param line the changed line that most likely costs more, or else the method's first line; 0 if it is unknown
  * @param ofTests whether it is part of the project's tests
  * @param callsMore whether it has a call or an allocation that it did not have
+ * @param redirect the token of the new call, if the edit has only put that call in place of others
  * @param costBefore what it cost in all tests of the baseline, without its callees
  */
 public record CodeChange(
@@ -21,7 +22,13 @@ public record CodeChange(
         int line,
         boolean ofTests,
         boolean callsMore,
+        Optional<String> redirect,
         Optional<Counts> costBefore) {
+
+    /** Whether the edit has only made it call that method instead of another, or with other parameters. */
+    public boolean redirectsTo(CodeChange callee) {
+        return !equals(callee) && redirect.equals(Optional.of(MethodDigester.tokenOfCall(callee.key())));
+    }
 
     /** How it differs, starting with the kind that most directly explains growth. */
     public enum Kind {

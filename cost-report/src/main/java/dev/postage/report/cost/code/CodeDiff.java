@@ -101,7 +101,8 @@ public final class CodeDiff {
         MethodKey key = exposed
                 ? new MethodKey(className, MethodCode.MEMBERS, "")
                 : new MethodKey(SavedCode.topLevel(className), MethodCode.FILE, "");
-        return new CodeChange(Kind.DECLARATION, key, member.sourceFile(), 0, false, false, Optional.empty());
+        return new CodeChange(
+                Kind.DECLARATION, key, member.sourceFile(), 0, false, false, Optional.empty(), Optional.empty());
     }
 
     /** A coarse digest only counts if no finer one has found the change. */
@@ -187,7 +188,23 @@ public final class CodeDiff {
             default -> Kind.CHANGED;
         };
         return new CodeChange(
-                kind, now.key(), now.sourceFile(), line, now.ofTests(), !newCalls.isEmpty(), before.cost());
+                kind,
+                now.key(),
+                now.sourceFile(),
+                line,
+                now.ofTests(),
+                !newCalls.isEmpty(),
+                redirect(before, now, newCalls),
+                before.cost());
+    }
+
+    private static Optional<String> redirect(SavedMethod before, MethodCode now, List<String> newCalls) {
+        boolean sameShape = now.lines().size() == before.lineTokens().size()
+                && now.calls().size() == before.callTokens().size()
+                && newLines(before, now).size() == newCalls.size();
+        return newCalls.stream()
+                .findFirst()
+                .filter(call -> sameShape && newCalls.stream().allMatch(call::equals));
     }
 
     private static List<SourceLine> newLines(SavedMethod before, MethodCode now) {
@@ -209,12 +226,14 @@ public final class CodeDiff {
                 firstNumber(method.lines().stream()),
                 method.ofTests(),
                 !method.calls().isEmpty() && !moved.contains(method),
+                Optional.empty(),
                 Optional.empty());
     }
 
     private static CodeChange removed(SavedMethod saved, MethodCode sibling) {
         MethodKey key = new MethodKey(sibling.key().className(), saved.name(), "");
-        return new CodeChange(Kind.REMOVED, key, sibling.sourceFile(), 0, sibling.ofTests(), false, saved.cost());
+        return new CodeChange(
+                Kind.REMOVED, key, sibling.sourceFile(), 0, sibling.ofTests(), false, Optional.empty(), saved.cost());
     }
 
     private static int firstNumber(Stream<SourceLine> lines) {

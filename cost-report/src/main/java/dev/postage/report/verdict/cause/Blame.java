@@ -78,6 +78,11 @@ final class Blame {
     /** A weight for what the method itself is seen to do. Only the order of the resulting scores has a meaning. */
     private double plausibility(Suspect suspect, List<CodeChange> heavier) {
         CodeChange change = suspect.change();
+        if (heavier.stream()
+                .anyMatch(callee -> callee.kind() == CodeChange.Kind.CHANGED && change.redirectsTo(callee))) {
+            // fewer tests run a caller, so it would otherwise look like the better match
+            return 0;
+        }
         if (heavier.contains(change) && !onlyRunsMoreOften(change, heavier)) {
             return (change.callsMore() ? 2 : 1.5) + Math.min(1, share(suspect));
         }
@@ -85,8 +90,7 @@ final class Blame {
             return 0.7;
         }
         if (change.callsMore()) {
-            // a new method that does little itself is usually called by a changed one, which is the better place to
-            // look
+            // a new method that does little itself is usually called by a changed one, the better place to look
             return change.kind() == CodeChange.Kind.ADDED ? 1.2 : 1.4;
         }
         if (reach.callsNothing(change)) {
