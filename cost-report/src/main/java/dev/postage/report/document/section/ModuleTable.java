@@ -27,7 +27,8 @@ final class ModuleTable {
                 .map(ModuleTable::row)
                 .sorted(Comparator.comparing((Row row) -> row.suite().outcome() == ExitCode.WITHIN_LIMITS)
                         .thenComparing(row -> row.suite().notices().isEmpty())
-                        .thenComparingLong(row -> -Math.abs(row.now() - row.before())))
+                        .thenComparingLong(row -> -Math.abs(row.now() - row.before()))
+                        .thenComparingLong(row -> -row.now()))
                 .toList();
     }
 

@@ -78,6 +78,9 @@ final class ReportSummary {
     }
 
     private static String scenarioCounts(ReportDocument report) {
+        if (ReportSections.comparesCommits(report)) {
+            return PlainText.counted(report.failed().size(), "test") + " failed";
+        }
         Map<String, Long> counts = report.scenarios().stream()
                 .collect(Collectors.groupingBy(ReportSummary::category, Collectors.counting()));
         String parts = CATEGORIES.stream()
