@@ -6,7 +6,7 @@ package dev.postage.report.runs;
  *
  * <p>These are round numbers chosen by judgement. If a measurement supports a value, its comment says "Observed".
  * <b>The others have no recorded data behind them</b>: their comments explain why a threshold is needed, not why it has
- * that value. {@code docs/results/suites.md} reports how the suite gate did on five projects.
+ * that value. {@code docs/results/suites.md} reports how the suite gate did on real commits.
  *
  * <p>A {@code DIVISOR} of 50 means one fiftieth, and a {@code FACTOR} of 4 means four times.
  */
