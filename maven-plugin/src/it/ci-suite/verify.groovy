@@ -13,7 +13,7 @@ assert text('till/baselines/main.tests').contains('shop.EmptyTest.idles')
 
 assert text('check.log').contains('A test costs more than its limit')
 assert text('till/baselines/main.tests').contains('gate strict')
-assert text('check.log').contains('+75%')
+assert text('check.log') =~ /\+(30|75)%/
 assert text('check.log') =~ /till \.+ FAILURE/
 assert text('check.log') =~ /shop \.+ SUCCESS/
 assert text('target/postage/report.html').contains('TillTest')

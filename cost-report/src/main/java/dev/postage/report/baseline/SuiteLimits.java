@@ -33,8 +33,8 @@ public final class SuiteLimits {
             MetricType.FILE_BYTES_WRITTEN);
 
     /**
-     * A baseline does not list these, so other values need a new version of its format. Observed in three projects: ordinary commits
-     * grew no test by more than 61 %, and each reverted fix that showed at all grew one by 82 % or more. The floor on bytes leaves room
+     * A baseline does not list these, so other values need a new version of its format. They come from
+     * the replay in {@code docs/results/suites.md}. The floor on bytes leaves room
      * for pooled buffers. Copying includes one-time work, and has doubled in an ordinary commit. The limits on I/O have no data behind them.
      */
     private static final List<DefaultLimit> FAILING = DefaultLimit.parseAll(List.of(
@@ -51,9 +51,21 @@ public final class SuiteLimits {
             "file.writes<=+75%+10",
             "waits.micros<=+75%+4000"));
 
+    /** The tighter limit on instructions for a test whose cost does not depend on timing. */
+    private static final BigDecimal REPEATABLE_PERCENT = BigDecimal.valueOf(30);
+
     private SuiteLimits() {}
 
-    /** The limits on these metrics that fail a gate which is not strict. */
+    /** The limits on these metrics that fail this row in a gate which is not strict. */
+    public static List<DefaultLimit> failing(TestCost test, List<MetricId> metrics) {
+        return failing(metrics).stream()
+                .map(limit -> limit.metric() == Metric.INSTRUCTIONS && !test.dependsOnTiming()
+                        ? new DefaultLimit(limit.metric(), REPEATABLE_PERCENT, limit.floor())
+                        : limit)
+                .toList();
+    }
+
+    /** The limits on these metrics that fail any row. */
     public static List<DefaultLimit> failing(List<MetricId> metrics) {
         return FAILING.stream()
                 .filter(limit -> metrics.contains(limit.metric()))

@@ -87,7 +87,7 @@ final class ReadCommand implements Callable<Integer> {
             names = "--baseline",
             paramLabel = "NAME",
             description =
-                    "Compare with this baseline. A test that ran changed code fails if it costs over 75 %% more, or makes more SQL or HTTP calls. Smaller growth gets a notice.")
+                    "Compare with this baseline. A test that ran changed code fails if it costs much more, or makes more SQL or HTTP calls. Smaller growth gets a notice.")
     private Optional<String> baseline = Optional.empty();
 
     @Option(

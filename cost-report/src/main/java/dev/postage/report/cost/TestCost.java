@@ -126,4 +126,12 @@ public record TestCost(
                 row.plus(other.row),
                 ownThread.map(own -> own.plus(other.onOwnThread())));
     }
+
+    /** Whether it is a request, or a test that uses other threads, waits or sockets. */
+    public boolean dependsOnTiming() {
+        return row.isRequest()
+                || row.handsOver()
+                || Stream.of(MetricType.WAITS, MetricType.SOCKET_WRITES)
+                        .anyMatch(metric -> own(available(Phase.STEADY)).extra(metric.key()) > 0);
+    }
 }

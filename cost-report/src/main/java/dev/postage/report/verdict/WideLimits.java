@@ -37,7 +37,7 @@ public final class WideLimits {
         checks.removeIf(check -> check.isDefault()
                 && !WRITES.contains(check.limit().measure().id().type()));
         List<Limit> given = checks.stream().map(LimitCheck::limit).toList();
-        AppliedLimits.remainingDefaults(Limit.of(SuiteLimits.failing(metrics)), given).stream()
+        AppliedLimits.remainingDefaults(Limit.of(SuiteLimits.failing(strict.cost(), metrics)), given).stream()
                 .map(limit -> sinceAccepted(strict, strict.check(limit)))
                 // most rows have no I/O at all
                 .filter(check -> check.before().isPresent()

@@ -79,8 +79,8 @@ final class ReadGateTest extends ReadCommandFixture {
 
     @ParameterizedTest(name = "{0}")
     @CsvSource(textBlock = """
-            at the limit,     100000,  175000, 10,  240,    0
-            above it,         100000,  175001, 10,  240,    3
+            at the limit,     100000,  130000, 10,  240,    0
+            above it,         100000,  130001, 10,  240,    3
             a tiny test,      100,     2100,   110, 100240, 0
             many objects,     100,     100,    111, 240,    3
             large copies,     100,     100,    10,  100241, 3
@@ -133,14 +133,14 @@ final class ReadGateTest extends ReadCommandFixture {
     @Test
     void smallStepsAddUpAlthoughEachIsSaved() throws IOException {
         save(SAME, costs(100_000));
-        save(HEAVIER, costs(140_000));
-        save(HEAVIER.repeat(2), costs(174_000));
+        save(HEAVIER, costs(115_000));
+        save(HEAVIER.repeat(2), costs(129_000));
         assertThat(check(0)).doesNotContain("notice");
 
-        counts("now.counts", HEAVIER.repeat(3), costs(176_000));
-        assertThat(check(3)).contains("+76.0 %", "Small steps have added up");
-        save(HEAVIER.repeat(3), costs(176_000));
-        counts("now.counts", HEAVIER.repeat(4), costs(200_000));
+        counts("now.counts", HEAVIER.repeat(3), costs(131_000));
+        assertThat(check(3)).contains("+31.0 %", "Small steps have added up");
+        save(HEAVIER.repeat(3), costs(131_000));
+        counts("now.counts", HEAVIER.repeat(4), costs(160_000));
         check(0);
     }
 

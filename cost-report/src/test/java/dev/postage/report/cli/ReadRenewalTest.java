@@ -113,7 +113,7 @@ final class ReadRenewalTest extends ReadCommandFixture {
         CartCountsFile both = cart(9, 8).test("addsMore", 5).test("addsMost", 6);
 
         assertThat(check(0, both)).doesNotContain("not checked");
-        assertThat(save(both)).containsOnlyOnce("adds_pays()V").contains("steady 6100000 ");
+        assertThat(save(both)).containsOnlyOnce("adds_pays()V").contains("steady 3040000 ");
     }
 
     @Test
@@ -140,6 +140,17 @@ final class ReadRenewalTest extends ReadCommandFixture {
     }
 
     @Test
+    void aTestThatUsesOtherThreadsMayGrowFurther() throws IOException {
+        CartCountsFile atLimit = new CartCountsFile(1, 0);
+        atLimit.handedOver = COST * 3 / 4;
+        CartCountsFile above = new CartCountsFile(1, 0);
+        above.handedOver = atLimit.handedOver + 1;
+
+        check(0, atLimit.test("adds", COST));
+        check(3, above.test("adds", COST));
+    }
+
+    @Test
     void workOnOtherThreadsCountsExceptForFixedLimitsAndEarlierBaselines() throws IOException {
         CartCountsFile threaded = new CartCountsFile(1, 0);
         threaded.handedOver = 9 * COST;
@@ -159,9 +170,9 @@ final class ReadRenewalTest extends ReadCommandFixture {
         assertThat(save(timedOut.test("adds", 7))).contains("adds()V first | messages 1 | steady 1000000 ");
     }
 
-    /** Each version of a method adds 30 % of the original cost to the tests that run it. */
+    /** Each version of a method adds 12 % of the original cost to the tests that run it. */
     private static CartCountsFile cart(int add, int pay) {
-        long step = COST * 3 / 10;
+        long step = COST * 12 / 100;
         return new CartCountsFile(add, pay)
                 .test("adds", COST + add * step)
                 .test("pays", COST + pay * step)

@@ -8,7 +8,6 @@ import dev.postage.report.baseline.SuiteLimits;
 import dev.postage.report.cost.Amount;
 import dev.postage.report.cost.Metric;
 import dev.postage.report.cost.MetricId;
-import dev.postage.report.cost.MetricType;
 import dev.postage.report.cost.Phase;
 import dev.postage.report.cost.RowKind;
 import dev.postage.report.cost.SuiteCost;
@@ -161,12 +160,8 @@ public final class RenewalPlanner {
     private boolean isOutdated(TestCost test) {
         Phase phase = test.available(Phase.STEADY);
         double growth = growth(test, phase);
-        boolean timed = test.row().isRequest()
-                || test.row().handsOver()
-                || Stream.of(MetricType.WAITS, MetricType.SOCKET_WRITES)
-                        .anyMatch(metric -> test.own(phase).extra(metric.key()) > 0);
         double factor = NoiseThresholds.INHERITED_WORK_FACTOR;
-        return !timed
+        return !test.dependsOnTiming()
                 && (growth > factor * lost || (!reach.indirect().isEmpty() && -growth > factor * gained))
                 && !moved(
                                 baseline.find(test, phase).orElseThrow(),
@@ -182,7 +177,7 @@ public final class RenewalPlanner {
     }
 
     private Action ofAffected(SavedSuite.Entry written, TestCost test) {
-        if (!moved(written, test, SuiteLimits.failing(suite.metrics())).isEmpty()) {
+        if (!moved(written, test, SuiteLimits.failing(test, suite.metrics())).isEmpty()) {
             return Action.REWRITE;
         }
         SavedSuite.Entry current =
