@@ -52,13 +52,24 @@ class HttpCallsIT {
                 .filteredOn(caller -> received("/redirected/", caller) == 0)
                 .extracting(PointCounts::sourceName)
                 .allMatch(name -> name.endsWith("Minimal") || name.equals("grpc"));
-        assertThat(counts.service().orElseThrow().background())
-                .filteredOn(threads -> calls(threads.cost()) > 0)
+        assertThat(callers)
+                .filteredOn(caller -> handedOverCalls(caller) > 0)
                 .singleElement()
-                .satisfies(threads -> {
-                    assertThat(threads.name()).startsWith("vert.x-eventloop");
-                    assertThat(calls(threads.cost())).isEqualTo(1);
+                .satisfies(caller -> {
+                    assertThat(caller.sourceName()).startsWith("vertx");
+                    assertThat(handedOverCalls(caller)).isEqualTo(1);
                 });
+        assertThat(counts.service().orElseThrow().background()).allMatch(threads -> calls(threads.cost()) == 0);
+    }
+
+    private static long handedOverCalls(PointCounts caller) {
+        return counts.code()
+                .orElseThrow()
+                .points()
+                .get(counts.points().indexOf(caller))
+                .handedOver()
+                .map(work -> calls(work.first()) + calls(work.later()))
+                .orElse(0L);
     }
 
     private static long received(String path, PointCounts caller) {
