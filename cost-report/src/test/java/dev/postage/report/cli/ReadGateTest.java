@@ -195,6 +195,15 @@ final class ReadGateTest extends ReadCommandFixture {
     }
 
     @Test
+    void theMetricThatGrewMostDecidesWhichMethodIsNamed() throws IOException {
+        save(SAME, costs(5_000));
+        weight = "toString().getBytes().length";
+        counts("now.counts", "kept = this;", new Run(new Cost(8_000, 10, 9_000_000), List.of(3_000L, 3L)));
+
+        assertThat(check(3)).contains("Cart.weigh(Cart.java:3) has changed");
+    }
+
+    @Test
     void aNewLoopIsNamedBeforeTheEditedMethodInItsBody() throws IOException {
         save("weigh();", costs(100));
         weight = "2";

@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
 /** Lists each failing row under the change that best explains its growth. It never changes a verdict. */
 final class Blame {
     /** A loop spends most of its work in callees, so even this share of the growth in its own instructions points to it. */
-    private static final double NOTABLE_SHARE = 0.05;
+    private static final double NOTABLE_SHARE = 0.01;
 
     /** One more line doubles a tiny method, so doubling only suggests a loop if it adds this much. */
     private static final long LOOP_INSTRUCTIONS = 10_000;
@@ -122,9 +122,15 @@ final class Blame {
         return 1 + 0.03 * Math.log10(1.0 + selfCost(suspect.change()).instructions());
     }
 
-    /** The part of its rows' growth that happened in the method itself. */
+    /** The part of its rows' growth that happened in the method itself, in the metric that grew most. */
     private double share(Suspect suspect) {
-        return Suspect.share(selfGrowth(suspect), open.get(suspect.change()));
+        List<OwnGrowth> rows = open.get(suspect.change());
+        return Suspect.brokenMetrics(rows)
+                .max(Comparator.comparingDouble(metric -> rows.stream()
+                        .mapToDouble(row -> row.relativeGrowth(metric))
+                        .sum()))
+                .map(metric -> Suspect.share(selfGrowth(suspect), rows, metric))
+                .orElse(0.0);
     }
 
     /** An estimate, because the baseline has only the method's total, part of whose growth may belong to rows that pass. */

@@ -5,6 +5,7 @@ import dev.postage.report.cost.code.CodeChange;
 import dev.postage.report.runs.Counts;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * A change in the code with the evidence on whether it made tests more expensive. The agent knows what a method costs
@@ -45,12 +46,19 @@ record Suspect(CodeChange change, List<OwnGrowth> tests, boolean ran, Optional<C
     }
 
     /** The largest share that this much work has in the tests' growth, in the standard metrics whose limits they break. */
-    static double share(Counts work, List<OwnGrowth> grown) {
-        return MetricId.standard().stream()
-                .filter(metric -> grown.stream().anyMatch(test -> test.breaks(metric)))
-                .mapToDouble(metric -> metric.of(work) / Math.max(1, growth(grown, metric)))
+    private static double share(Counts work, List<OwnGrowth> grown) {
+        return brokenMetrics(grown)
+                .mapToDouble(metric -> share(work, grown, metric))
                 .max()
                 .orElse(0);
+    }
+
+    static double share(Counts work, List<OwnGrowth> grown, MetricId metric) {
+        return metric.of(work) / Math.max(1, growth(grown, metric));
+    }
+
+    static Stream<MetricId> brokenMetrics(List<OwnGrowth> grown) {
+        return MetricId.standard().stream().filter(metric -> grown.stream().anyMatch(test -> test.breaks(metric)));
     }
 
     private static double growth(List<OwnGrowth> tests, MetricId metric) {
