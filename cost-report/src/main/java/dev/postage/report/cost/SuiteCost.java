@@ -48,9 +48,10 @@ public record SuiteCost(
         List<String> snapshots,
         List<String> libraryWarnings) {
 
-    /** Whether every class and every JVM was counted. Otherwise the numbers are lower bounds. */
+    /** Whether every JVM and all code was counted, except for static initialisers, which are no part of a test's own cost. */
     public boolean isComplete() {
-        return failedClasses.isEmpty() && unfinishedFiles.isEmpty();
+        return failedClasses.stream().allMatch(code -> code.className().endsWith("#<clinit>()V"))
+                && unfinishedFiles.isEmpty();
     }
 
     /** What each of the project's methods and each library cost in all tests together, without callees and one-time work. */

@@ -83,11 +83,20 @@ public record JudgedSuite(
         if (checks.stream().anyMatch(check -> check.outcome() == LimitCheck.Outcome.BROKEN)) {
             return ExitCode.LIMIT_BREACHED;
         }
-        boolean incomplete = !cost.isComplete() && (saving || !checks.isEmpty());
+        boolean incomplete = cost.isComplete()
+                ? !cost.failedClasses().isEmpty() && tests.stream().anyMatch(JudgedSuite::limitsOneTimeWork)
+                : saving || !checks.isEmpty();
         boolean nothingCompared = baseline.isPresent()
                 && checks.stream().allMatch(check -> check.before().isEmpty());
         return incomplete || nothingCompared || !missingInBaseline().isEmpty() || !unmeasured.isEmpty()
                 ? ExitCode.NOT_COMPARABLE
                 : ExitCode.WITHIN_LIMITS;
+    }
+
+    private static boolean limitsOneTimeWork(JudgedTest test) {
+        return test.checks().stream()
+                .anyMatch(check -> !check.limit().needsBaseline()
+                        || check.limit().measure().phase() == Phase.COLD
+                        || (check.before().isPresent() && !test.comparesOwnCost()));
     }
 }

@@ -106,6 +106,25 @@ final class SuiteGateIT {
     }
 
     @Test
+    void anOversizedStaticInitialiserOnlyBlocksLimitsThatIncludeOneTimeWork() throws Exception {
+        String table = "class Shop { static final int[] TABLE = {" + "999,".repeat(7_500) + "};";
+        Sources.compile(
+                folder.resolve("huge/classes"),
+                LIBRARIES,
+                Map.of("Shop", source("Shop").replace("class Shop {", table)));
+        run("huge", "huge/classes", "labels");
+
+        CommandLineRun.of(folder, "read", "huge.counts", "--save-baseline", "huge")
+                .ends(0);
+        assertThat(CommandLineRun.of(folder, "read", "huge.counts", "--baseline", "huge")
+                        .ends(0)
+                        .out())
+                .contains("could not be counted: Shop#<clinit>");
+        CommandLineRun.of(folder, "read", "huge.counts", "--limit", "*:objects<=999999")
+                .ends(4);
+    }
+
+    @Test
     void listsDynamicAndGeneratedTests() throws IOException {
         assertThat(json(saving).path("points").findValuesAsText("name"))
                 .contains(
