@@ -13,6 +13,8 @@ import dev.postage.agent.counts.PointCounts;
 import dev.postage.agent.counts.PointCounts.Cost;
 import dev.postage.agent.counts.RawCounts;
 import dev.postage.agent.counts.Snapshot;
+import dev.postage.report.document.ReportDocument;
+import dev.postage.report.document.Upgrade;
 import dev.postage.report.sample.Golden;
 import dev.postage.report.sample.Sources;
 import java.io.IOException;
@@ -135,7 +137,9 @@ final class ReadCausesTest extends ReadCommandFixture {
     void oneTimeWorkBreaksOnlyFixedLimitsAndThoseOnColdRuns() throws IOException {
         counts(reworded, TESTS, test -> 1_000, 90_000);
 
-        assertThat(check(0, "--limit", "*:instructions<=+0%")).contains("same").doesNotContain("Growth that");
+        assertThat(check(0, "--limit", "*:instructions<=+0%"))
+                .contains("same")
+                .doesNotContain("Growth that", "Notices");
         check(3, "--limit", "*:cold.instructions<=+5%");
         check(3, "--limit", "*:instructions<=1000");
     }
@@ -153,6 +157,23 @@ final class ReadCausesTest extends ReadCommandFixture {
                 .containsOnlyOnce("If this cost is intended")
                 .contains("in 5 suites");
         assertThat(out.lines()).hasSizeLessThanOrEqualTo(25);
+    }
+
+    @Test
+    void aComparisonOfCommitsKeepsItsModuleNamesAndAsksForNoBaseline() throws Exception {
+        counts(reworded, TESTS, test -> 3_000, 0);
+        check(3, "--json", "x.json");
+        ReportDocument commits = ReportDocument.merged(Map.of("app", ReportDocument.read(text("x.json"))))
+                .of(new Upgrade(List.of(), List.of()));
+        Files.writeString(folder.resolve("result.json"), commits.json());
+
+        String out = run(3, "merge", "result.json", "--junit-xml", "x.xml").out();
+
+        assertThat(List.of(out, text("x.xml")))
+                .allSatisfy(report -> assertThat(report)
+                        .contains("(app)", "merge the change anyway, or allow it with --limit 'TEST:instructions")
+                        .doesNotContain("save the baseline"));
+        assertThat(run(3, "merge", "21=result.json").out()).contains("(21, app)");
     }
 
     @Test
@@ -313,6 +334,6 @@ final class ReadCausesTest extends ReadCommandFixture {
                 text("baselines/main.tests").replaceAll(" \\| one-time .*", ""));
         counts(original, TESTS, test -> 1_000, 500);
 
-        assertThat(check(3)).contains("+50.0 %").doesNotContain("Growth that");
+        assertThat(check(3)).contains("+50.0 %").doesNotContain("Growth that", "Notices");
     }
 }

@@ -46,7 +46,7 @@ public final class JUnitXml {
     private static void suite(ReportDocument report, XMLStreamWriter xml) throws XMLStreamException {
         List<TestCase> cases = Stream.concat(
                         report.scenarios().stream().map(entry -> testCase(entry, report.fingerprint())),
-                        report.suites().stream().map(JUnitXml::testCase))
+                        report.suites().stream().map(suite -> testCase(suite, report)))
                 .toList();
         xml.writeStartElement("testsuite");
         xml.writeAttribute("name", SUITE);
@@ -87,13 +87,18 @@ public final class JUnitXml {
                         new ReportDocument(ReportDocument.SCHEMA, 0, common, List.of(entry), List.of()), true));
     }
 
-    private static TestCase testCase(TestSuite suite) {
+    private static TestCase testCase(TestSuite suite, ReportDocument report) {
+        ReportDocument alone = ReportDocument.of(suite);
         Outcome outcome = outcome(suite.outcome());
+        if (outcome == Outcome.FAILURE && report.upgrade().isPresent()) {
+            // otherwise the advice would be to save a baseline, which a comparison of commits doesn't have
+            alone = alone.of(report.upgrade().get());
+        }
         return new TestCase(
                 suite.withLabel("tests and listeners"),
                 outcome,
                 outcome == Outcome.FAILURE ? "over a limit" : "not comparable",
-                TerminalReport.render(ReportDocument.of(suite), false));
+                TerminalReport.render(alone, false));
     }
 
     private static String number(List<TestCase> cases, Outcome wanted) {

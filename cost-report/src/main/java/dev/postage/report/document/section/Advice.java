@@ -11,6 +11,7 @@ import dev.postage.report.verdict.Origin;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 
 /** What to do after a breach, in the terms of the command or test that found it. */
 final class Advice {
@@ -24,8 +25,12 @@ final class Advice {
         String renewal = measured.comesFromTest()
                 ? "update the baseline with -Dpostage.cost=renew"
                 : "save baseline " + measured.judgement().baselineName() + " again";
+        Function<Limit, String> allowance = limit -> "let each metric grow by some amount N, as in --limit '*:"
+                + limit.measure().displayName() + "<=+0%+N'";
         return toAccept(
-                broken, report.upgrade().isPresent(), renewal, measured.comesFromTest() ? " in @MessageCost" : "");
+                broken,
+                report.upgrade().isPresent() ? allowance : limit -> renewal,
+                measured.comesFromTest() ? " in @MessageCost" : "");
     }
 
     /** The same for the suites of a report. */
@@ -34,25 +39,26 @@ final class Advice {
                 .flatMap(suite -> suite.limits(Outcome.BROKEN).stream())
                 .flatMap(check -> check.limit().stream())
                 .toList();
+        if (report.upgrade().isPresent()) {
+            // a limit for '*' would loosen the gate for every other test too
+            return toAccept(
+                    broken,
+                    limit -> "merge the change anyway, or allow it with --limit 'TEST:"
+                            + limit.measure().displayName() + "<=+N%'",
+                    "");
+        }
         // a save only rewrites the entries that break the limits which it is given
         boolean own =
                 broken.stream().anyMatch(limit -> limit.needsBaseline() && !(limit.origin() instanceof Origin.BuiltIn));
-        return toAccept(
-                broken,
-                report.upgrade().isPresent(),
-                "save the baseline again" + (own ? " with the same --limit" : ""),
-                "");
+        return toAccept(broken, limit -> "save the baseline again" + (own ? " with the same --limit" : ""), "");
     }
 
-    private static String toAccept(List<Limit> broken, boolean upgrade, String renewal, String place) {
+    private static String toAccept(List<Limit> broken, Function<Limit, String> acceptGrowth, String place) {
         List<String> steps = new ArrayList<>();
         broken.stream()
                 .filter(Limit::needsBaseline)
                 .findFirst()
-                .map(limit -> upgrade
-                        ? "let each metric grow by some amount N, as in --limit '*:"
-                                + limit.measure().displayName() + "<=+0%+N'"
-                        : renewal)
+                .map(acceptGrowth)
                 .ifPresent(steps::add);
         if (steps.isEmpty() || !broken.stream().allMatch(Limit::needsBaseline)) {
             steps.add((steps.isEmpty() ? "raise the limit" : "raise the fixed limit") + place);

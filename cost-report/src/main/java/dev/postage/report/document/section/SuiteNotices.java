@@ -71,7 +71,7 @@ final class SuiteNotices {
         notices.forEach((code, notice) -> content.gap()
                 .add(new Block.Paragraph(headline(notice).then(":")))
                 .indented(new Content().firstRows(SuiteTables.checks(rows.get(code)), maxRows)));
-        return content.toSection("Growth that would fail a strict gate", Tone.WARNING, prominence);
+        return content.toSection("Notices, which would fail a strict gate", Tone.WARNING, prominence);
     }
 
     private Text headline(Cause notice) {
