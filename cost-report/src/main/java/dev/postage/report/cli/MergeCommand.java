@@ -98,19 +98,12 @@ final class MergeCommand implements Callable<Integer> {
                 .to(Format.BENCHMARK_JSON, benchmarkJson);
         writer.requireWritable();
         Map<String, ReportDocument> reports = new ReportFiles(console.directory()).readLabelled(files);
-        ReportDocument report = merged(reports);
+        ReportDocument report = ReportDocument.merged(reports);
 
         if (!quiet) {
             writer.print(report, false);
         }
         writer.writeFiles(report, reports);
         return report.exitCode();
-    }
-
-    /** A comparison of commits already names its modules, so on its own it doesn't need the file's name as a label. */
-    private ReportDocument merged(Map<String, ReportDocument> reports) {
-        ReportDocument first = reports.values().iterator().next();
-        boolean alone = files.size() == 1 && !files.get(0).contains("=");
-        return alone && first.upgrade().isPresent() && first.hasOnlySuites() ? first : ReportDocument.merged(reports);
     }
 }

@@ -160,7 +160,7 @@ final class ReadCausesTest extends ReadCommandFixture {
     }
 
     @Test
-    void aComparisonOfCommitsKeepsItsModuleNamesAndAsksForNoBaseline() throws Exception {
+    void aComparisonOfCommitsAsksForNoBaseline() throws Exception {
         counts(reworded, TESTS, test -> 3_000, 0);
         check(3, "--json", "x.json");
         ReportDocument commits = ReportDocument.merged(Map.of("app", ReportDocument.read(text("x.json"))))
@@ -171,9 +171,9 @@ final class ReadCausesTest extends ReadCommandFixture {
 
         assertThat(List.of(out, text("x.xml")))
                 .allSatisfy(report -> assertThat(report)
-                        .contains("(app)", "merge the change anyway, or allow it with --limit 'TEST:instructions")
+                        .contains(
+                                "(result, app)", "merge the change anyway, or allow it with --limit 'TEST:instructions")
                         .doesNotContain("save the baseline"));
-        assertThat(run(3, "merge", "21=result.json").out()).contains("(21, app)");
     }
 
     @Test
