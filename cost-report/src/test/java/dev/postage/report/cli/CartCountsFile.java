@@ -64,24 +64,25 @@ final class CartCountsFile {
 
     /** Writes it into a folder, and returns its name. */
     String write(Path folder) throws IOException {
-        CountsWriter.write(
-                new RawCounts(
-                        new TreeMap<>(
-                                Map.of("java.runtime.version", "17.0.15+6", "unit.counted", "outside-intrinsics")),
-                        0,
-                        new Coverage(1, 1, 0, 0, List.of(), List.of()),
-                        List.of(),
-                        List.of(),
-                        List.of(new Snapshot(new Mark(Mark.Kind.EXIT, 0), List.of())),
-                        List.of(),
-                        List.of(),
-                        points,
-                        List.of(),
-                        Optional.empty(),
-                        List.of(),
-                        Optional.of(code(folder))),
-                folder.resolve("cart.counts"));
+        CountsWriter.write(file(points, code(folder)), folder.resolve("cart.counts"));
         return "cart.counts";
+    }
+
+    static RawCounts file(List<PointCounts> points, CodeCounts code) {
+        return new RawCounts(
+                new TreeMap<>(Map.of("java.runtime.version", "17.0.15+6", "unit.counted", "outside-intrinsics")),
+                0,
+                new Coverage(1, 1, 0, 0, List.of(), List.of()),
+                List.of(),
+                List.of(),
+                List.of(new Snapshot(new Mark(Mark.Kind.EXIT, 0), List.of())),
+                List.of(),
+                List.of(),
+                points,
+                List.of(),
+                Optional.empty(),
+                List.of(),
+                Optional.of(code));
     }
 
     private CodeCounts code(Path folder) throws IOException {

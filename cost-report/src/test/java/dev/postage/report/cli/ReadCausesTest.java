@@ -6,13 +6,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.postage.agent.counts.CodeCounts;
 import dev.postage.agent.counts.CountsWriter;
-import dev.postage.agent.counts.Coverage;
-import dev.postage.agent.counts.Mark;
 import dev.postage.agent.counts.MethodName;
 import dev.postage.agent.counts.PointCounts;
 import dev.postage.agent.counts.PointCounts.Cost;
-import dev.postage.agent.counts.RawCounts;
-import dev.postage.agent.counts.Snapshot;
 import dev.postage.report.document.ReportDocument;
 import dev.postage.report.document.Upgrade;
 import dev.postage.report.sample.Golden;
@@ -23,8 +19,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.TreeMap;
 import java.util.function.IntToLongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -89,28 +83,11 @@ final class ReadCausesTest extends ReadCommandFixture {
                         .toList(),
                 List.of(method("add"), method("pay")),
                 details);
-        CountsWriter.write(file(points, code), folder.resolve("suite.counts"));
+        CountsWriter.write(CartCountsFile.file(points, code), folder.resolve("suite.counts"));
     }
 
     private static CodeCounts.Unit method(String name) {
         return new CodeCounts.Method(new MethodName("Cart", name, "()V"));
-    }
-
-    static RawCounts file(List<PointCounts> points, CodeCounts code) {
-        return new RawCounts(
-                new TreeMap<>(Map.of("java.runtime.version", "17.0.15+6", "unit.counted", "outside-intrinsics")),
-                0,
-                new Coverage(1, 1, 0, 0, List.of(), List.of()),
-                List.of(),
-                List.of(),
-                List.of(new Snapshot(new Mark(Mark.Kind.EXIT, 0), List.of())),
-                List.of(),
-                List.of(),
-                points,
-                List.of(),
-                Optional.empty(),
-                List.of(),
-                Optional.of(code));
     }
 
     /** Such a baseline is judged by its strict limits and the noise alone. */

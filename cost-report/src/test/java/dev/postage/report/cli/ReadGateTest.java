@@ -61,7 +61,7 @@ final class ReadGateTest extends ReadCommandFixture {
                         new CodeCounts.Method(new MethodName("Cart", "fill", "()V")),
                         new CodeCounts.Method(new MethodName("Cart", "weigh", "()I"))),
                 details);
-        CountsWriter.write(ReadCausesTest.file(points, code), folder.resolve(file));
+        CountsWriter.write(CartCountsFile.file(points, code), folder.resolve(file));
     }
 
     private void save(String body, Run... tests) throws IOException {
