@@ -36,17 +36,26 @@ final class AgentCompilation {
         }
     }
 
-    /** One pattern for the root package would also match counted code in other packages below it. */
+    /** The first match wins. An excluded method would still be inlined, so that has to be ruled out as well. */
     private static String directives() {
+        String collect = ClassFilter.AGENT + "collect/";
+        // these classes read thousands of counters for each request
+        String readers = "{match: ['" + collect + "CostBuilder.*', '" + collect + "BufferReader.*'],"
+                + " c2: {Exclude: false, inline: ['-java/util/*.*', '-*.lookUp*', '-*.addSlots', '-*.addMethods', '-*.read']}}";
+        String boot = "{match: 'java/lang/Postage*.*', c2: {inline: [" + ownClasses("-") + "]}}";
+        String others = "{match: [" + ownClasses("") + "], c2: {Exclude: true}}";
+        return ("[" + readers + ", " + boot + ", " + others + "]").replace('\'', '"');
+    }
+
+    /** One pattern for the root package would also match counted code in other packages below it. */
+    private static String ownClasses(String sign) {
         StringBuilder patterns = new StringBuilder();
         for (String name : ROOT_CLASSES) {
-            patterns.append(", \"" + ClassFilter.AGENT + name + "*.*\"");
+            patterns.append(", '" + sign + ClassFilter.AGENT + name + "*.*'");
         }
         for (String name : ClassFilter.PACKAGES) {
-            patterns.append(", \"" + ClassFilter.AGENT + name + "/*.*\"");
+            patterns.append(", '" + sign + ClassFilter.AGENT + name + "/*.*'");
         }
-        // the first match wins, and this class reads thousands of counters for each request
-        return "[{match: \"" + ClassFilter.AGENT + "collect/CostBuilder.*\", c2: {Exclude: false}}, {match: ["
-                + patterns.substring(2) + "], c2: {Exclude: true}}]";
+        return patterns.substring(2);
     }
 }

@@ -4,6 +4,7 @@ import dev.postage.agent.boot.PostageClock;
 import dev.postage.agent.boot.PostageCounters;
 import dev.postage.agent.boot.PostageDeliveries;
 import dev.postage.agent.boot.PostageDirectMemory;
+import dev.postage.agent.boot.PostageHotSlots;
 import dev.postage.agent.boot.PostageInside;
 import dev.postage.agent.boot.PostageJdkHooks;
 import dev.postage.agent.boot.PostagePathTracker;
@@ -79,6 +80,9 @@ final class AgentInstaller {
         CountingUnit unit = CountingUnitDetector.of(options);
         PostageThreads.byId = unit == CountingUnit.OUTSIDE_INTRINSICS;
         VmLayout.measure(instrumentation);
+        if (options.buffered(unit)) {
+            PostageHotSlots.enable();
+        }
         AllocatedBytes allocated = new AllocatedBytes();
         OversizedMethods oversized = new OversizedMethods();
         List<Probe> probes = new ArrayList<>(Probes.all());

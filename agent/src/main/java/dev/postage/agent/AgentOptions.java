@@ -118,7 +118,13 @@ record AgentOptions(
         return (pinned ? "pinned, " : "not pinned, ")
                 .concat(tree ? "by call path, " : "")
                 .concat(timed ? "time by work, " : "")
+                .concat(buffered(counted) ? "buffered, " : "")
                 .concat(counted.word());
+    }
+
+    /** Whether threads count in buffers. That only pays off with the optimising compiler, and some metrics inspect the pages. */
+    boolean buffered(CountingUnit counted) {
+        return counted == CountingUnit.OUTSIDE_INTRINSICS && !tree && !workUnderLocks && !retained;
     }
 
     /** Whether contacts with the outside world matter, because the date or the random seeds may be fixed. */

@@ -38,6 +38,8 @@ final class BootClasses {
         "PostagePathTracker",
         "PostageHooks",
         "PostagePages",
+        "PostageHotSlots",
+        "PostageBuffers",
         "PostageAttachingThreads",
         "PostageThreadTable",
         "PostageEndedThreads",
@@ -94,6 +96,8 @@ final class BootClasses {
 
     /** Instrumented code may first call these on any thread and at any stack depth, where initialising a class can fail. */
     private static final String[] INITIALIZED_EARLY = {
+        "PostageHotSlots",
+        "PostageBuffers",
         "PostageCounters",
         "PostageMessage",
         "PostageKnownLock",

@@ -20,10 +20,18 @@ public final class PostageAllocations {
         counts[slot + 1] += PostageLayout.arrayBytes(length, type);
     }
 
+    /** The same in a JVM with buffers. */
+    @DontInline
+    public static void array(int length, int classNumber, int slot, int type) {
+        PostageCounters.add(1, classNumber, slot);
+        PostageCounters.add(PostageLayout.arrayBytes(length, type), classNumber, slot + 1);
+    }
+
     /** Counts an object whose type the allocation site knows; does nothing for null. */
+    @DontInline
     public static void object(Object made, int classNumber, int slot) {
         if (made != null) {
-            object(made, PostageCounters.page(classNumber), slot);
+            count(PostageLayout.size(made), classNumber, slot);
         }
     }
 
@@ -51,7 +59,12 @@ public final class PostageAllocations {
 
     /** Counts a new multidimensional array and all the arrays in it. */
     public static void arrays(Object made, int classNumber, int slot) {
-        arrays(made, PostageCounters.page(classNumber), slot);
+        object(made, classNumber, slot);
+        if (made instanceof Object[] parts) {
+            for (int i = 0; i < parts.length; i++) {
+                arrays(parts[i], classNumber, slot);
+            }
+        }
     }
 
     /** Counts a new multidimensional array and all the arrays in it. */
@@ -65,12 +78,10 @@ public final class PostageAllocations {
     }
 
     /** Counts an object of a type that is only known at run time, both for the site and for that type. */
+    @DontInline
     public static void instance(Object made, int classNumber, int slot) {
         if (made != null) {
-            long bytes = PostageTypes.count(made);
-            long[] page = PostageCounters.page(classNumber);
-            page[slot]++;
-            page[slot + 1] += bytes;
+            count(PostageTypes.count(made), classNumber, slot);
         }
     }
 
@@ -149,6 +160,18 @@ public final class PostageAllocations {
     /** Makes the object escape, so that the JIT compiler can't eliminate its allocation. */
     @DontInline
     public static void escape(Object object) {}
+
+    /** Counts one object in a slot, and its size in the next. */
+    static void count(long bytes, int classNumber, int slot) {
+        if (PostageHotSlots.on) {
+            PostageCounters.add(1, classNumber, slot);
+            PostageCounters.add(bytes, classNumber, slot + 1);
+        } else {
+            long[] page = PostageCounters.page(classNumber);
+            page[slot]++;
+            page[slot + 1] += bytes;
+        }
+    }
 
     private static boolean usesObjectClone(Object original, Class<?> from) {
         if (!(original instanceof Cloneable)) {

@@ -1,26 +1,26 @@
 package dev.postage.agent.boot;
 
-/** Counts the bytes of copied array elements. A reference has the size that it takes in an array of this JVM. */
+/** Computes the bytes of copied array elements. A reference has the size that it takes in an array of this JVM. */
 public final class PostageCopies {
     /** The index of arrays of references in {@link PostageLayout#arrayShift}. */
     private static final int REFERENCE = 1;
 
     private PostageCopies() {}
 
-    /** Counts {@code length} elements of an array. */
-    public static void elements(Object array, int length, long[] counts, int slot) {
-        counts[slot] += (long) length << shift(array);
+    /** The bytes of {@code length} elements of an array. */
+    public static long elements(Object array, int length) {
+        return (long) length << shift(array);
     }
 
-    /** Counts all elements of a clone; nothing if it is not an array. */
-    public static void cloned(Object clone, long[] counts, int slot) {
-        elements(clone, length(clone), counts, slot);
+    /** The bytes of all elements of a clone; 0 if it is not an array. */
+    public static long cloned(Object clone) {
+        return elements(clone, length(clone));
     }
 
-    /** Counts what {@code Arrays.copyOf} or {@code Arrays.copyOfRange} has copied, starting at the index {@code from}. */
-    public static void range(Object[] copy, Object[] original, int from, long[] counts, int slot) {
+    /** The bytes that {@code Arrays.copyOf} or {@code Arrays.copyOfRange} has copied, starting at the index {@code from}. */
+    public static long range(Object[] copy, Object[] original, int from) {
         int available = original.length - from;
-        elements(copy, available < copy.length ? available : copy.length, counts, slot);
+        return elements(copy, available < copy.length ? available : copy.length);
     }
 
     /** Log2 of an element's size in bytes. The most common types come first. */

@@ -1,16 +1,19 @@
 package dev.postage.agent.boot;
 
+import jdk.internal.misc.Unsafe;
 import jdk.internal.vm.annotation.DontInline;
-import jdk.internal.vm.annotation.Stable;
 
 /**
  * Gives instrumented code the counters it adds to. Every instrumented class has a number, and each of its methods and
  * allocation sites has a slot. A thread has one array of slots, called a page, for each class it has run.
  */
 public final class PostageCounters {
-    /** Whether the work under shared locks goes uncounted; to be set before counting begins. The JIT then drops its checks. */
-    @Stable
+    /** Whether the work under shared locks goes uncounted; to be set before counting begins. */
     public static boolean skipsSections;
+
+    private static final Unsafe UNSAFE = Unsafe.getUnsafe();
+    private static final long BUFFERING = UNSAFE.objectFieldOffset(PostageThread.class, "buffering");
+    private static final long UNSIGNED = 0xFFFFFFFFL;
 
     private PostageCounters() {}
 
@@ -45,21 +48,92 @@ public final class PostageCounters {
     }
 
     /**
-     * Like {@link #enter}, for JVMs that compile in the background and may run for days, where inlining pays off. It is
+     * Like {@link #enter}, for unbuffered methods in JVMs that compile in the background, where inlining pays off. It is
      * just too long for C1 to inline, and C2 inlines it where it is hot; forcing it would double their work in a test run.
-     *
-     * @param methodBit 0 to 63; it is set in slot 0, so that only the slots of methods that have run need to be read
      */
-    public static long[] markedPage(int classNumber, int method, int methodBit) {
+    public static long[] enterInline(int classNumber, int method) {
         Thread thread = Thread.currentThread();
         PostageThread state = PostageThreads.RECENT[PostageThreads.recentIndex(thread)];
         long[] page = state.thread == thread ? state.counts[classNumber] : null;
-        if (page == null
-                || (!skipsSections && state.section != null && !state.section.hasEntered(classNumber, method))) {
+        if (page == null || (state.section != null && !state.section.hasEntered(classNumber, method))) {
             page = enter(classNumber, method);
         }
-        page[0] |= 1L << methodBit;
+        if (PostageHotSlots.on) {
+            page[0] = PostagePages.ALL_MARKED;
+        }
         return page;
+    }
+
+    /**
+     * Adds an unsigned amount to a slot, in a JVM with {@linkplain PostageBuffers buffers}. It is too long for C1 to inline. Where C2
+     * does, the place is a constant, and no call remains as long as every thread has found its buffer here.
+     *
+     * <p>C2 compiles this thousands of times, and each helper, null check or bounds check would delay the program's warm-up. All buffers
+     * have room for all places.
+     */
+    public static void add(int amount, int classNumber, int slot) {
+        int place = classNumber < PostageHotSlots.MOST_CLASSES ? PostageHotSlots.places[classNumber][slot] : 0;
+        if (place > 0) {
+            Thread thread = Thread.currentThread();
+            int id = (int) UNSAFE.getLong(thread, PostageThreadTable.THREAD_ID);
+            PostageThread state = PostageThreads.RECENT[id & PostageThreads.RECENT.length - 1];
+            if (UNSAFE.getReference(state, BUFFERING) == thread) {
+                long[] buffer = state.buffer;
+                UNSAFE.putLong(
+                        buffer, PostageBuffers.base + (long) Long.BYTES * (place >> PostageBuffers.BLOCK_BITS), 1);
+                long offset = PostageBuffers.base + (long) Long.BYTES * place;
+                UNSAFE.putLong(buffer, offset, UNSAFE.getLong(buffer, offset) + (amount & UNSIGNED));
+                return;
+            }
+        }
+        addToPage(amount & UNSIGNED, classNumber, slot);
+    }
+
+    /** The same for any amount. */
+    public static void add(long amount, int classNumber, int slot) {
+        if (amount >>> Integer.SIZE == 0) {
+            add((int) amount, classNumber, slot);
+        } else {
+            addToPage(amount, classNumber, slot);
+        }
+    }
+
+    /** Looks up the current thread's counters, so that {@link #add} finds them at the first try. */
+    @DontInline
+    public static void introduceThread() {
+        var unused = PostageThreads.current();
+    }
+
+    @DontInline
+    private static void addToPage(long amount, int classNumber, int slot) {
+        PostageHotSlots.used(classNumber, slot);
+        pageFor(classNumber, slot)[slot] += amount;
+    }
+
+    /** Does all that a buffered method needs when an exception leaves it, and returns that. C2 compiles even unused handlers. */
+    @DontInline
+    public static Throwable unwinds(Throwable thrown, int instructions, int classNumber, int slot) {
+        PostageInvocations.unwinds(thrown);
+        try {
+            add(instructions, classNumber, slot);
+        } catch (OutOfMemoryError noRoomForPage) {
+            // the method must still report the end of its test, task or thread
+            return noRoomForPage;
+        }
+        return thrown;
+    }
+
+    /** In a JVM with buffers, returns the current thread's page to a caller that may add to this one slot of it. */
+    @DontInline
+    public static long[] pageFor(int classNumber, int slot) {
+        return PostagePages.marked(page(classNumber), slot);
+    }
+
+    /** Like {@link #linking(Object, long[], int)}, in a JVM with buffers. */
+    public static void linking(Object member, int classNumber, int slot) {
+        if (PostageLayout.isObjectConstructor(member)) {
+            add(1, classNumber, slot);
+        }
     }
 
     /** Counts the single instruction of the uninstrumented {@code Object.<init>} if a method handle is about to call it. */
@@ -70,11 +144,13 @@ public final class PostageCounters {
     }
 
     /** Stops counting on the current thread until {@link #unmutes}. Calls nest. */
+    @DontInline
     public static void mutes() {
         PostageThreads.silence();
     }
 
     /** Undoes one call of {@link #mutes}. */
+    @DontInline
     public static void unmutes() {
         PostageThreads.endSilence();
     }

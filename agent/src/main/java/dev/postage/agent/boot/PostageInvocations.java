@@ -1,5 +1,7 @@
 package dev.postage.agent.boot;
 
+import jdk.internal.vm.annotation.DontInline;
+
 /**
  * Records what happens during a test or listener besides its cost. One-time work, such as loading a class, goes to a
  * second set of counters, which the thread swaps in while such a method is on its stack.
@@ -10,6 +12,7 @@ public final class PostageInvocations {
     private PostageInvocations() {}
 
     /** Called on entry to a method that does one-time work. Calls nest. */
+    @DontInline
     public static void oneTimeBegins() {
         PostageThread state = PostageThreads.current();
         PostageExecution execution = counting(state);
@@ -22,6 +25,7 @@ public final class PostageInvocations {
     }
 
     /** Called when it returns or throws. */
+    @DontInline
     public static void oneTimeEnds() {
         PostageThread state = PostageThreads.current();
         PostageExecution execution = counting(state);

@@ -2,6 +2,7 @@ package dev.postage.agent.boot;
 
 import jdk.internal.misc.Unsafe;
 import jdk.internal.vm.annotation.ForceInline;
+import jdk.internal.vm.annotation.Stable;
 
 /** How this JVM lays out objects in memory. The agent fills in the public fields before counting begins. */
 public final class PostageLayout {
@@ -13,13 +14,18 @@ public final class PostageLayout {
     private static final int CONSTRUCTOR_FLAG = 0x20000;
 
     /** Size of an array's header in bytes, by {@code newarray} type code; index 1 is for arrays of references. */
+    @Stable
     public static int[] arrayBase = new int[12];
 
     /** Log2 of an element's size in bytes, with the same indexes as {@link #arrayBase}. */
+    @Stable
     public static int[] arrayShift = new int[12];
 
     /** Objects start at multiples of this many bytes, a power of two. */
     public static int alignment = 8;
+
+    /** The offset of the 32 bits of a header that hold the class pointer. If it were a constant, C2 would read them with a native call. */
+    public static long classOffset = 8;
 
     private PostageLayout() {}
 

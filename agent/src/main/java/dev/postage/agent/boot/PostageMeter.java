@@ -28,7 +28,11 @@ final class PostageMeter {
 
     /** A hash of a counter in the page of a class or in the counters of a call path. */
     static int hash(long[] page, int slot) {
-        return (((PostageTree.on ? (int) page[0] : page.length) * 1021 + slot) * 0x9E3779B9) >>> 8;
+        return hash(PostageTree.on ? (int) page[0] : page.length, slot);
+    }
+
+    static int hash(int page, int slot) {
+        return ((page * 1021 + slot) * 0x9E3779B9) >>> 8;
     }
 
     /** Includes all that is added to this counter from now on. */

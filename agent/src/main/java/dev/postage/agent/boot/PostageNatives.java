@@ -46,6 +46,38 @@ public final class PostageNatives {
         }
     }
 
+    /** The same in a JVM with buffers. */
+    @DontInline
+    public static void calling(long key, int classNumber, int slot) {
+        if (isNative(key)) {
+            PostageCounters.add(1, classNumber, slot);
+        }
+    }
+
+    /** The same for a slot whose calls all reach one method. If that is not native, the JIT compiler drops the check. */
+    public static void callingResolved(long key, int classNumber, int slot) {
+        int place = PostageHotSlots.place(classNumber, slot);
+        if (place > 0) {
+            PostageCounters.add(1, classNumber, slot);
+        } else if (place != PostageHotSlots.UNUSED) {
+            checkResolved(key, classNumber, slot);
+        }
+    }
+
+    @DontInline
+    private static void checkResolved(long key, int classNumber, int slot) {
+        if (isNative(key)) {
+            PostageCounters.add(1, classNumber, slot);
+        } else {
+            PostageHotSlots.markUnused(classNumber, slot);
+        }
+    }
+
+    private static boolean isNative(long key) {
+        long[] keys = KEYS[(int) key & BUCKETS - 1];
+        return keys != null && contains(keys, key);
+    }
+
     @DontInline
     private static boolean contains(long[] keys, long key) {
         for (int i = 0; i < keys.length; i++) {
@@ -73,6 +105,11 @@ public final class PostageNatives {
         }
     }
 
+    /** The same in a JVM with buffers. */
+    public static void dispatched(int classNumber, int slot) {
+        PostageCounters.add(PostageThreads.current().reachedNative ? 1 : 0, classNumber, slot);
+    }
+
     /** Notes that a method handle is being created for this {@code MemberName}. */
     public static void handleCreated(Object member) {
         if (!hasHandles && isNative(member)) {
@@ -84,6 +121,13 @@ public final class PostageNatives {
     public static void linking(Object member, long[] counts, int slot) {
         if (hasHandles && isNative(member)) {
             counts[slot]++;
+        }
+    }
+
+    /** The same in a JVM with buffers. */
+    public static void linking(Object member, int classNumber, int slot) {
+        if (hasHandles && isNative(member)) {
+            PostageCounters.add(1, classNumber, slot);
         }
     }
 

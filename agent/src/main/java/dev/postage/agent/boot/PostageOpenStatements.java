@@ -8,6 +8,9 @@ import jdk.internal.misc.Unsafe;
  *
  * <p>A hash table would use up identity hash codes, and a field would change the objects' size. So this is a list, with the most
  * recently used entry first. It consists only of the agent's own types, which do not count as retained memory.
+ *
+ * <p>It uses a monitor rather than a {@link PostageLock}. Only ordinary threads get here, and all workers of a service would spin
+ * whenever one of them is preempted in a search.
  */
 final class PostageOpenStatements {
     private static final Unsafe UNSAFE = Unsafe.getUnsafe();
@@ -22,7 +25,6 @@ final class PostageOpenStatements {
     private static final int RECENT = 16;
 
     private static final int FIRST_SWEEP = 256;
-    private static final PostageLock LOCK = new PostageLock();
 
     /** Its {@code older} is the first entry. */
     private static final PostageOpenStatement HEAD = new PostageOpenStatement(null, null);
@@ -64,34 +66,18 @@ final class PostageOpenStatements {
     }
 
     /** Returns the object's entry if it is among the first {@code limit}, and moves it to the front or drops it. */
-    private static PostageOpenStatement use(Object object, int limit, boolean keep) {
-        Thread self = Thread.currentThread();
-        try {
-            LOCK.acquire();
-            PostageOpenStatement entry = unlink(object, limit);
-            if (entry != null && keep) {
-                link(entry);
-            }
-            return entry;
-        } finally {
-            if (LOCK.holder == self) {
-                LOCK.holder = null;
-            }
+    private static synchronized PostageOpenStatement use(Object object, int limit, boolean keep) {
+        PostageOpenStatement entry = unlink(object, limit);
+        if (entry != null && keep) {
+            link(entry);
         }
+        return entry;
     }
 
-    private static void insert(PostageOpenStatement entry) {
-        Thread self = Thread.currentThread();
-        try {
-            LOCK.acquire();
-            link(entry);
-            if (size >= nextSweep) {
-                sweep();
-            }
-        } finally {
-            if (LOCK.holder == self) {
-                LOCK.holder = null;
-            }
+    private static synchronized void insert(PostageOpenStatement entry) {
+        link(entry);
+        if (size >= nextSweep) {
+            sweep();
         }
     }
 

@@ -7,6 +7,11 @@ import jdk.internal.vm.annotation.DontInline;
  * all classes.
  */
 public final class PostagePages {
+    /** Log2 of the number of consecutive slots that share a {@linkplain #marked mark}. */
+    public static final int GROUP_BITS = 3;
+
+    static final long ALL_MARKED = -1;
+
     /** Guards {@link #reserve}. */
     private static final Object RESERVING = new Object();
 
@@ -32,6 +37,7 @@ public final class PostagePages {
                 widen(larger);
             }
             slots[number] = size;
+            PostageHotSlots.reserve(number, size);
         }
     }
 
@@ -92,6 +98,8 @@ public final class PostagePages {
             }
             state.counts = fitted(sheet == null ? state.ownCounts : sheet.pages);
             state.sheet = sheet;
+            state.buffer = sheet == null ? state.ownBuffer : sheet.buffer;
+            state.buffering = state.buffer == null ? null : state.thread;
         } finally {
             if (state.holder == self) {
                 state.holder = null;
@@ -99,8 +107,12 @@ public final class PostagePages {
         }
     }
 
-    /** The pages of a sheet that any thread has borrowed, or that thread's own if the sheet is null. */
+    /** The counts of a sheet that any thread has borrowed, or that thread's own if the sheet is null. Read-only. */
     public static long[][] of(PostageThread state, PostageSheet sheet) {
+        return PostageBuffers.sum(pages(state, sheet), sheet == null ? state.ownBuffer : sheet.buffer);
+    }
+
+    private static long[][] pages(PostageThread state, PostageSheet sheet) {
         Thread self = Thread.currentThread();
         try {
             state.acquire();
@@ -114,6 +126,7 @@ public final class PostagePages {
 
     /** Empties a sheet into the pages that the current thread is counting on. */
     public static void move(PostageThread state, PostageSheet sheet) {
+        PostageBuffers.flush(sheet);
         for (int word = 0; word < sheet.open.length; word++) {
             int i = word * Long.SIZE;
             for (long bits = sheet.open[word]; bits != 0; bits >>>= 1, i++) {
@@ -148,6 +161,7 @@ public final class PostagePages {
     static PostageThread counters(Thread thread) {
         PostageThread state = new PostageThread(thread, new long[PostageTree.on ? 0 : slots.length][]);
         state.agentBytes = PostageThreads.stateBytes + PostageLayout.arrayBytes(state.counts.length, 1);
+        PostageBuffers.lend(state);
         if (PostageTree.on) {
             state.tree = new PostageTree(state);
             state.paths = new PostagePathTracker(state.tree);
@@ -168,6 +182,17 @@ public final class PostagePages {
                 PostageLock.TABLES.holder = null;
             }
         }
+    }
+
+    /**
+     * Notes in slot 0 of a page that another slot may have counts, and returns the page. Groups of slots that are 64 apart share a
+     * bit. The first group is never marked, because the small pages of types and items count in slot 0. Only for JVMs with buffers.
+     */
+    static long[] marked(long[] page, int slot) {
+        if (slot >> GROUP_BITS != 0) {
+            page[0] |= 1L << (slot >> GROUP_BITS);
+        }
+        return page;
     }
 
     /** Allocates the current thread's page for a class that it runs for the first time. */

@@ -1,5 +1,7 @@
 package dev.postage.agent.boot;
 
+import jdk.internal.vm.annotation.DontInline;
+
 /**
  * Tracks which request or {@linkplain PostageTest test} each thread is working for. A <i>slice</i> is a stretch of such work. It always lies within one method call: a
  * hooked method of a framework, a task that the request has handed over, or a callback that it has created.
@@ -37,6 +39,7 @@ public final class PostageRequests {
      * @param self null in a static method or constructor
      * @param method its class and name
      */
+    @DontInline
     public static void enters(Object self, Object first, Object second, Object third, String method, int hook) {
         PostageThread state = counting();
         if (state != null) {
@@ -50,6 +53,7 @@ public final class PostageRequests {
     }
 
     /** Called when it ends, with its result, its exception, or the object that it has constructed. */
+    @DontInline
     public static void leaves(Object result, boolean thrown, int hook) {
         PostageThread state = counting();
         if (state != null) {

@@ -71,6 +71,15 @@ public final class PostageSharedLocks {
         }
     }
 
+    /** The same in a JVM with buffers. */
+    @DontInline
+    public static void entersMonitor(Object monitor, int classNumber, int slot) {
+        PostageSharedLocks locks = monitor == null ? null : ofMessage();
+        if (locks != null) {
+            locks.takes(monitor, true, classNumber, slot);
+        }
+    }
+
     /** The thread has left a {@code synchronized} block, or is about to leave such a method. */
     @DontInline
     public static void leavesMonitor(int pending) {
@@ -94,6 +103,19 @@ public final class PostageSharedLocks {
             }
         } catch (VirtualMachineError fullHeapOrStack) {
             // the caller has not entered its try block yet, so it would never release the lock
+        }
+    }
+
+    /** The same in a JVM with buffers. */
+    @DontInline
+    public static void locked(int acquired, Object lock, int classNumber, int slot) {
+        try {
+            PostageSharedLocks locks = acquired == 0 ? null : ofMessage();
+            if (locks != null) {
+                locks.takes(lock, false, classNumber, slot);
+            }
+        } catch (VirtualMachineError fullHeapOrStack) {
+            // as above
         }
     }
 
@@ -128,7 +150,7 @@ public final class PostageSharedLocks {
     private void takes(Object lock, boolean monitor, int pending, long[] page, int method, int slot) {
         PostageMessage message = message();
         PostageKnownLock known = PostageKnownLocks.take(lock, monitor, message, PostageMeter.hash(page, slot), cell);
-        boolean shared = known != null && known.exclusive && known.addedBy != message.number;
+        boolean shared = isShared(known, message);
         if (shared && message.takesFirst(known, state)) {
             known.takenBy = message.number;
             page[slot]++;
@@ -142,6 +164,20 @@ public final class PostageSharedLocks {
             section.message = message.number;
             section.begin(monitor ? null : known, pending, page, method, slot + 1);
         }
+    }
+
+    private void takes(Object lock, boolean monitor, int classNumber, int slot) {
+        PostageMessage message = message();
+        int site = PostageMeter.hash(classNumber, slot);
+        PostageKnownLock known = PostageKnownLocks.take(lock, monitor, message, site, cell);
+        if (isShared(known, message) && message.takesFirst(known, state)) {
+            known.takenBy = message.number;
+            PostageCounters.add(1, classNumber, slot);
+        }
+    }
+
+    private static boolean isShared(PostageKnownLock known, PostageMessage message) {
+        return known != null && known.exclusive && known.addedBy != message.number;
     }
 
     private PostageMessage message() {

@@ -12,6 +12,9 @@ public final class PostageSheet {
     /** One bit for each class number that has a page. */
     public long[] open = {};
 
+    /** The {@linkplain PostageBuffers buffer} that goes with the pages, or null. */
+    public long[] buffer;
+
     /** Where one-time work goes, such as loading a class; this sheet itself if that work is not kept apart. */
     public final PostageSheet oneTime;
 
@@ -29,6 +32,12 @@ public final class PostageSheet {
             pages[classNumber] = new long[PostagePages.slots(classNumber)];
         }
         return pages[classNumber];
+    }
+
+    /** Adds to the slot that a place in the buffers stands for, on its page. No thread may be counting on this sheet. */
+    public void addToPage(int place, long count) {
+        int slot = PostageHotSlots.slots[place];
+        PostagePages.marked(page(PostageHotSlots.classes[place]), slot)[slot] += count;
     }
 
     /** Drops the page of a class. No thread may be counting on this sheet. */

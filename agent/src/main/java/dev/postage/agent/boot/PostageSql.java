@@ -1,6 +1,7 @@
 package dev.postage.agent.boot;
 
 import jdk.internal.misc.Unsafe;
+import jdk.internal.vm.annotation.DontInline;
 
 /**
  * What instrumented code calls around the methods of JDBC. Pools, proxies and tracing pass one call through several objects, so
@@ -61,6 +62,7 @@ public final class PostageSql {
      * @param sql the argument, or null if the method takes none
      * @param counts the caller's counters; null if the operation counts nothing
      */
+    @DontInline
     public static void beforeCall(Object receiver, String sql, int operation, long[] counts, int slot) {
         if (receiver != null) {
             PostageSqlCalls.current().announce(receiver, sql, operation, counts, slot);
@@ -68,6 +70,7 @@ public final class PostageSql {
     }
 
     /** Called when that call has returned. */
+    @DontInline
     public static void afterCall() {
         PostageSqlCalls.current().endAnnouncement();
     }
@@ -77,6 +80,7 @@ public final class PostageSql {
      *
      * @param sql null for {@code createStatement}
      */
+    @DontInline
     public static void created(Object statement, String sql) {
         // usually the callee has just registered it
         if (statement != null && !PostageOpenStatements.isRecent(statement)) {
@@ -88,6 +92,7 @@ public final class PostageSql {
      * Called on entry to a method that looks like one of JDBC's, with the parameters of {@link #beforeCall}; {@link #leave} must
      * follow.
      */
+    @DontInline
     public static void enter(Object receiver, String sql, int operation, long[] counts, int slot) {
         boolean isJdbc = operation >= CREATE ? isConnection(receiver) : isStatement(receiver);
         if (isJdbc) {
@@ -102,11 +107,13 @@ public final class PostageSql {
      *
      * @param created the result of a method that creates statements; otherwise null
      */
+    @DontInline
     public static void leave(Object created) {
         PostageSqlCalls.current().leave(created != null && isStatement(created) ? created : null);
     }
 
     /** Called on entry to a {@code close} method. */
+    @DontInline
     public static void closes(Object receiver) {
         if (isStatement(receiver)) {
             PostageOpenStatements.remove(receiver);

@@ -1,5 +1,7 @@
 package dev.postage.agent.boot;
 
+import jdk.internal.vm.annotation.DontInline;
+
 /**
  * Tracks the tasks that the methods named by {@code inside} hand to other threads. With {@code follow} a task is counted where it
  * runs, and is known by its identity until then. Without it, only the number of tasks is kept, so that the report can name them.
@@ -29,6 +31,7 @@ public final class PostageTasks {
      *
      * @param task null for a pool's internal call
      */
+    @DontInline
     public static void hands(Object task) {
         PostageThread state = inside();
         if (state == null) {
@@ -56,6 +59,7 @@ public final class PostageTasks {
     }
 
     /** The call that hands over has returned. */
+    @DontInline
     public static void handed() {
         PostageThread state = inside();
         if (state != null && state.handing > 0 && --state.handing == 0) {
@@ -84,6 +88,7 @@ public final class PostageTasks {
      *
      * @param forked whether it is a {@code ForkJoinTask}, which any thread may run while it waits for its own
      */
+    @DontInline
     public static void begins(Object task, boolean forked) {
         PostageHandoffs.runs(task);
         PostageRequests.taskBegins(task, forked);
@@ -111,6 +116,7 @@ public final class PostageTasks {
     }
 
     /** That method returns or throws. */
+    @DontInline
     public static void ends() {
         PostageRequests.ends();
         if (!follows) {

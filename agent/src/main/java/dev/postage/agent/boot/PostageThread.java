@@ -19,11 +19,20 @@ public final class PostageThread extends PostageLock {
     /** Counters by class number, then by slot within the class; a null page is all zeros. There is room for every class. */
     public long[][] counts;
 
+    /** The {@linkplain PostageBuffers buffer} that goes with those pages, or null. */
+    long[] buffer;
+
+    /** The thread if it has a buffer, otherwise null; so one comparison checks both. */
+    Thread buffering;
+
     /** The sheet whose pages those are; null if they are the thread's own. */
     public PostageSheet sheet;
 
     /** The thread's own pages while it counts on a sheet. */
     long[][] ownCounts;
+
+    /** The buffer of its own pages, or null. */
+    long[] ownBuffer;
 
     /** What it has counted in tests and listeners that have ended; null if there was none. */
     public PostageSheet inPoints;
@@ -191,6 +200,8 @@ public final class PostageThread extends PostageLock {
         this.owner = owner;
         this.counts = counts;
         this.scratch = this;
+        this.buffer = PostageBuffers.scratch;
+        this.buffering = buffer == null ? null : thread;
     }
 
     /** The request that the thread is working for, or null. */

@@ -9,7 +9,7 @@ import jdk.internal.vm.annotation.ForceInline;
  */
 final class PostageThreadTable {
     private static final Unsafe UNSAFE = Unsafe.getUnsafe();
-    private static final long THREAD_ID = UNSAFE.objectFieldOffset(Thread.class, "tid");
+    static final long THREAD_ID = UNSAFE.objectFieldOffset(Thread.class, "tid");
     private static final int CHUNK = 1024;
 
     private static PostageThread[][] table = new PostageThread[16][];

@@ -2,6 +2,7 @@ package dev.postage.agent.boot;
 
 import jdk.internal.vm.annotation.DontInline;
 import jdk.internal.vm.annotation.ForceInline;
+import jdk.internal.vm.annotation.Stable;
 
 /**
  * Finds the current thread's counters, and mutes or unmutes it. The most recently used counters are cached in a static
@@ -23,6 +24,7 @@ public final class PostageThreads {
     static final PostageThread[] RECENT = new PostageThread[1 << 12];
 
     /** Whether {@link #RECENT} takes the place of {@link #last}; to be set before anything is instrumented. */
+    @Stable
     public static boolean byId;
 
     static PostageHooks hooks;
@@ -71,6 +73,12 @@ public final class PostageThreads {
             PostageThreadTable.place(PostageInside.outside(state));
         }
         forgetRecent();
+        for (int i = 0; byId && i < threads.length; i++) {
+            PostageThread state = PostageThreadTable.find(threads[i]);
+            if (state != null) {
+                remember(state);
+            }
+        }
         PostageDeliveries.start();
         if (own != null) {
             own.allocatedBefore = hooks.allocated();
@@ -86,7 +94,7 @@ public final class PostageThreads {
     public static PostageThread mute() {
         PostageThread state = current();
         install(state.scratch == null ? PostagePages.scratch(state) : state.scratch);
-        if (hooks != null && state.scratch != state) {
+        if (measuresOwnBytes(state)) {
             state.agentBytes -= hooks.allocated();
         }
         return state;
@@ -118,10 +126,15 @@ public final class PostageThreads {
 
     /** Undoes one {@link #mute}. Calls nest. */
     public static void unmute(PostageThread state) {
-        if (hooks != null && state.scratch != state) {
+        if (measuresOwnBytes(state)) {
             state.agentBytes += hooks.allocated();
         }
         install(state);
+    }
+
+    /** Asking the JVM is a native call, and pointless once its figure can no longer be compared with the counters. */
+    private static boolean measuresOwnBytes(PostageThread state) {
+        return hooks != null && state.scratch != state && !state.bytesUnknown;
     }
 
     /** Switches the current thread back to its primary counters, however often it was muted. */
@@ -139,7 +152,7 @@ public final class PostageThreads {
     private static void remember(PostageThread state) {
         if (!byId) {
             last = state;
-        } else if (PostageThreadTable.idOf(state.thread) != 0) {
+        } else {
             RECENT[recentIndex(state.thread)] = state;
         }
     }
@@ -169,6 +182,10 @@ public final class PostageThreads {
         }
         if (byId && RECENT[recentIndex(state.thread)].thread == state.thread) {
             RECENT[recentIndex(state.thread)] = NOBODY;
+        }
+        // where it was before it had an ID
+        if (RECENT[0].thread == state.thread) {
+            RECENT[0] = NOBODY;
         }
     }
 

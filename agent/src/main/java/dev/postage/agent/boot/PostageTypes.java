@@ -26,9 +26,7 @@ public final class PostageTypes {
     static long count(Object made) {
         PostageType type = of(made);
         long bytes = type.bytesOf(made);
-        long[] page = PostageCounters.page(type.number);
-        page[0]++;
-        page[1] += bytes;
+        PostageAllocations.count(bytes, type.number, 0);
         return bytes;
     }
 
@@ -41,12 +39,10 @@ public final class PostageTypes {
     }
 
     /**
-     * Hashes the class pointer, which is at offset 8, or in the top 22 bits of a compact header. The array base shows
-     * which.
+     * Hashes the class pointer, which is at offset 8, or in the top 22 bits of a compact header.
      */
     static int hash(Object made) {
-        boolean compact = PostageLayout.arrayBase[8] < 16;
-        int place = compact ? UNSAFE.getInt(made, 4L) >>> 10 : UNSAFE.getInt(made, 8L);
+        int place = UNSAFE.getInt(made, PostageLayout.classOffset) >>> (PostageLayout.classOffset == 4 ? 10 : 0);
         int hash = place * MIX;
         return hash ^ hash >>> 15;
     }

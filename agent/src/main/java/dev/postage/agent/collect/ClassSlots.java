@@ -83,14 +83,9 @@ final class ClassSlots {
         }
     }
 
-    /** Whether slot 0 of the page has a bit for each method that has run. Methods whose indexes are 64 apart share one. */
+    /** Whether slot 0 of the page says which others may have counts. */
     boolean hasMask() {
         return instructions.length > 0 && instructions[0] > 0;
-    }
-
-    /** The slot after the last one of a method. */
-    int end(int method) {
-        return method + 1 < instructions.length ? instructions[method + 1] : meanings.length;
     }
 
     /** The type of the objects that a slot counts. */

@@ -1,5 +1,6 @@
 package dev.postage.agent.collect;
 
+import dev.postage.agent.boot.PostagePages;
 import dev.postage.agent.boot.PostageSheet;
 import java.util.Arrays;
 
@@ -8,6 +9,8 @@ final class CostBuilder {
 
     private static final String CLASS_GONE = "it allocated objects of a class that was unloaded before it ended";
     private static final int COLUMN = (1 << ClassSlots.COLUMN_BITS) - 1;
+
+    private static final int GROUP = 1 << PostagePages.GROUP_BITS;
 
     private final CounterTotals layouts;
     private final long[] sums;
@@ -37,6 +40,9 @@ final class CostBuilder {
 
     /** Reads a sheet, and moves its counts to another. The pages that were used stay, since the next request probably needs them too. */
     CostBuilder drain(PostageSheet sheet, PostageSheet target) {
+        if (sheet.buffer != null) {
+            drainBuffer(sheet, target);
+        }
         for (int word = 0; word < sheet.open.length; word++) {
             for (long bits = sheet.open[word]; bits != 0; bits &= bits - 1) {
                 int number = word * Long.SIZE + Long.numberOfTrailingZeros(bits);
@@ -46,6 +52,24 @@ final class CostBuilder {
             }
         }
         return this;
+    }
+
+    private void drainBuffer(PostageSheet sheet, PostageSheet target) {
+        long[] totals = layouts.buffers.drain(sheet, target);
+        for (int column = 0; column < sums.length; column++) {
+            sums[column] += totals[column];
+        }
+        for (int column = totals.length - 1; column > sums.length; column--) {
+            sums[0] += totals[column];
+            addToLibrary(column - sums.length - 1, totals[column]);
+        }
+    }
+
+    private void addToLibrary(int library, long instructions) {
+        if (library >= libraries.length) {
+            libraries = Arrays.copyOf(libraries, 2 * library + Long.SIZE);
+        }
+        libraries[library] += instructions;
     }
 
     /** Returns whether the page had any counts. They are moved to the target, unless that is null. */
@@ -62,9 +86,7 @@ final class CostBuilder {
                 ? addMarked(slots, page, number, target)
                 : addSlots(slots, page, number, target, 0, page.length);
         if (slots.location != null && !own) {
-            int library = slots.location.number;
-            libraries = library < libraries.length ? libraries : Arrays.copyOf(libraries, 2 * library + Long.SIZE);
-            libraries[library] += sums[0] - before;
+            addToLibrary(slots.location.number, sums[0] - before);
         }
         return used;
     }
@@ -74,19 +96,18 @@ final class CostBuilder {
         long mask = page[0];
         page[0] = 0;
         target[0] |= mask;
-        for (long bits = mask; bits != 0; bits &= bits - 1) {
-            for (int method = Long.numberOfTrailingZeros(bits);
-                    method < slots.instructions.length;
-                    method += Long.SIZE) {
-                addSlots(slots, page, number, target, slots.instructions[method], slots.end(method));
+        boolean used = mask != 0;
+        for (long bits = mask | 1; bits != 0; bits &= bits - 1) {
+            for (int from = Long.numberOfTrailingZeros(bits) * GROUP; from < page.length; from += Long.SIZE * GROUP) {
+                used |= addSlots(slots, page, number, target, from, from + GROUP);
             }
         }
-        return mask != 0;
+        return used;
     }
 
     private boolean addSlots(ClassSlots slots, long[] page, int number, long[] target, int from, int to) {
         boolean used = false;
-        for (int slot = from; slot < to; slot++) {
+        for (int slot = from; slot < to && slot < page.length; slot++) {
             long count = page[slot];
             if (count != 0) {
                 used = true;

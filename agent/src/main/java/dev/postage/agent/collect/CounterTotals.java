@@ -18,6 +18,8 @@ final class CounterTotals {
     /** In place of a class number. */
     static final int ALL_CLASSES = Integer.MIN_VALUE;
 
+    final BufferReader buffers;
+
     private final Instrumentation vm;
     private final SiteRegistry registry;
     private final CoverageLog coverage;
@@ -31,6 +33,7 @@ final class CounterTotals {
         this.coverage = coverage;
         this.origins = origins;
         this.width = STANDARD + registry.metrics().size();
+        this.buffers = new BufferReader(this);
         // initialises these classes before the program starts
         var unused =
                 new InvocationCost(new long[0], new InvocationCost.Statement(0, "", 0, null), InvocationDetails.NONE);

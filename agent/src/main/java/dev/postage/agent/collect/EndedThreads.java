@@ -1,5 +1,6 @@
 package dev.postage.agent.collect;
 
+import dev.postage.agent.boot.PostageBuffers;
 import dev.postage.agent.boot.PostageEndedThreads;
 import dev.postage.agent.boot.PostageRequests;
 import dev.postage.agent.boot.PostageThread;
@@ -75,6 +76,7 @@ final class EndedThreads {
             sum(sums.size() < (grouped ? GROUPS_IN_SERVICE : MOST_NAMES) || sums.containsKey(name) ? name : OTHERS)
                     .add(state);
             PostageEndedThreads.removeFirst();
+            PostageBuffers.takeBack(state);
         }
     }
 

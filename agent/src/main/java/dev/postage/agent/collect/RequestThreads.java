@@ -1,5 +1,6 @@
 package dev.postage.agent.collect;
 
+import dev.postage.agent.boot.PostageBuffers;
 import dev.postage.agent.boot.PostageSheet;
 import dev.postage.agent.boot.PostageSlice;
 import dev.postage.agent.counts.ServiceCounts;
@@ -36,6 +37,7 @@ final class RequestThreads {
     synchronized PostageSheet borrow() {
         if (free.isEmpty()) {
             free.add(new PostageSheet(false));
+            PostageBuffers.lend(free.get(0));
             shared.add(free.get(0));
         }
         return free.remove(free.size() - 1);
@@ -51,7 +53,7 @@ final class RequestThreads {
         if (!shared.isEmpty()) {
             ThreadSnapshot all = new ThreadSnapshot(ServiceCounts.THREAD_PREFIX + "(all)");
             for (PostageSheet sheet : shared) {
-                all.add(sheet.pages, ThreadCounts.VM_BYTES_UNKNOWN);
+                all.add(PostageBuffers.sum(sheet.pages, sheet.buffer), ThreadCounts.VM_BYTES_UNKNOWN);
             }
             sums.add(all);
         }

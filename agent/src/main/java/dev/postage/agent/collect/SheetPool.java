@@ -1,5 +1,6 @@
 package dev.postage.agent.collect;
 
+import dev.postage.agent.boot.PostageBuffers;
 import dev.postage.agent.boot.PostageExecution;
 import dev.postage.agent.boot.PostagePages;
 import dev.postage.agent.boot.PostageSheet;
@@ -16,6 +17,8 @@ final class SheetPool {
         PostageSheet sheet = take();
         sheet.fit();
         sheet.oneTime.fit();
+        PostageBuffers.lend(sheet);
+        PostageBuffers.lend(sheet.oneTime);
         execution.outerSheet = state.sheet;
         execution.sheet = sheet;
         PostagePages.use(state, sheet);
@@ -32,6 +35,8 @@ final class SheetPool {
 
     /** Takes back the drained sheet of an invocation. After a stack overflow, a method that is still running may hold its pages. */
     synchronized void takeBack(PostageExecution execution) {
+        PostageBuffers.takeBack(execution.sheet.oneTime);
+        PostageBuffers.takeBack(execution.sheet);
         if (size < free.length && !execution.overflowed) {
             free[size++] = execution.sheet;
         }

@@ -1,5 +1,6 @@
 package dev.postage.agent.collect;
 
+import dev.postage.agent.boot.PostageBuffers;
 import dev.postage.agent.boot.PostageDeliveries;
 import dev.postage.agent.boot.PostageThread;
 import dev.postage.agent.boot.PostageThreads;
@@ -45,6 +46,8 @@ public final class SnapshotRecorder {
         trial.mark(Mark.Kind.DELIVERY_END.code(), 1);
         trial.ends(PostageThreads.current());
         trial.finish();
+        // the thread goes on after all
+        PostageBuffers.lend(PostageThreads.current());
     }
 
     /**

@@ -57,8 +57,13 @@ final class TrackedRequest extends PostageRequest implements Request {
     }
 
     @Override
+    public synchronized boolean acceptsRoute(int itsPrecedence) {
+        return itsPrecedence > precedence;
+    }
+
+    @Override
     public synchronized void route(String name, int itsPrecedence) {
-        if (name != null && itsPrecedence > precedence) {
+        if (name != null && acceptsRoute(itsPrecedence)) {
             route = name.length() > LONGEST_ROUTE ? name.substring(0, LONGEST_ROUTE) : name;
             precedence = itsPrecedence;
         }

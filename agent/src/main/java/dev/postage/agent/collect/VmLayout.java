@@ -34,6 +34,8 @@ public final class VmLayout {
         measure(vm, 9, short.class);
         measure(vm, 10, int.class);
         measure(vm, 11, long.class);
+        boolean compactHeaders = PostageLayout.arrayBase[8] < 16;
+        PostageLayout.classOffset = compactHeaders ? 4 : 8;
     }
 
     private static boolean referencesCount() {

@@ -99,10 +99,14 @@ final class CatchAllHandler {
         paths.catchAllBegins(count);
         metrics.onExit(true);
         lambdaTests.methodThrows();
-        count.flush();
-        paths.leave();
-        if (plan.findsTests()) {
-            InvocationCalls.unwinds(mv);
+        if (plan.buffered()) {
+            CounterCalls.unwinds(mv, plan);
+        } else {
+            count.flush();
+            paths.leave();
+            if (plan.findsTests()) {
+                InvocationCalls.unwinds(mv);
+            }
         }
         plan.callbacks().threadEnds(mv);
         plan.callbacks().ends(mv, true);

@@ -1,5 +1,6 @@
 package dev.postage.agent.instrument;
 
+import dev.postage.agent.boot.PostageHotSlots;
 import dev.postage.agent.library.GeneratedTests;
 import dev.postage.agent.library.Libraries;
 import java.util.HashSet;
@@ -18,6 +19,7 @@ final class ClassContext {
     private final DeliveryPoints deliveries;
     private final CountingUnit unit;
     private final boolean byPath;
+    private final boolean buffered;
     private final ClockCalls clock;
     private final SlotAllocator sites;
     private final ClassReader reader;
@@ -51,7 +53,11 @@ final class ClassContext {
         this.clock = clock;
         this.hooks = deliveries.hooksIn(className, superName);
         this.sites = new SlotAllocator(byPath);
-        if (!byPath && unit == CountingUnit.OUTSIDE_INTRINSICS) {
+        // these two change the current thread in mid-method, and the thread that entered pays
+        this.buffered = PostageHotSlots.on
+                && !className.equals("java/lang/VirtualThread")
+                && !className.equals("jdk/internal/vm/Continuation");
+        if (PostageHotSlots.on) {
             sites.reserveMask();
         }
     }
@@ -79,6 +85,11 @@ final class ClassContext {
     /** Whether methods that the JIT compiler may replace are left uncounted. */
     boolean outsideIntrinsics() {
         return unit == CountingUnit.OUTSIDE_INTRINSICS;
+    }
+
+    /** Whether the methods add to their thread's buffer rather than to a page. */
+    boolean buffered() {
+        return buffered;
     }
 
     /** Whether counters are kept by call path. */

@@ -24,6 +24,9 @@ final class CounterCalls {
      */
     static final Integer CLASS_NUMBER = 0x50A7A6E5;
 
+    /** In place of the local variable with the page, in a method that counts in its thread's buffer. */
+    static final int NO_PAGE = -1;
+
     private static final long UNSIGNED = 0xFFFFFFFFL;
 
     /** The most operand stack slots that the added code needs beyond the method's own. */
@@ -34,6 +37,9 @@ final class CounterCalls {
      * each frame.
      */
     static final int SIGNED_STACK = 6;
+
+    /** Like {@link #STACK} for a buffered method that only counts its instructions. With more, C1 would not inline a getter. */
+    static final int LEAST_STACK = 3;
 
     private CounterCalls() {}
 
@@ -56,26 +62,70 @@ final class CounterCalls {
 
     /** Stack: unchanged. Stores the thread's page for this class in a local variable. */
     static void openPage(MethodVisitor mv, MethodPlan plan) {
+        if (plan.buffered()) {
+            introduceThread(mv, plan);
+            return;
+        }
         mv.visitLdcInsn(CLASS_NUMBER); // class
         push(mv, plan.slot()); // class, method
-        if (plan.outsideIntrinsics()) {
-            push(mv, plan.sites().methodBit()); // class, method, bit
-            call(mv, COUNTERS, "markedPage", "(III)[J"); // page
-        } else {
-            call(mv, COUNTERS, "enter", "(II)[J"); // page
-        }
+        call(mv, COUNTERS, plan.outsideIntrinsics() ? "enterInline" : "enter", "(II)[J"); // page
         mv.visitVarInsn(Opcodes.ASTORE, plan.pageLocal()); // (empty)
     }
 
-    /** Stack: unchanged. Adds a local variable to the slot, as an unsigned number if it may have overflowed. */
-    static void add(MethodVisitor mv, int pageLocal, int slot, int local, boolean unsigned) {
-        mv.visitVarInsn(Opcodes.ALOAD, pageLocal); // page
-        push(mv, slot); // page, slot
+    /** Stack: unchanged. A thread that attaches from native code first runs its own constructor, and gets its ID there. */
+    static void introduceThread(MethodVisitor mv, MethodPlan plan) {
+        if (plan.buffered() && plan.constructor() && plan.className().equals("java/lang/Thread")) {
+            call(mv, COUNTERS, "introduceThread", "()V");
+        }
+    }
+
+    /** Stack: ... -> ..., page; for code that adds to this one slot. */
+    static void page(MethodVisitor mv, int pageLocal, int slot) {
+        if (pageLocal == NO_PAGE) {
+            call(mv, COUNTERS, "pageFor", "(" + slot(mv, NO_PAGE, slot) + ")[J");
+        } else {
+            mv.visitVarInsn(Opcodes.ALOAD, pageLocal);
+        }
+    }
+
+    /** Stack: ... -> ..., page, slot; or the class number for {@link #NO_PAGE}. Returns the descriptors of both. */
+    static String slot(MethodVisitor mv, int pageLocal, int slot) {
+        if (pageLocal == NO_PAGE) {
+            mv.visitLdcInsn(CLASS_NUMBER);
+        } else {
+            mv.visitVarInsn(Opcodes.ALOAD, pageLocal);
+        }
+        push(mv, slot);
+        return pageLocal == NO_PAGE ? "II" : "[JI";
+    }
+
+    /** Stack: ..., long -> ...; adds that amount to the slot. */
+    static void addLong(MethodVisitor mv, int pageLocal, int slot) {
+        slot(mv, pageLocal, slot); // amount, page or class, slot
+        if (pageLocal == NO_PAGE) {
+            call(mv, COUNTERS, "add", "(JII)V"); // (empty)
+            return;
+        }
+        mv.visitInsn(Opcodes.DUP2_X2); // page, slot, amount, page, slot
+        mv.visitInsn(Opcodes.LALOAD); // page, slot, amount, count
+        mv.visitInsn(Opcodes.LADD); // page, slot, sum
+        mv.visitInsn(Opcodes.LASTORE); // (empty)
+    }
+
+    /** Stack: unchanged. Adds the method's count of instructions to its slot, as an unsigned number if it may have overflowed. */
+    static void addCount(MethodVisitor mv, MethodPlan plan) {
+        if (plan.buffered()) {
+            mv.visitVarInsn(Opcodes.ILOAD, plan.countLocal()); // int
+            slot(mv, NO_PAGE, plan.slot()); // int, class, slot
+            call(mv, COUNTERS, "add", "(III)V"); // (empty)
+            return;
+        }
+        slot(mv, plan.pageLocal(), plan.slot()); // page, slot
         mv.visitInsn(Opcodes.DUP2); // page, slot, page, slot
         mv.visitInsn(Opcodes.LALOAD); // page, slot, long
-        mv.visitVarInsn(Opcodes.ILOAD, local); // page, slot, long, int
+        mv.visitVarInsn(Opcodes.ILOAD, plan.countLocal()); // page, slot, long, int
         mv.visitInsn(Opcodes.I2L); // page, slot, long, long
-        if (unsigned) {
+        if (plan.mayOverflow()) {
             mv.visitLdcInsn(UNSIGNED); // page, slot, long, long, long
             mv.visitInsn(Opcodes.LAND); // page, slot, long, long
         }
@@ -83,10 +133,22 @@ final class CounterCalls {
         mv.visitInsn(Opcodes.LASTORE); // (empty)
     }
 
+    /** Stack: exception -> exception; it leaves a buffered method. */
+    static void unwinds(MethodVisitor mv, MethodPlan plan) {
+        mv.visitVarInsn(Opcodes.ILOAD, plan.countLocal()); // exception, int
+        slot(mv, NO_PAGE, plan.slot()); // exception, int, class, slot
+        call(mv, COUNTERS, "unwinds", "(Ljava/lang/Throwable;III)Ljava/lang/Throwable;"); // exception
+    }
+
     /** Stack: unchanged. Adds a constant to the slot. */
     static void add(MethodVisitor mv, int pageLocal, int slot, int number) {
-        mv.visitVarInsn(Opcodes.ALOAD, pageLocal); // page
-        push(mv, slot); // page, slot
+        if (pageLocal == NO_PAGE) {
+            push(mv, number); // int
+            slot(mv, NO_PAGE, slot); // int, class, slot
+            call(mv, COUNTERS, "add", "(III)V"); // (empty)
+            return;
+        }
+        slot(mv, pageLocal, slot); // page, slot
         mv.visitInsn(Opcodes.DUP2); // page, slot, page, slot
         mv.visitInsn(Opcodes.LALOAD); // page, slot, long
         if (number == 1) {
@@ -103,10 +165,9 @@ final class CounterCalls {
     static void array(MethodVisitor mv, int pageLocal, int slot, int type) {
         mv.visitInsn(Opcodes.DUP); // array, array
         mv.visitInsn(Opcodes.ARRAYLENGTH); // array, length
-        mv.visitVarInsn(Opcodes.ALOAD, pageLocal); // array, length, page
-        push(mv, slot); // array, length, page, slot
+        String where = slot(mv, pageLocal, slot); // array, length, page, slot
         push(mv, type); // array, length, page, slot, type
-        call(mv, ALLOCATIONS, "array", "(I[JII)V"); // array
+        call(mv, ALLOCATIONS, "array", "(I" + where + "I)V"); // array
     }
 
     /** Stack: ..., made -> ..., made; {@code helper} is {@code object} or {@code arrays}. */
@@ -133,9 +194,8 @@ final class CounterCalls {
     /** Stack: ..., member -> ..., member. */
     static void linking(MethodVisitor mv, int pageLocal, int slot) {
         mv.visitInsn(Opcodes.DUP); // member, member
-        mv.visitVarInsn(Opcodes.ALOAD, pageLocal); // member, member, page
-        push(mv, slot); // member, member, page, slot
-        call(mv, COUNTERS, "linking", "(Ljava/lang/Object;[JI)V"); // member
+        String where = slot(mv, pageLocal, slot); // member, member, page, slot
+        call(mv, COUNTERS, "linking", "(Ljava/lang/Object;" + where + ")V"); // member
     }
 
     /** Stack: unchanged; a delivery point is entered, {@code method} being its first slot in the page of the class. */
@@ -199,13 +259,8 @@ final class CounterCalls {
 
     /** Calls a method of {@code PostageAllocations} whose leading arguments are on the stack already. */
     private static void allocation(MethodVisitor mv, MethodPlan plan, String name, String leading, int slot) {
-        if (plan.byPath()) {
-            mv.visitVarInsn(Opcodes.ALOAD, plan.pageLocal()); // ..., counters
-        } else {
-            mv.visitLdcInsn(CLASS_NUMBER); // ..., class
-        }
-        push(mv, slot); // ..., counters or class, slot
-        call(mv, ALLOCATIONS, name, "(" + leading + (plan.byPath() ? "[J" : "I") + "I)V");
+        String where = slot(mv, plan.byPath() ? plan.pageLocal() : NO_PAGE, slot); // ..., counters or class, slot
+        call(mv, ALLOCATIONS, name, "(" + leading + where + ")V");
     }
 
     static void call(MethodVisitor mv, String owner, String name, String descriptor) {

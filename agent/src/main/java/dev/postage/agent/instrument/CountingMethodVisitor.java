@@ -223,6 +223,9 @@ final class CountingMethodVisitor extends MethodVisitor {
             countAndSettle(1);
         }
         mv.visitFieldInsn(opcode, owner, name, descriptor);
+        if (opcode == Opcodes.PUTFIELD && name.equals("tid")) {
+            CounterCalls.introduceThread(mv, plan);
+        }
     }
 
     @Override
@@ -300,6 +303,6 @@ final class CountingMethodVisitor extends MethodVisitor {
     public void visitMaxs(int maxStack, int maxLocals) {
         catchAll.end();
         paths.end();
-        mv.visitMaxs(plan.stack(maxStack), maxLocals + plan.inserted() + metrics.locals());
+        mv.visitMaxs(plan.stack(maxStack, metrics.hasEmitted()), maxLocals + plan.inserted() + metrics.locals());
     }
 }

@@ -58,7 +58,7 @@ final class InstructionCounter {
 
     /** Adds the local variable to the thread's counters. */
     void flush() {
-        CounterCalls.add(mv, plan.pageLocal(), plan.slot(), plan.countLocal(), plan.mayOverflow());
+        CounterCalls.addCount(mv, plan);
     }
 
     /** Adds to the thread's counters what was executed before the call that initialises {@code this}. */

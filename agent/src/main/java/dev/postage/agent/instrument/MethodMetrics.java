@@ -45,6 +45,11 @@ final class MethodMetrics {
         return method.operands.locals();
     }
 
+    /** Whether the emitters may have added any code. */
+    boolean hasEmitted() {
+        return method.visited || method.sites.methodSlots() > 1;
+    }
+
     /** To be told the operands of an instruction, after {@link #beforeInstruction}. */
     ReferenceNames references() {
         return method.references;

@@ -148,24 +148,32 @@ final class MethodPlan {
     }
 
     /** Returns the instrumented method's maximum stack size. The handler needs at least one slot for the exception. */
-    int stack(int original) {
+    int stack(int original, boolean probed) {
+        if (buffered() && !probed && !facts.throwing && !callbacks.needHandler()) {
+            return Math.max(original, 1) + CounterCalls.LEAST_STACK;
+        }
         return Math.max(original, 1) + (mayOverflow() ? CounterCalls.STACK : CounterCalls.SIGNED_STACK);
     }
 
+    /** Whether the method adds to its thread's buffer, and so needs no code on entry. */
+    boolean buffered() {
+        return context.buffered();
+    }
+
     int inserted() {
-        return local() ? MOST_INSERTED : 1;
+        return (buffered() ? 0 : 1) + (local() ? 1 : 0);
     }
 
     /**
-     * The local that holds the page of counters. Added locals come after the method's own, because the messages of
+     * The local that holds the page of counters, if any. Added locals come after the method's own, because the messages of
      * {@code NullPointerException} refer to locals by index.
      */
     int pageLocal() {
-        return facts.maxLocals;
+        return buffered() ? CounterCalls.NO_PAGE : facts.maxLocals;
     }
 
     int countLocal() {
-        return pageLocal() + 1;
+        return facts.maxLocals + (buffered() ? 0 : 1);
     }
 
     boolean isThis(int variable) {

@@ -2,7 +2,6 @@ package dev.postage.agent.instrument;
 
 import dev.postage.agent.sites.BuiltInMetric;
 import net.bytebuddy.jar.asm.MethodVisitor;
-import net.bytebuddy.jar.asm.Opcodes;
 
 /** The method into which a {@link MetricEmitter} writes its code. */
 public final class MetricCode {
@@ -24,6 +23,7 @@ public final class MetricCode {
 
     /** Takes the emitted instructions. */
     public MethodVisitor visitor() {
+        method.visited = true;
         return mv;
     }
 
@@ -56,12 +56,12 @@ public final class MetricCode {
         if (requested == NO_METRIC) {
             throw new IllegalStateException("a probe must name the metric that it adds to");
         }
-        addTo(method.slot(requested, ""));
+        CounterCalls.addLong(mv, method.pageLocal, method.slot(requested, ""));
     }
 
     /** Stack: ..., long -> ...; adds that amount, which must not be negative, to a metric. */
     public void add(BuiltInMetric metric) {
-        addTo(method.slot(metric.number(), ""));
+        CounterCalls.addLong(mv, method.pageLocal, method.slot(metric.number(), ""));
     }
 
     /** Stack: unchanged; adds 1 to a metric. */
@@ -81,8 +81,24 @@ public final class MetricCode {
 
     /** Like {@link #pushCounter(BuiltInMetric)}, for one of the metric's items. */
     public void pushCounter(BuiltInMetric metric, String item) {
-        mv.visitVarInsn(Opcodes.ALOAD, method.pageLocal);
-        push(method.slot(metric.number(), item));
+        int slot = method.slot(metric.number(), item);
+        CounterCalls.page(mv, method.pageLocal, slot);
+        push(slot);
+    }
+
+    /** Whether the method counts in its thread's buffer. It has no page at hand then, so {@link #pushCounter} costs a call. */
+    public boolean isBuffered() {
+        return method.pageLocal == CounterCalls.NO_PAGE;
+    }
+
+    /** Like {@link #pushCounter}, but a buffered method pushes its class number instead of a page. Returns the descriptors of both. */
+    public String pushSlot(BuiltInMetric metric, String item) {
+        return CounterCalls.slot(mv, method.pageLocal, method.slot(metric.number(), item));
+    }
+
+    /** Stack: ... -> ..., int, int; the class number and a slot that no other code adds to. Only valid in a buffered method. */
+    public void pushNewSlot(BuiltInMetric metric, String item) {
+        CounterCalls.slot(mv, method.pageLocal, method.sites.unsharedMetric(metric.number(), item));
     }
 
     /**
@@ -110,7 +126,7 @@ public final class MetricCode {
 
     /** Stack: ... -> ..., long[], int; the counters and the index of the method's instructions in them. */
     public void pushInstructionCounter() {
-        mv.visitVarInsn(Opcodes.ALOAD, method.pageLocal);
+        CounterCalls.page(mv, method.pageLocal, method.sites.instructions());
         push(method.sites.instructions());
     }
 
@@ -136,14 +152,5 @@ public final class MetricCode {
         String name = className.substring(className.lastIndexOf('/') + 1);
         int generated = name.indexOf("$$");
         return (generated > 0 ? name.substring(0, generated) : name).replace('$', '.');
-    }
-
-    private void addTo(int slot) {
-        mv.visitVarInsn(Opcodes.ALOAD, method.pageLocal); // amount, page
-        push(slot); // amount, page, slot
-        mv.visitInsn(Opcodes.DUP2_X2); // page, slot, amount, page, slot
-        mv.visitInsn(Opcodes.LALOAD); // page, slot, amount, count
-        mv.visitInsn(Opcodes.LADD); // page, slot, sum
-        mv.visitInsn(Opcodes.LASTORE); // (empty)
     }
 }

@@ -15,6 +15,9 @@ final class MetricMethod {
     final ReferenceNames references;
     final SlotAllocator sites;
 
+    /** Whether an emitter has asked for the visitor. */
+    boolean visited;
+
     /** Empty in the first pass, whose code is discarded. */
     Optional<InstructionCounter> count = Optional.empty();
 
@@ -26,12 +29,12 @@ final class MetricMethod {
                 plan.name(),
                 plan.descriptor(),
                 plan.pageLocal(),
-                plan.inserted(),
+                plan.facts().maxLocals + plan.inserted(),
                 plan.sites());
         this.count = Optional.of(count);
     }
 
-    /** @param inserted how many locals the agent has added, starting with {@code pageLocal} */
+    /** @param firstFree the first local after those that the method and the counting code use */
     MetricMethod(
             MethodVisitor mv,
             String className,
@@ -39,14 +42,14 @@ final class MetricMethod {
             String name,
             String descriptor,
             int pageLocal,
-            int inserted,
+            int firstFree,
             SlotAllocator sites) {
         this.mv = mv;
         this.access = access;
         this.name = name;
         this.descriptor = descriptor;
         this.pageLocal = pageLocal;
-        this.operands = new SavedOperands(pageLocal + inserted);
+        this.operands = new SavedOperands(firstFree);
         this.sites = sites;
         this.references = new ReferenceNames((access & Opcodes.ACC_STATIC) == 0 ? className : "");
     }

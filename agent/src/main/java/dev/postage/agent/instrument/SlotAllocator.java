@@ -12,31 +12,26 @@ final class SlotAllocator {
     private final List<MethodSite> methods = new ArrayList<>();
     private final List<AllocationSite> allocations = new ArrayList<>();
     private final List<MetricSite> metrics = new ArrayList<>();
+    private final List<MetricSite> sharedInMethod = new ArrayList<>();
     private final boolean byPath;
     private int slots;
     private int methodStart;
-    private int firstMetricOfMethod;
 
     /** @param byPath whether each method has counters of its own, in which its slots begin with 1 */
     SlotAllocator(boolean byPath) {
         this.byPath = byPath;
     }
 
-    /** Keeps the first slot of the page for a bit mask of the methods that have run. To be called before any method is added. */
+    /** Keeps the first slot of the page for a bit mask of the slots that have counts. To be called before any method is added. */
     void reserveMask() {
         slots = 1;
-    }
-
-    /** The bit of that mask for the current method. */
-    int methodBit() {
-        return (methods.size() - 1) % Long.SIZE;
     }
 
     /** Assigns a method its slot. Sites that are added next belong to that method. */
     int method(String name, String descriptor, long mix) {
         methods.add(new MethodSite(name, descriptor, slots, mix));
         methodStart = slots++;
-        firstMetricOfMethod = metrics.size();
+        sharedInMethod.clear();
         return emitted(methodStart);
     }
 
@@ -79,12 +74,19 @@ final class SlotAllocator {
 
     /** The slot in which the method counts an extra metric or one of its items; the same one each time it asks. */
     int metric(int metric, String item) {
-        for (int i = firstMetricOfMethod; i < metrics.size(); i++) {
-            MetricSite known = metrics.get(i);
+        for (int i = 0; i < sharedInMethod.size(); i++) {
+            MetricSite known = sharedInMethod.get(i);
             if (known.metric() == metric && known.item().equals(item)) {
                 return emitted(known.slot());
             }
         }
+        int slot = unsharedMetric(metric, item);
+        sharedInMethod.add(metrics.get(metrics.size() - 1));
+        return slot;
+    }
+
+    /** Like {@link #metric}, but a different slot each time. */
+    int unsharedMetric(int metric, String item) {
         metrics.add(new MetricSite(methods.size() - 1, metric, slots, item));
         return emitted(slots++);
     }

@@ -28,7 +28,7 @@ final class StackMapFrames implements CounterCalls.EntryFrame {
 
     /** Takes a frame of the original method and adds the new locals to it. */
     void shift(int numLocal, Object[] local, int numStack, Object[] onStack, AllocationLabels creations) {
-        int padding = plan.pageLocal() - slots(numLocal, local);
+        int padding = plan.facts().maxLocals - slots(numLocal, local);
         locals = new Object[numLocal + padding + plan.inserted()];
         for (int i = 0; i < numLocal; i++) {
             locals[i] = exchanged(local[i], creations);
@@ -50,9 +50,11 @@ final class StackMapFrames implements CounterCalls.EntryFrame {
     }
 
     private void insert(Object[] into, int at) {
-        into[at] = "[J";
+        if (!plan.buffered()) {
+            into[at] = "[J";
+        }
         if (plan.local()) {
-            into[at + 1] = Opcodes.INTEGER;
+            into[at + plan.inserted() - 1] = Opcodes.INTEGER;
         }
     }
 
@@ -107,12 +109,12 @@ final class StackMapFrames implements CounterCalls.EntryFrame {
 
     /** Emits the frame of a handler that uses only the added locals. */
     void emitHandler(MethodVisitor mv, boolean thisUninitialised) {
-        Object[] known = new Object[plan.pageLocal() + plan.inserted()];
-        Arrays.fill(known, 0, plan.pageLocal(), Opcodes.TOP);
+        Object[] known = new Object[plan.facts().maxLocals + plan.inserted()];
+        Arrays.fill(known, 0, plan.facts().maxLocals, Opcodes.TOP);
         if (thisUninitialised) {
             known[0] = Opcodes.UNINITIALIZED_THIS;
         }
-        insert(known, plan.pageLocal());
+        insert(known, plan.facts().maxLocals);
         mv.visitFrame(Opcodes.F_FULL, known.length, known, 1, THROWABLE);
         written(known);
     }

@@ -41,6 +41,11 @@ public interface Request {
      */
     default void route(String route, int precedence) {}
 
+    /** Whether a route of this precedence would be used. Finding one out takes time. */
+    default boolean acceptsRoute(int precedence) {
+        return false;
+    }
+
     /** Fails the request if the HTTP status is 400 or above. */
     default void status(int status) {
         if (status >= 400) {

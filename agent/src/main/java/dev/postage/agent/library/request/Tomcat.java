@@ -68,7 +68,9 @@ final class Tomcat implements Framework {
             Object response = Members.field(call.self(), "response");
             // a malformed request may have no method
             request.httpMethod(String.valueOf(Members.call(call.self(), "getMethod")));
-            request.route(route(call.self()), Request.SERVER);
+            if (request.acceptsRoute(Request.SERVER)) {
+                request.route(route(call.self()), Request.SERVER);
+            }
             request.status((Integer) Members.field(response, "coyoteResponse", "status"));
             if ((Boolean) Members.call(response, "isError")) {
                 request.fail();

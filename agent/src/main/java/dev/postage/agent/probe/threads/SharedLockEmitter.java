@@ -14,6 +14,8 @@ import net.bytebuddy.jar.asm.Type;
  * <p>The JIT compilers refuse a method that could throw while it holds a monitor outside the range of the handler that
  * releases it, or the other way round. So a block is reported before {@code monitorenter}, and again at the first
  * instruction after {@code monitorexit} that cannot be part of leaving another block.
+ *
+ * <p>Releases only matter for the work under a lock, which a JVM with buffers does not count.
  */
 final class SharedLockEmitter implements MetricEmitter {
     private static final String LOCKS = "dev/postage/agent/boot/PostageSharedLocks";
@@ -80,7 +82,7 @@ final class SharedLockEmitter implements MetricEmitter {
         acquiring = possible && acquires(call);
         if (acquiring) {
             code.saveOperands(call);
-        } else if (possible && releases(call)) {
+        } else if (possible && releases(call) && !code.isBuffered()) {
             code.saveOperands(call);
             code.pushOperand(0); // lock
             code.pushPendingInstructions(); // lock, pending
@@ -94,8 +96,9 @@ final class SharedLockEmitter implements MetricEmitter {
         if (acquiring) {
             pushAcquired(code.visitor(), call.descriptor()); // acquired
             code.pushOperand(0); // acquired, lock
-            pushCounters(code, call.descriptor().startsWith("()") ? code.nameOfReference() : code.nameOfLockField());
-            report(code, "locked", "(ILjava/lang/Object;I[JII)V");
+            String counters = pushCounters(
+                    code, call.descriptor().startsWith("()") ? code.nameOfReference() : code.nameOfLockField());
+            report(code, "locked", "(ILjava/lang/Object;" + counters + ")V");
         }
     }
 
@@ -129,21 +132,26 @@ final class SharedLockEmitter implements MetricEmitter {
 
     /** Stack: ..., monitor -> .... */
     private void entersMonitor(MetricCode code, String name) {
-        pushCounters(code, name);
-        report(code, "entersMonitor", "(Ljava/lang/Object;I[JII)V");
+        report(code, "entersMonitor", "(Ljava/lang/Object;" + pushCounters(code, name) + ")V");
     }
 
     private static void leavesMonitor(MetricCode code) {
-        code.pushPendingInstructions(); // pending
-        report(code, "leavesMonitor", "(I)V");
+        if (!code.isBuffered()) {
+            code.pushPendingInstructions(); // pending
+            report(code, "leavesMonitor", "(I)V");
+        }
     }
 
-    /** Stack: ... -> ..., pending, page, method, slot. */
-    private void pushCounters(MetricCode code, String name) {
+    /** Stack: ... -> ..., pending, page, method, slot; or class, slot in a buffered method. Returns their descriptors. */
+    private String pushCounters(MetricCode code, String name) {
         String item = name.isEmpty() ? "(unnamed, in " + MetricCode.simpleName(className) + ")" : name;
+        if (code.isBuffered()) {
+            return code.pushSlot(BuiltInMetric.LOCKS_SHARED, item);
+        }
         code.pushPendingInstructions();
         code.pushInstructionCounter();
         code.pushAdjacentSlots(BuiltInMetric.LOCKS_SHARED, BuiltInMetric.LOCKS_INSTRUCTIONS, item);
+        return "I[JII";
     }
 
     private static void report(MetricCode code, String method, String descriptor) {

@@ -48,13 +48,13 @@ public final class CopyProbe implements Probe {
             if (isArraycopy(call)) {
                 code.pushOperand(TARGET); // array
                 code.pushOperand(LENGTH); // array, length
-                count(code, "elements", "(Ljava/lang/Object;I[JI)V"); // (empty)
+                count(code, "elements", "(Ljava/lang/Object;I)J"); // (empty)
             } else if (isCopyMemory(call)) {
                 code.pushOperand(BYTES); // bytes
                 code.add(BuiltInMetric.BYTES_COPIED); // (empty)
             } else if (mayCloneArray(call)) {
                 code.visitor().visitInsn(Opcodes.DUP); // clone, clone
-                count(code, "cloned", "(Ljava/lang/Object;[JI)V"); // clone
+                count(code, "cloned", "(Ljava/lang/Object;)J"); // clone
             } else if (isUncountedCopyOf(call)) {
                 countRange(code, call);
             }
@@ -68,12 +68,12 @@ public final class CopyProbe implements Probe {
             } else {
                 code.push(0); // copy, copy, original, from
             }
-            count(code, "range", "([Ljava/lang/Object;[Ljava/lang/Object;I[JI)V"); // copy
+            count(code, "range", "([Ljava/lang/Object;[Ljava/lang/Object;I)J"); // copy
         }
 
         private static void count(MetricCode code, String helper, String descriptor) {
-            code.pushCounter(BuiltInMetric.BYTES_COPIED);
             code.visitor().visitMethodInsn(Opcodes.INVOKESTATIC, COPIES, helper, descriptor, false);
+            code.add(BuiltInMetric.BYTES_COPIED);
         }
 
         private static boolean isArraycopy(Call call) {

@@ -17,7 +17,7 @@ final class JdkNatives {
     static final String OBJECT = "java/lang/Object";
     static final String THREAD = "java/lang/Thread";
     static final String METHOD_HANDLE = "java/lang/invoke/MethodHandle";
-    private static final String UNSAFE = "jdk/internal/misc/Unsafe";
+    static final String UNSAFE = "jdk/internal/misc/Unsafe";
 
     /** In these packages, calls are too frequent to check them all, so only the listed methods are suspects. */
     private static final List<String> LISTED_PACKAGES = new ArrayList<>(List.of("java/", "javax/", "jdk/internal/"));

@@ -84,7 +84,7 @@ final class NativeCallEmitter implements MetricEmitter {
             // counted afterwards, because old compilers call it on null in order to throw
             code.increment(NATIVE_CALLS, item(OBJECT, call.name()));
         } else if (isOverridable(call.name(), call.descriptor()) && isDispatched(call)) {
-            count(code, item(OBJECT, call.name()), "dispatched", "([JI)V");
+            count(code, item(OBJECT, call.name()), "dispatched", "");
         }
     }
 
@@ -95,7 +95,7 @@ final class NativeCallEmitter implements MetricEmitter {
         }
     }
 
-    private static void beforeFinalInObject(MetricCode code, Call call) {
+    private void beforeFinalInObject(MetricCode code, Call call) {
         if (call.name().equals("wait")) {
             check(code, call, OBJECT, OBJECT);
         } else if (!call.name().equals("getClass")) {
@@ -136,7 +136,7 @@ final class NativeCallEmitter implements MetricEmitter {
         }
         if (call.name().equals("linkToStatic") || call.name().equals("linkToSpecial")) {
             code.visitor().visitInsn(Opcodes.DUP); // member, member
-            count(code, INDIRECT, "linking", "(Ljava/lang/Object;[JI)V"); // member
+            count(code, INDIRECT, "linking", "Ljava/lang/Object;"); // member
         } else if (call.name().equals("linkToNative")) {
             // a downcall of the foreign function API
             code.increment(NATIVE_CALLS, item(call.owner(), call.name()));
@@ -149,7 +149,8 @@ final class NativeCallEmitter implements MetricEmitter {
             if (className.startsWith("jdk/internal/reflect/") && call.name().equals("invoke0")) {
                 code.saveOperands(call);
                 code.pushOperand(0); // method
-                count(code, INDIRECT, "reflecting", "(Ljava/lang/Object;[JI)V"); // (empty)
+                code.pushCounter(NATIVE_CALLS, INDIRECT); // method, counters, slot
+                invoke(code, "reflecting", "(Ljava/lang/Object;[JI)V"); // (empty)
             }
         } else if (!canonicalName.equals(className)) {
             checkIfSuspect(code, call, canonicalName);
@@ -176,11 +177,21 @@ final class NativeCallEmitter implements MetricEmitter {
         boolean isStatic = call.opcode() == Opcodes.INVOKESTATIC;
         boolean ofThread = isStatic && JdkNatives.resemblesThreadNative(call.name(), call.descriptor());
         if (ofThread || JdkNatives.isSuspect(owner, call.name(), isStatic || mayBePrivate(call))) {
-            if (isStatic) {
+            if (isStatic || isResolved(code, call)) {
                 loadOwner(code, call);
             }
             check(code, call, owner, ofThread ? JdkNatives.THREAD : owner);
         }
+    }
+
+    /** Whether the first check settles the matter, because the class that would declare the native method is loaded by then. */
+    private boolean isResolved(MetricCode code, Call call) {
+        return code.isBuffered()
+                && version >= Opcodes.V1_5
+                && (call.opcode() == Opcodes.INVOKESTATIC
+                        || mayBePrivate(call)
+                        || call.owner().equals("java/lang/Class")
+                        || call.owner().equals(JdkNatives.UNSAFE));
     }
 
     /** Since Java 11, the classes of one source file call each other's private methods directly. */
@@ -205,14 +216,19 @@ final class NativeCallEmitter implements MetricEmitter {
         }
     }
 
-    private static void check(MetricCode code, Call call, String owner, String shownOwner) {
+    private void check(MetricCode code, Call call, String owner, String shownOwner) {
         code.visitor().visitLdcInsn(LoadedNatives.key(owner, call.name(), call.descriptor())); // key
-        count(code, item(shownOwner, call.name()), "calling", "(J[JI)V"); // (empty)
+        String item = item(shownOwner, call.name());
+        if (isResolved(code, call)) {
+            code.pushNewSlot(NATIVE_CALLS, item); // key, class, slot
+            invoke(code, "callingResolved", "(JII)V"); // (empty)
+        } else {
+            count(code, item, "calling", "J"); // (empty)
+        }
     }
 
-    private static void count(MetricCode code, String item, String helper, String descriptor) {
-        code.pushCounter(NATIVE_CALLS, item);
-        invoke(code, helper, descriptor);
+    private static void count(MetricCode code, String item, String helper, String leading) {
+        invoke(code, helper, "(" + leading + code.pushSlot(NATIVE_CALLS, item) + ")V");
     }
 
     private static void invoke(MetricCode code, String helper, String descriptor) {
