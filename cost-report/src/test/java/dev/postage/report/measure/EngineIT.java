@@ -150,15 +150,15 @@ final class EngineIT {
         Counts without = cold(cache);
         Path kept = only(cache);
         FileTime written = Files.getLastModifiedTime(kept);
-        byte[] whole = Files.readAllBytes(kept);
         assertThat(cold(cache)).isEqualTo(without);
-        assertThat(only(cache)).isEqualTo(kept).hasBinaryContent(whole);
+        // its content may differ: it lists the classes of all threads, in the order in which they were loaded
+        assertThat(only(cache)).isEqualTo(kept);
         assertThat(Files.getLastModifiedTime(kept)).isGreaterThan(written);
-        byte[] damaged = whole.clone();
-        damaged[whole.length / 2] ^= 1;
+        byte[] damaged = Files.readAllBytes(kept);
+        damaged[damaged.length / 2] ^= 1;
         Files.write(kept, damaged);
         assertThat(cold(cache)).isEqualTo(without);
-        assertThat(only(cache)).hasBinaryContent(whole);
+        assertThat(Files.readAllBytes(only(cache))).isNotEqualTo(damaged);
     }
 
     private static Path only(Path cache) throws IOException {
