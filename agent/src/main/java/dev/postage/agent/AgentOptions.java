@@ -122,9 +122,9 @@ record AgentOptions(
                 .concat(counted.word());
     }
 
-    /** Whether threads count in buffers. That only pays off with the optimising compiler, and some metrics inspect the pages. */
+    /** Whether threads count in buffers. That only pays off with the optimising compiler, and some options inspect the pages. */
     boolean buffered(CountingUnit counted) {
-        return counted == CountingUnit.OUTSIDE_INTRINSICS && !tree && !workUnderLocks && !retained;
+        return counted == CountingUnit.OUTSIDE_INTRINSICS && !tree && !workUnderLocks && !retained && !requestThreads;
     }
 
     /** Whether contacts with the outside world matter, because the date or the random seeds may be fixed. */

@@ -56,9 +56,9 @@ public final class PostageBuffers {
         }
     }
 
-    /** Gives a sheet a buffer, if one is left. The caller must be muted. */
+    /** Gives a sheet a buffer, if it has none and one is left. The caller must be muted. */
     public static void lend(PostageSheet sheet) {
-        if (available > 0) {
+        if (available > 0 && sheet.buffer == null) {
             sheet.buffer = take(PostageThreads.current());
         }
     }
@@ -80,10 +80,15 @@ public final class PostageBuffers {
         return buffer == null ? allocate(paying) : buffer;
     }
 
+    /** Returns null if the heap is full. The pool then stays smaller, because each further attempt would cost a full collection. */
     private static long[] allocate(PostageThread paying) {
-        long[] buffer = new long[LENGTH];
-        paying.agentBytes += PostageLayout.arrayBytes(LENGTH, 11);
-        return buffer;
+        try {
+            long[] buffer = new long[LENGTH];
+            paying.agentBytes += PostageLayout.arrayBytes(LENGTH, 11);
+            return buffer;
+        } catch (OutOfMemoryError e) {
+            return null;
+        }
     }
 
     /** Takes back the buffer of a thread that has ended, once its counts have been read for the last time. */

@@ -60,6 +60,10 @@ public final class PostageThreads {
      * @param allocated bytes each has allocated so far, by the VM's own account
      */
     public static void begin(Thread[] threads, long[] allocated) {
+        PostageThread before = of(Thread.currentThread());
+        if (before != null) {
+            PostageBuffers.takeBack(before);
+        }
         PostageThreadTable.clear();
         PostageEndedThreads.clear();
         PostagePathBudget.reset();

@@ -19,7 +19,7 @@ final class BufferReader {
 
     private final CounterTotals layouts;
 
-    /** By place, in the form of {@link ClassSlots#meanings}. A stale entry only sends a count to its page. */
+    /** By place, in the form of {@link ClassSlots#meanings}. Read without locking. */
     private final int[] meanings = new int[PostageHotSlots.on ? PostageBuffers.LENGTH : 0];
 
     private volatile int columns;
@@ -72,7 +72,7 @@ final class BufferReader {
         sheet.addToPage(place, sheet.buffer[place]);
         sheet.buffer[place] = 0;
         if (meanings[place] == UNKNOWN) {
-            lookUp(place);
+            lookUp(place, layouts.slots(PostageHotSlots.classes[place]));
         }
     }
 
@@ -92,8 +92,13 @@ final class BufferReader {
         buffer[block] = 0;
     }
 
-    private void lookUp(int place) {
-        ClassSlots slots = layouts.slots(PostageHotSlots.classes[place]);
+    /** A library has turned out to be the project's own code, whose counts are listed by method. */
+    synchronized void markAsOwn(CodeLocation location) {
+        Arrays.fill(meanings, UNKNOWN);
+        location.own = true;
+    }
+
+    private synchronized void lookUp(int place, ClassSlots slots) {
         int meaning = slots.meanings[PostageHotSlots.slots[place]];
         if (slots.location != null && slots.location.own) {
             meanings[place] = NEEDS_PAGE;
@@ -104,7 +109,7 @@ final class BufferReader {
         }
     }
 
-    private synchronized int columnOf(CodeLocation library) {
+    private int columnOf(CodeLocation library) {
         int column = layouts.width() + 1 + library.number;
         if (column >= NEEDS_PAGE) {
             return NEEDS_PAGE;

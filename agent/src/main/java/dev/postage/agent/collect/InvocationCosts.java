@@ -73,9 +73,11 @@ public final class InvocationCosts {
         InvocationStatistics point = points.point(classNumber, method, self, call);
         if (point != null) {
             CodeLocation location = origins.of(classNumber);
-            if (location != null && (self == null || self.getClass().getName().equals(point.declaringClass()))) {
+            if (location != null
+                    && !location.own
+                    && (self == null || self.getClass().getName().equals(point.declaringClass()))) {
                 // a program that is run from any jar; an inherited test may come from a library
-                location.own = true;
+                sums.buffers.markAsOwn(location);
             }
             if (delivery) {
                 point.kind = ServiceCounts.Kind.LISTENER;

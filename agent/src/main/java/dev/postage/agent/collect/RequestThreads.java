@@ -37,10 +37,11 @@ final class RequestThreads {
     synchronized PostageSheet borrow() {
         if (free.isEmpty()) {
             free.add(new PostageSheet(false));
-            PostageBuffers.lend(free.get(0));
             shared.add(free.get(0));
         }
-        return free.remove(free.size() - 1);
+        PostageSheet sheet = free.remove(free.size() - 1);
+        PostageBuffers.lend(sheet);
+        return sheet;
     }
 
     synchronized void giveBack(PostageSheet sheet) {

@@ -52,7 +52,7 @@ class StartIT {
 
     @Test
     void saysThatTheHeapIsTooSmallForIt() {
-        ChildJvm.Ended ended = ended("-Xmx5m");
+        ChildJvm.Ended ended = ended("-Xmx8m");
         assertThat(ended.exitCode()).isOne();
         assertThat(ended.out()).isEmpty();
         assertThat(ended.err()).contains("postage agent: could not start: java.lang.OutOfMemoryError");
