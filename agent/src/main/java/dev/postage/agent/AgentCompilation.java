@@ -41,8 +41,9 @@ final class AgentCompilation {
         String collect = ClassFilter.AGENT + "collect/";
         // these classes read thousands of counters for each request
         String readers = "{match: ['" + collect + "CostBuilder.*', '" + collect + "BufferReader.*'],"
-                + " c2: {Exclude: false, inline: ['-java/util/*.*', '-*.lookUp*', '-*.addSlots', '-*.addMethods', '-*.read']}}";
-        String boot = "{match: 'java/lang/Postage*.*', c2: {inline: [" + ownClasses("-") + "]}}";
+                + " c2: {Exclude: false, inline: ['-java/util/*.*', '-*.lookUp*', '-*.add*', '-*.drain*', '-*.move*', '-*.read']}}";
+        String boot =
+                "{match: 'java/lang/Postage*.*', c2: {inline: ['-java/lang/ref/*.<init>', " + ownClasses("-") + "]}}";
         String others = "{match: [" + ownClasses("") + "], c2: {Exclude: true}}";
         return ("[" + readers + ", " + boot + ", " + others + "]").replace('\'', '"');
     }

@@ -144,13 +144,11 @@ public final class PostageCounters {
     }
 
     /** Stops counting on the current thread until {@link #unmutes}. Calls nest. */
-    @DontInline
     public static void mutes() {
         PostageThreads.silence();
     }
 
     /** Undoes one call of {@link #mutes}. */
-    @DontInline
     public static void unmutes() {
         PostageThreads.endSilence();
     }

@@ -90,24 +90,24 @@ public final class PostageNatives {
 
     /** The thread is about to call {@code hashCode} or {@code clone}, which are native unless they are overridden. */
     public static void dispatching() {
-        PostageThreads.current().reachedNative = true;
+        PostageThreads.known().reachedNative = true;
     }
 
     /** An override of one of these methods returns. */
     public static void overridden() {
-        PostageThreads.current().reachedNative = false;
+        PostageThreads.known().reachedNative = false;
     }
 
     /** Counts the call that {@link #dispatching} announced, unless an override has handled it. */
     public static void dispatched(long[] counts, int slot) {
-        if (PostageThreads.current().reachedNative) {
+        if (PostageThreads.known().reachedNative) {
             counts[slot]++;
         }
     }
 
     /** The same in a JVM with buffers. */
     public static void dispatched(int classNumber, int slot) {
-        PostageCounters.add(PostageThreads.current().reachedNative ? 1 : 0, classNumber, slot);
+        PostageCounters.add(PostageThreads.known().reachedNative ? 1 : 0, classNumber, slot);
     }
 
     /** Notes that a method handle is being created for this {@code MemberName}. */

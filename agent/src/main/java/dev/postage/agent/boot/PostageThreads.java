@@ -95,6 +95,7 @@ public final class PostageThreads {
      *
      * @return the value to pass to {@code unmute}
      */
+    @DontInline
     public static PostageThread mute() {
         PostageThread state = current();
         install(state.scratch == null ? PostagePages.scratch(state) : state.scratch);
@@ -108,6 +109,7 @@ public final class PostageThreads {
      * Switches the current thread to its scratch counters until {@link #endSilence}, for a method that is not counted.
      * Calls nest. It is cheaper than {@link #mute}, because it does not measure allocations.
      */
+    @DontInline
     static void silence() {
         PostageThread state = current();
         if (state.owner == null) {
@@ -120,6 +122,7 @@ public final class PostageThreads {
     }
 
     /** Undoes one {@link #silence}. Does nothing if that was called before counting began. */
+    @DontInline
     static void endSilence() {
         PostageThread state = current();
         if (state.silences > 0 && --state.silences == 0 && state.silenced) {
@@ -129,6 +132,7 @@ public final class PostageThreads {
     }
 
     /** Undoes one {@link #mute}. Calls nest. */
+    @DontInline
     public static void unmute(PostageThread state) {
         if (measuresOwnBytes(state)) {
             state.agentBytes += hooks.allocated();
@@ -235,6 +239,15 @@ public final class PostageThreads {
 
     /** The current thread's counters. */
     public static PostageThread current() {
+        PostageThread state = byId ? RECENT[recentIndex(Thread.currentThread())] : last;
+        return state.thread == Thread.currentThread() ? state : find();
+    }
+
+    /**
+     * Like {@link #current}, for very frequent callers that are never the first on a thread. The copy has a profile of its own, in which
+     * the search never happens, so C2 leaves that call out.
+     */
+    static PostageThread known() {
         PostageThread state = byId ? RECENT[recentIndex(Thread.currentThread())] : last;
         return state.thread == Thread.currentThread() ? state : find();
     }

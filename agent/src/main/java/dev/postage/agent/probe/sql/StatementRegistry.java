@@ -1,5 +1,6 @@
 package dev.postage.agent.probe.sql;
 
+import dev.postage.agent.boot.PostageHotSlots;
 import dev.postage.agent.boot.PostagePages;
 import dev.postage.agent.boot.PostageSql;
 import dev.postage.agent.sites.BuiltInMetric;
@@ -23,10 +24,18 @@ public final class StatementRegistry {
     private final SiteRegistry registry;
     private final Map<String, Integer> numbers = new ConcurrentHashMap<>();
 
+    /**
+     * Texts that need no normalising, as most of a service's prepared statements, by their length. Hashing a program's string would
+     * save the program that work.
+     */
+    private final Known[] recent = new Known[256];
+
+    private record Known(String text, int number) {}
+
     /** Must be called before the program starts, because it initialises the classes that it needs. */
     public StatementRegistry(SiteRegistry registry) {
         this.registry = registry;
-        var unused = SqlNormalizer.normalize("select 1");
+        var unused = new Known(SqlNormalizer.normalize("select 1"), 0);
     }
 
     /**
@@ -35,10 +44,18 @@ public final class StatementRegistry {
      * @param sql null if the text is unknown
      */
     public int number(String sql) {
+        Known last = sql == null ? null : recent[sql.length() % recent.length];
+        if (last != null && last.text.equals(sql)) {
+            return last.number;
+        }
         String text = sql == null ? UNKNOWN : SqlNormalizer.normalize(sql);
         String item = text.isEmpty() ? EMPTY : text;
         Integer known = numbers.get(item);
-        return known == null ? register(item) : known;
+        int number = known == null ? register(item) : known;
+        if (PostageHotSlots.on && text.equals(sql)) {
+            recent[sql.length() % recent.length] = new Known(text, number);
+        }
+        return number;
     }
 
     private synchronized int register(String text) {
