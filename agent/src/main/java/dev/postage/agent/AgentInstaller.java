@@ -32,6 +32,7 @@ import dev.postage.agent.determinism.ContentionClasses;
 import dev.postage.agent.heap.LiveMemoryRecorder;
 import dev.postage.agent.instrument.ClassFilter;
 import dev.postage.agent.instrument.ClassInstrumenter;
+import dev.postage.agent.instrument.CounterLayout;
 import dev.postage.agent.instrument.CountingUnit;
 import dev.postage.agent.instrument.DeliveryPoints;
 import dev.postage.agent.instrument.LineClasses;
@@ -80,7 +81,7 @@ final class AgentInstaller {
         CountingUnit unit = CountingUnitDetector.of(options);
         PostageThreads.byId = unit == CountingUnit.OUTSIDE_INTRINSICS;
         VmLayout.measure(instrumentation);
-        if (options.buffered(unit)) {
+        if (options.layout(unit) == CounterLayout.BUFFERS) {
             PostageHotSlots.enable();
         }
         AllocatedBytes allocated = new AllocatedBytes();
@@ -110,7 +111,7 @@ final class AgentInstaller {
         DeliveryPoints deliveries = new DeliveryPoints(
                 options.deliveries(), options.inside(), new TestMethods(options.apart(), options.tests()), hooks);
         ClassInstrumenter instrumenter = new ClassInstrumenter(
-                deliveries, unit, options.tree(), options.timed(), options.tracksContacts(), probes);
+                deliveries, unit, options.layout(unit), options.timed(), options.tracksContacts(), probes);
         ConstantPatcher patcher = options.pinned() ? ConstantPatcher.on() : ConstantPatcher.off();
         InstrumentedClassCache cache = ClassCaches.open(options, unit);
 

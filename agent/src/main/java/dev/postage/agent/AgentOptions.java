@@ -1,5 +1,6 @@
 package dev.postage.agent;
 
+import dev.postage.agent.instrument.CounterLayout;
 import dev.postage.agent.instrument.CountingUnit;
 import dev.postage.agent.instrument.DeliveryPoint;
 import dev.postage.agent.instrument.ExtraMetric;
@@ -118,13 +119,17 @@ record AgentOptions(
         return (pinned ? "pinned, " : "not pinned, ")
                 .concat(tree ? "by call path, " : "")
                 .concat(timed ? "time by work, " : "")
-                .concat(buffered(counted) ? "buffered, " : "")
+                .concat(layout(counted) == CounterLayout.BUFFERS ? "buffered, " : "")
                 .concat(counted.word());
     }
 
-    /** Whether threads count in buffers. That only pays off with the optimising compiler, and some options inspect the pages. */
-    boolean buffered(CountingUnit counted) {
-        return counted == CountingUnit.OUTSIDE_INTRINSICS && !tree && !workUnderLocks && !retained && !requestThreads;
+    /** Buffers only pay off with the optimising compiler, and some options inspect the pages. */
+    CounterLayout layout(CountingUnit counted) {
+        if (tree) {
+            return CounterLayout.PATHS;
+        }
+        boolean needsPages = workUnderLocks || retained || requestThreads;
+        return counted == CountingUnit.OUTSIDE_INTRINSICS && !needsPages ? CounterLayout.BUFFERS : CounterLayout.PAGES;
     }
 
     /** Whether contacts with the outside world matter, because the date or the random seeds may be fixed. */

@@ -1,6 +1,5 @@
 package dev.postage.agent.instrument;
 
-import dev.postage.agent.boot.PostageHotSlots;
 import dev.postage.agent.library.GeneratedTests;
 import dev.postage.agent.library.Libraries;
 import java.util.HashSet;
@@ -18,7 +17,7 @@ final class ClassContext {
     private final int version;
     private final DeliveryPoints deliveries;
     private final CountingUnit unit;
-    private final boolean byPath;
+    private final CounterLayout layout;
     private final boolean buffered;
     private final ClockCalls clock;
     private final SlotAllocator sites;
@@ -39,7 +38,7 @@ final class ClassContext {
             int version,
             DeliveryPoints deliveries,
             CountingUnit unit,
-            boolean byPath,
+            CounterLayout layout,
             ClockCalls clock,
             ClassReader reader) {
         this.reader = reader;
@@ -49,15 +48,15 @@ final class ClassContext {
         this.version = version;
         this.deliveries = deliveries;
         this.unit = unit;
-        this.byPath = byPath;
+        this.layout = layout;
         this.clock = clock;
         this.hooks = deliveries.hooksIn(className, superName);
-        this.sites = new SlotAllocator(byPath);
+        this.sites = new SlotAllocator(layout == CounterLayout.PATHS);
         // these two change the current thread in mid-method, and the thread that entered pays
-        this.buffered = PostageHotSlots.on
+        this.buffered = layout == CounterLayout.BUFFERS
                 && !className.equals("java/lang/VirtualThread")
                 && !className.equals("jdk/internal/vm/Continuation");
-        if (PostageHotSlots.on) {
+        if (layout == CounterLayout.BUFFERS) {
             sites.reserveMask();
         }
     }
@@ -94,7 +93,7 @@ final class ClassContext {
 
     /** Whether counters are kept by call path. */
     boolean byPath() {
-        return byPath;
+        return layout == CounterLayout.PATHS;
     }
 
     /** Returns the emitter for the class's clock reads and waits. */

@@ -21,13 +21,12 @@ public final class ClassInstrumenter {
 
     private final DeliveryPoints deliveries;
     private final CountingUnit unit;
-    private final boolean byPath;
+    private final CounterLayout layout;
     private final boolean timed;
     private final boolean tracksContacts;
     private final List<Probe> probes;
 
     /**
-     * @param byPath whether to count by call path
      * @param timed whether clock reads go to the virtual clock
      * @param tracksContacts whether contacts with the outside world are reported
      * @param probes what counts the built-in metrics
@@ -35,13 +34,13 @@ public final class ClassInstrumenter {
     public ClassInstrumenter(
             DeliveryPoints deliveries,
             CountingUnit unit,
-            boolean byPath,
+            CounterLayout layout,
             boolean timed,
             boolean tracksContacts,
             List<Probe> probes) {
         this.deliveries = deliveries;
         this.unit = unit;
-        this.byPath = byPath;
+        this.layout = layout;
         this.timed = timed;
         this.tracksContacts = tracksContacts;
         this.probes = List.copyOf(probes);
@@ -118,7 +117,7 @@ public final class ClassInstrumenter {
             ClassMetrics metrics,
             Optional<LineScanner> lines,
             SizeFallback fallback) {
-        ClassScanner scan = new ClassScanner(deliveries, unit, byPath, clock, reader, emitters(reader));
+        ClassScanner scan = new ClassScanner(deliveries, unit, layout, clock, reader, emitters(reader));
         // reading frames is slow, and only version 50 leaves it open whether there are any
         boolean look = reader.readUnsignedShort(VERSION) == Opcodes.V1_6;
         reader.accept(scan, ClassReader.SKIP_DEBUG | (look ? 0 : ClassReader.SKIP_FRAMES));

@@ -15,7 +15,7 @@ final class ClassScanner extends ClassVisitor {
     private final List<String> volatileFields = new ArrayList<>();
     private final DeliveryPoints deliveries;
     private final CountingUnit unit;
-    private final boolean byPath;
+    private final CounterLayout layout;
     private final ClockCalls clock;
     private final ClassReader reader;
     private final MetricEmitter[] probes;
@@ -24,14 +24,14 @@ final class ClassScanner extends ClassVisitor {
     ClassScanner(
             DeliveryPoints deliveries,
             CountingUnit unit,
-            boolean byPath,
+            CounterLayout layout,
             ClockCalls clock,
             ClassReader reader,
             MetricEmitter[] probes) {
         super(Opcodes.ASM9);
         this.deliveries = deliveries;
         this.unit = unit;
-        this.byPath = byPath;
+        this.layout = layout;
         this.clock = clock;
         this.reader = reader;
         this.probes = probes;
@@ -59,7 +59,7 @@ final class ClassScanner extends ClassVisitor {
     @Override
     public void visit(int version, int access, String name, String signature, String superName, String[] interfaces) {
         context = new ClassContext(
-                name, superName, interfaces, version & 0xFFFF, deliveries, unit, byPath, clock, reader);
+                name, superName, interfaces, version & 0xFFFF, deliveries, unit, layout, clock, reader);
     }
 
     @Override
@@ -91,7 +91,7 @@ final class ClassScanner extends ClassVisitor {
                 context.className(),
                 name,
                 volatileFields);
-        return byPath
+        return layout == CounterLayout.PATHS
                 ? new ProbeSlotScan(
                         new CallPathEmitter.Scan(found, scan),
                         found,

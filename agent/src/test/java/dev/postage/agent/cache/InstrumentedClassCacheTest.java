@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.management.ThreadMXBean;
 import dev.postage.agent.instrument.ClassInstrumenter;
+import dev.postage.agent.instrument.CounterLayout;
 import dev.postage.agent.instrument.CountingUnit;
 import dev.postage.agent.instrument.DeliveryPoints;
 import dev.postage.agent.instrument.InstrumentedClass;
@@ -194,7 +195,7 @@ class InstrumentedClassCacheTest {
         return new ClassInstrumenter(
                         new DeliveryPoints(List.of(), List.of(), TestMethods.NONE),
                         CountingUnit.INSTRUCTIONS,
-                        false,
+                        CounterLayout.PAGES,
                         false,
                         false,
                         List.of())

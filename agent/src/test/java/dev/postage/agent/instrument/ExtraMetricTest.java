@@ -31,7 +31,7 @@ class ExtraMetricTest {
         ClassMetrics metrics = ClassMetrics.of(List.of(new BytesWritten(), new Locks()), NAME, classFile);
         DeliveryPoints none = new DeliveryPoints(List.of(), List.of(), TestMethods.NONE);
         InstrumentedClass instrumented = new ClassInstrumenter(
-                        none, CountingUnit.INSTRUCTIONS, false, false, false, List.of())
+                        none, CountingUnit.INSTRUCTIONS, CounterLayout.PAGES, false, false, List.of())
                 .instrument(classFile, metrics);
         ClassSites sites = instrumented.sites().sites();
         PostagePages.reserve(CLASS_NUMBER, sites.slots());

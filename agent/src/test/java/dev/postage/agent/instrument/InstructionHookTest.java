@@ -19,7 +19,12 @@ class InstructionHookTest {
     void aProbeSeesEveryKindOfInstruction(boolean byPath) throws IOException {
         DeliveryPoints none = new DeliveryPoints(List.of(), List.of(), TestMethods.NONE);
         InstrumentedClass instrumented = new ClassInstrumenter(
-                        none, CountingUnit.INSTRUCTIONS, byPath, false, false, List.of(new OpcodeProbe()))
+                        none,
+                        CountingUnit.INSTRUCTIONS,
+                        byPath ? CounterLayout.PATHS : CounterLayout.PAGES,
+                        false,
+                        false,
+                        List.of(new OpcodeProbe()))
                 .instrument(classFile());
 
         assertThat(instrumented.sites().sites().metrics())

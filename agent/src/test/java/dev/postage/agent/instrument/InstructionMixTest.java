@@ -86,7 +86,7 @@ class InstructionMixTest {
     private static InstructionMix mix(String className, String method) {
         DeliveryPoints none = new DeliveryPoints(List.of(), List.of(), TestMethods.NONE);
         try (InputStream in = ClassLoader.getSystemResourceAsStream(className + ".class")) {
-            return new ClassInstrumenter(none, CountingUnit.INSTRUCTIONS, false, false, false, List.of())
+            return new ClassInstrumenter(none, CountingUnit.INSTRUCTIONS, CounterLayout.PAGES, false, false, List.of())
                     .instrument(in.readAllBytes()).sites().sites().methods().stream()
                             .filter(site -> site.name().equals(method))
                             .map(site -> new InstructionMix(site.mix()))

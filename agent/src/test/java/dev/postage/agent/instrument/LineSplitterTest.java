@@ -17,7 +17,7 @@ final class LineSplitterTest {
     private final ClassInstrumenter instrumenter = new ClassInstrumenter(
             new DeliveryPoints(List.of(), List.of(), TestMethods.NONE),
             CountingUnit.INSTRUCTIONS,
-            true,
+            CounterLayout.PATHS,
             false,
             false,
             List.of());

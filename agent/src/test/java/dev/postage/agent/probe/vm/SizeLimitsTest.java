@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.postage.agent.cache.InstrumentedClassCache;
 import dev.postage.agent.instrument.ClassInstrumenter;
+import dev.postage.agent.instrument.CounterLayout;
 import dev.postage.agent.instrument.CountingUnit;
 import dev.postage.agent.instrument.DeliveryPoints;
 import dev.postage.agent.instrument.InstrumentedClass;
@@ -25,7 +26,7 @@ class SizeLimitsTest {
     private final ClassInstrumenter instrumenter = new ClassInstrumenter(
             new DeliveryPoints(List.of(), List.of(), TestMethods.NONE),
             CountingUnit.INSTRUCTIONS,
-            false,
+            CounterLayout.PAGES,
             false,
             false,
             List.of(new NativeCallProbe(), new CopyProbe()));
