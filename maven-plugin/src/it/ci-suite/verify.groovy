@@ -12,6 +12,7 @@ assert text('till/baselines/main.tests').contains('shop.TillTest.adds')
 assert text('till/baselines/main.tests').contains('shop.EmptyTest.idles')
 
 assert text('check.log').contains('A test costs more than its limit')
+assert text('check.log').contains("To save the baseline again, run 'mvn postage:save-test-baseline'.")
 assert text('till/baselines/main.tests').contains('gate strict')
 assert text('check.log') =~ /\+(30|75)%/
 assert text('check.log') =~ /till \.+ FAILURE/

@@ -1,12 +1,15 @@
 package dev.postage.plugin;
 
+import java.util.Optional;
+
 /**
  * How a {@code postage} command ended.
  *
  * @param exitCode the exit code of its process
  * @param subject what its limits apply to: {@code message} or {@code test}
+ * @param saveCommand what the user types to save the baseline that was checked; empty if there was none
  */
-public record CommandResult(int exitCode, String subject) {
+public record CommandResult(int exitCode, String subject, Optional<String> saveCommand) {
     /** The outcome when there was nothing to measure. */
     public static final CommandResult PASSED = new CommandResult(0);
 
@@ -15,7 +18,11 @@ public record CommandResult(int exitCode, String subject) {
     private static final int IMPROVED = 5;
 
     CommandResult(int exitCode) {
-        this(exitCode, "message");
+        this(exitCode, "message", Optional.empty());
+    }
+
+    CommandResult savedWith(String command) {
+        return new CommandResult(exitCode, subject, Optional.of(command));
     }
 
     /**
@@ -25,10 +32,13 @@ public record CommandResult(int exitCode, String subject) {
      * @throws PostageException if a limit is broken or could not be checked, or if the command failed
      */
     public void require(String details) throws PostageException {
+        String advice = saveCommand
+                .map(command -> "To save the baseline again, run '" + command + "'. ")
+                .orElse("");
         switch (exitCode) {
             case 0, IMPROVED -> {}
             case LIMIT_BROKEN ->
-                throw new PostageException("A " + subject + " costs more than its limit. " + details, true);
+                throw new PostageException("A " + subject + " costs more than its limit. " + advice + details, true);
             case NOT_COMPARABLE -> throw new PostageException("The limits could not be checked. " + details, true);
             default -> throw new PostageException("Postage failed with exit code " + exitCode + ". " + details);
         }

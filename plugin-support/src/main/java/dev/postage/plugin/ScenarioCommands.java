@@ -44,7 +44,8 @@ public record ScenarioCommands(
         } else {
             warn("No baseline found, so growth is not checked. Save one with " + saveCommand);
         }
-        return measure("bench-code", arguments, PostageCommand.NO_JOB_SUMMARY);
+        CommandResult result = measure("bench-code", arguments, PostageCommand.NO_JOB_SUMMARY);
+        return options.usesBaseline() ? result.savedWith(saveCommand) : result;
     }
 
     /** Measures the scenarios and saves their costs. A broken limit is only a warning, provided the baseline was saved. */

@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * What a plugin can do with the counts of one project's tests. Each method throws {@link PostageException} if the command cannot
@@ -36,7 +37,8 @@ public record SuiteCommands(PostageCommand command, SuiteOptions options, List<C
                     .warning()
                     .accept("No baseline found for the tests, so growth is not checked. Save one with " + saveCommand);
         }
-        return read(options.arguments(), arguments, PostageCommand.NO_JOB_SUMMARY);
+        CommandResult result = read(options.arguments(), arguments, PostageCommand.NO_JOB_SUMMARY);
+        return options.usesBaseline() ? result.savedWith(saveCommand) : result;
     }
 
     /** Saves the costs of the tests that ran. Of the extra arguments it gets only the limits on growth, which cannot fail it. */
@@ -52,6 +54,6 @@ public record SuiteCommands(PostageCommand command, SuiteOptions options, List<C
         all.addAll(extra);
         all.addAll(arguments);
         counts.forEach(folder -> all.add(folder.path().toString()));
-        return new CommandResult(command.run(all, overrides).exitCode(), "test");
+        return new CommandResult(command.run(all, overrides).exitCode(), "test", Optional.empty());
     }
 }
