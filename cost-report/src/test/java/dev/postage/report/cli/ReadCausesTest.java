@@ -158,7 +158,10 @@ final class ReadCausesTest extends ReadCommandFixture {
         counts(original, TESTS, test -> 2_000, 0);
 
         assertThat(check(0))
-                .contains("Grew without failing, because none of the code that it ran has changed:", "and 37 more");
+                .contains(
+                        "Grew without failing, because none of the code that it ran has changed:",
+                        "-> 2,000)",
+                        "and 37 more");
         check(3, "--limit", "*:instructions<=+5%");
     }
 

@@ -5,6 +5,7 @@ import dev.postage.report.document.NotCompared;
 import dev.postage.report.document.TestSuite;
 import dev.postage.report.document.TestSuite.Test;
 import dev.postage.report.document.text.CauseFormatter;
+import dev.postage.report.document.text.MetricWords;
 import dev.postage.report.document.text.PlainText;
 import dev.postage.report.document.text.UncountedMetrics;
 import dev.postage.report.verdict.LimitCheck.Outcome;
@@ -34,13 +35,24 @@ record SuiteWarnings(TestSuite suite, boolean upgrade) {
         notes.addAll(serviceWarnings());
         notes.addAll(countingWarnings());
         waivedByReason()
-                .forEach((reason, checks) -> addList(
-                        notes,
-                        "Grew without failing, because " + reason + ": %s.",
-                        checks.stream().map(TestSuite.Check::name).distinct().toList()));
+                .forEach((reason, checks) ->
+                        addList(notes, "Grew without failing, because " + reason + ": %s.", withLargestGrowth(checks)));
         return notes.stream()
                 .map(note -> suite.label().map(label -> label + ": ").orElse("") + note)
                 .toList();
+    }
+
+    /** Names each test once, with the first of its checks. */
+    private static List<String> withLargestGrowth(List<TestSuite.Check> checks) {
+        Map<String, String> tests = new LinkedHashMap<>();
+        checks.forEach(check -> tests.computeIfAbsent(
+                check.name(),
+                name -> name
+                        + check.baseline()
+                                .map(before -> " ("
+                                        + MetricWords.change(check.measure().id(), before, check.actual()) + ")")
+                                .orElse("")));
+        return List.copyOf(tests.values());
     }
 
     /** Without the tests that have a notice. */
