@@ -41,7 +41,7 @@ final class CodeCountsBuilder {
     }
 
     private static PointCounts.Cost oneTime(InvocationDetails runs) {
-        return new PointCounts.Cost(runs.oneTime[0], runs.oneTime[1], runs.oneTime[2]);
+        return new InvocationCost(runs.oneTime, null, InvocationDetails.NONE).counts();
     }
 
     private int index(long key) {

@@ -1,10 +1,12 @@
 package dev.postage.agent.collect;
 
+import java.util.Arrays;
+
 /** What is known about one or more invocations besides their totals. Immutable. */
 final class InvocationDetails {
     static final InvocationDetails NONE = new InvocationDetails(new long[CounterTotals.STANDARD], CodeUse.NONE, 0, "");
 
-    /** The instructions, objects and bytes of one-time work, which the totals include. */
+    /** The one-time work, which the totals include, in their order. The extra metrics may be missing if they are all zero. */
     final long[] oneTime;
 
     /** The code that ran, apart from one-time work. */
@@ -16,7 +18,7 @@ final class InvocationDetails {
     /** Why the counts cannot be trusted, as a clause; empty if they can. */
     final String problem;
 
-    /** @param oneTime not copied; further elements are ignored */
+    /** @param oneTime not copied */
     InvocationDetails(long[] oneTime, CodeUse code, int arguments, String problem) {
         this.oneTime = oneTime;
         this.code = code;
@@ -26,9 +28,9 @@ final class InvocationDetails {
 
     /** @param sign 1 to add the other, -1 to subtract it */
     InvocationDetails plus(InvocationDetails other, int sign) {
-        long[] sums = new long[CounterTotals.STANDARD];
-        for (int i = 0; i < sums.length; i++) {
-            sums[i] = oneTime[i] + sign * other.oneTime[i];
+        long[] sums = Arrays.copyOf(oneTime, Math.max(oneTime.length, other.oneTime.length));
+        for (int i = 0; i < other.oneTime.length; i++) {
+            sums[i] += sign * other.oneTime[i];
         }
         return new InvocationDetails(
                 sums,

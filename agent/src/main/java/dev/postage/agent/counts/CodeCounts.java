@@ -52,7 +52,7 @@ public record CodeCounts(List<ClassFile> classFiles, List<Unit> units, List<Poin
     /**
      * The details of one test or listener.
      *
-     * @param firstOneTime the one-time work in its first run, in the three standard metrics
+     * @param firstOneTime the one-time work in its first run; older files have only its three standard metrics
      * @param laterOneTime the same for all later runs together
      * @param uses the units that it ran
      * @param arguments a digest of the arguments of all its runs, if the option {@code test} names it, and else 0. The
@@ -104,5 +104,10 @@ public record CodeCounts(List<ClassFile> classFiles, List<Unit> units, List<Poin
             PointCounts.Cost lowest,
             PointCounts.Cost highest,
             Point details,
-            boolean unfinished) {}
+            boolean unfinished) {
+
+        HandedOver with(Point other) {
+            return new HandedOver(first, later, lowest, highest, other, unfinished);
+        }
+    }
 }

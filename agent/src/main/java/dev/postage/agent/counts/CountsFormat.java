@@ -52,6 +52,8 @@ package dev.postage.agent.counts;
  *   20    handed over  for each point of block 9: 0 unless it is a test whose work was followed to other threads; else 1, or 2 if
  *                      that work is unfinished, four costs as in block 19, and details as in block 18. Comes after blocks 12 and
  *                      18; left out if all are 0
+ *   21    one-time     for each point of block 9: the one-time work of block 18 with all its metrics, as two costs of block 19; then the
+ *                      same for its details in block 20, if it has any. Comes after those blocks; left out if block 12 or 18 is
  *
  *   thread             name text, instructions, blocks, bytes, VM bytes,
  *                      count, then count x (method step, instructions, blocks, bytes),
@@ -102,9 +104,10 @@ final class CountsFormat {
     static final int CODE = 18;
     static final int SERVICE = 19;
     static final int HANDED_OVER = 20;
+    static final int ONE_TIME = 21;
 
     /** Raise it with each new type of block; the property tests then demand files that have one. */
-    static final int LAST_TYPE = HANDED_OVER;
+    static final int LAST_TYPE = ONE_TIME;
 
     static final int MAGIC_LENGTH = 8;
     static final int VERSION_LENGTH = 2;

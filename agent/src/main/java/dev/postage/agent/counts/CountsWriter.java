@@ -82,6 +82,10 @@ public final class CountsWriter {
                 HandedOverBlock.write(counts.code().get(), payload);
                 file.block(CountsFormat.HANDED_OVER);
             }
+            if (!counts.metrics().isEmpty()) {
+                OneTimeBlock.write(counts.code().get(), payload);
+                file.block(CountsFormat.ONE_TIME);
+            }
         }
     }
 

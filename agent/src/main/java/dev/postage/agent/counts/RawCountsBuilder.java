@@ -61,6 +61,11 @@ final class RawCountsBuilder {
                         payload,
                         present(code, "code", start),
                         metrics.orElse(List.of()).size()));
+            case CountsFormat.ONE_TIME ->
+                code = Optional.of(OneTimeBlock.read(
+                        payload,
+                        present(code, "code", start),
+                        present(metrics, "metrics", start).size()));
             default -> payload.slice(payload.remaining());
         }
         if (type == CountsFormat.SNAPSHOT || type == CountsFormat.PATHS || type == CountsFormat.POINTS) {

@@ -11,6 +11,7 @@ public enum BuiltInMetric {
     SOCKET_CONNECTIONS("socket.connections"),
     FILE_WRITES("file.writes"),
     FILE_BYTES_WRITTEN("file.bytes.written"),
+    FILE_READS("file.reads"),
     FILE_BYTES_READ("file.bytes.read"),
     FILE_SYNCS("file.syncs"),
     FILE_OPERATIONS("file.operations"),

@@ -110,8 +110,8 @@ final class CountsArbitraries {
                         Arbitraries.integers().between(0, units - 1), amount(), amount(), amount())
                 .as(CodeCounts.Use::new);
         Arbitrary<CodeCounts.Point> point = Combinators.combine(
-                        cost(0),
-                        cost(0),
+                        cost(metrics),
+                        cost(metrics),
                         use.list().ofMaxSize(3),
                         Arbitraries.integers().greaterOrEqual(0),
                         text())

@@ -30,7 +30,7 @@ record IoRun(MetricTotals totals, Map<String, Map<String, Long>> traced) {
     static final List<String> SOCKET_METRICS = List.of(
             "socket.writes", "socket.bytes.written", "socket.bytes.read", "socket.connections", ROUND_TRIPS, DELAYED);
     static final List<String> FILE_METRICS =
-            List.of("file.writes", "file.bytes.written", "file.bytes.read", "file.syncs", OPERATIONS);
+            List.of("file.writes", "file.bytes.written", "file.reads", "file.bytes.read", "file.syncs", OPERATIONS);
 
     /** @param folder for the files of this run; its name must leave room for that of a Unix domain socket */
     static IoRun of(List<String> flags, String agentOptions, Path folder) throws IOException {

@@ -151,6 +151,9 @@ final class SystemCalls {
         if (bytes > 0 && !from.isEmpty()) {
             count(from + ".bytes.read", bytes);
         }
+        if (bytes > 0 && from.equals("file")) {
+            count("file.reads", 1);
+        }
         if (bytes > 0 && !to.isEmpty()) {
             count(to + ".writes", 1);
             count(to + ".bytes.written", bytes);

@@ -51,6 +51,13 @@ public final class SuiteLimits {
             "socket.writes.delayed<=+75%+10",
             "socket.connections<=+75%+3",
             "file.writes<=+75%+10",
+            "file.reads<=+75%+100",
+            "file.operations<=+75%+100",
+            "file.bytes.read<=+75%+1000000",
+            "file.bytes.written<=+75%+1000000",
+            "socket.bytes.read<=+75%+1000000",
+            "socket.bytes.written<=+75%+1000000",
+            "exceptions<=+75%+100",
             "waits.micros<=+75%+4000"));
 
     /** The tighter limit on instructions for a test whose cost does not depend on timing. */

@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -24,7 +25,7 @@ import java.util.stream.Stream;
  *
  * <pre>
  * scenario NAME
- *   one-time INSTRUCTIONS OBJECTS BYTES [DIGEST-OF-ARGUMENTS]
+ *   one-time INSTRUCTIONS OBJECTS BYTES [DIGEST-OF-ARGUMENTS [METRIC NUMBER]...]
  *   cheapest endpoint|listener|job INSTRUCTIONS OBJECTS BYTES [METRIC NUMBER]...
  *   own-thread
  * code CLASS METHOD[/OVERLOAD] DIGEST[/EXACT-DIGEST] [LINES CALLS [INSTRUCTIONS OBJECTS BYTES]]
@@ -46,19 +47,21 @@ final class SuiteLines {
 
     /** The lines of an entry. */
     static String format(SavedSuite.Details details) {
+        String extra = formatExtra(details.oneTime());
         return "  " + ONE_TIME + " " + format(details.oneTime())
-                + (details.arguments() == 0 ? "" : " " + details.arguments()) + "\n"
+                + (details.arguments() == 0 && extra.isEmpty() ? "" : " " + details.arguments()) + extra + "\n"
                 + details.request().map(SuiteLines::format).orElse(details.ownThread() ? "  " + OWN_THREAD + "\n" : "");
     }
 
     private static String format(SavedSuite.Request request) {
-        StringBuilder text =
-                new StringBuilder("  " + CHEAPEST + " " + word(request.kind()) + " " + format(request.cheapest()));
-        request.cheapest()
-                .extra()
-                .forEach((metric, value) ->
-                        text.append(' ').append(escape(metric)).append(' ').append(value));
-        return text + "\n";
+        return "  " + CHEAPEST + " " + word(request.kind()) + " " + format(request.cheapest())
+                + formatExtra(request.cheapest()) + "\n";
+    }
+
+    private static String formatExtra(Counts counts) {
+        return counts.extra().entrySet().stream()
+                .map(metric -> " " + escape(metric.getKey()) + " " + metric.getValue())
+                .collect(Collectors.joining());
     }
 
     /** The line of a method. */
@@ -105,8 +108,9 @@ final class SuiteLines {
         }
         Counts oneTime = counts(fields);
         int arguments = fields.hasNext() ? (int) (fields.number(0) & TestDetails.ARGUMENT_MASK) : 0;
-        fields.end();
-        details.put(scenario.get(), new SavedSuite.Details(oneTime, arguments, Optional.empty(), ownThread));
+        details.put(
+                scenario.get(),
+                new SavedSuite.Details(withExtra(oneTime, fields), arguments, Optional.empty(), ownThread));
         return true;
     }
 
@@ -116,12 +120,15 @@ final class SuiteLines {
                 .filter(each -> word(each).equals(word))
                 .findFirst()
                 .orElseThrow(() -> fields.line().unsupported(Line.quote(word) + " is not a kind of request"));
-        Counts cheapest = counts(fields);
+        return new SavedSuite.Request(kind, withExtra(counts(fields), fields));
+    }
+
+    private static Counts withExtra(Counts standard, Fields fields) {
+        Counts all = standard;
         while (fields.hasNext()) {
-            cheapest = cheapest.combine(
-                    Columns.metric(fields.name(), fields.line()).counts(fields.number(0)), Math::max);
+            all = all.combine(Columns.metric(fields.name(), fields.line()).counts(fields.number(0)), Math::max);
         }
-        return new SavedSuite.Request(kind, cheapest);
+        return all;
     }
 
     private static String word(RowKind kind) {

@@ -133,8 +133,8 @@ final class SuiteUpdate {
         String key = key(test.method(), phase);
         RunCosts runs = test.runs(phase);
         List<DefaultLimit> limits = SuiteLimits.of(test, phase, suite.metrics());
-        Counts total = runs.total()
-                .retaining(suite.metrics().stream().map(MetricId::label).toList());
+        List<String> measured = suite.metrics().stream().map(MetricId::label).toList();
+        Counts total = runs.total().retaining(measured);
         entries.put(key, SavedSuite.recorded(runs.runs(), total, suite.metrics(), suite.fingerprint(), limits));
         rewritten.add(Drift.digest(key, entries.get(key)));
         Optional<SavedSuite.Request> request = request(test, limits);
@@ -142,7 +142,7 @@ final class SuiteUpdate {
                 .ifPresent(known -> details.put(
                         key,
                         new SavedSuite.Details(
-                                known.oneTime(phase),
+                                known.oneTime(phase).retaining(measured),
                                 known.arguments(),
                                 request,
                                 request.isEmpty() && test.ownThread().isEmpty())));

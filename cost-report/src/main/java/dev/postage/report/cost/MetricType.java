@@ -41,6 +41,8 @@ public enum MetricType {
     FILE_WRITES("file.writes", "file writes", Argument.NONE, "+5%+0.2"),
     /** Bytes written to files. */
     FILE_BYTES_WRITTEN("file.bytes.written", "bytes written to files", Argument.NONE, "+10%+64"),
+    /** System calls that read from a file. */
+    FILE_READS("file.reads", "file reads", Argument.NONE, ""),
     /** Bytes read from files. */
     FILE_BYTES_READ("file.bytes.read", "bytes read from files", Argument.NONE, ""),
     /** System calls that force a file to the disk. */
@@ -158,6 +160,11 @@ public enum MetricType {
     /** Whether it counts waiting, of which an idle thread does more on a slower machine. */
     public boolean isWaiting() {
         return this == WAITS || this == WAIT_MICROS;
+    }
+
+    /** Whether loading a class adds to this built-in metric, so that a suite must tell its one-time work apart. */
+    public boolean growsWithClassLoading() {
+        return this == FILE_READS || this == FILE_BYTES_READ || this == FILE_OPERATIONS || this == EXCEPTIONS;
     }
 
     /** Whether it is read from a real clock instead of being counted, so that it depends on the machine and its load. */

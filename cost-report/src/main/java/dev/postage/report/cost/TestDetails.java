@@ -8,7 +8,8 @@ import java.util.stream.Stream;
 /**
  * What a test or listener ran, and which part of its cost was one-time work such as class loading.
  *
- * @param firstOneTime the one-time work in its first runs together, in the standard metrics
+ * @param firstOneTime the one-time work in its first runs together, in the standard metrics and those that
+ *     {@linkplain MetricType#growsWithClassLoading grow with class loading}
  * @param laterOneTime the same for its later runs
  * @param uses the project's methods and the libraries that it ran; one may occur several times. Empty if its code was not
  *     loaded from a file, so that changes cannot be seen

@@ -5,6 +5,7 @@ import dev.postage.report.baseline.SavedSuite;
 import dev.postage.report.cost.Amount;
 import dev.postage.report.cost.Measure;
 import dev.postage.report.cost.MetricId;
+import dev.postage.report.cost.MetricType;
 import dev.postage.report.cost.Phase;
 import dev.postage.report.cost.RowKind;
 import dev.postage.report.cost.RunCosts;
@@ -127,7 +128,15 @@ public record JudgedTest(
 
     /** Limits on {@code cold.} numbers are about one-time work too. */
     private boolean leavesOutOneTime(Measure measure) {
-        return measure.phase() == Phase.STEADY && comparesOwnCost();
+        return measure.phase() == Phase.STEADY
+                && comparesOwnCost()
+                && (!measure.id().type().growsWithClassLoading() || knowsOneTimeReads());
+    }
+
+    /** An entry that predates {@code file.reads} has its one-time work only in the standard metrics. */
+    private boolean knowsOneTimeReads() {
+        return before(Phase.STEADY).orElseThrow().figures().metrics().stream()
+                .anyMatch(metric -> metric.type() == MetricType.FILE_READS);
     }
 
     /** The limits on growth that it breaks. */

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.postage.report.launch.AgentJar;
 import dev.postage.report.sample.Sources;
 import java.io.File;
 import java.io.IOException;
@@ -13,7 +12,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -56,24 +54,10 @@ final class SuiteGateIT {
 
     /** @param first folders whose classes come before the original ones */
     private static void run(String name, String first, String tests) throws Exception {
-        List<String> words = new ArrayList<>(List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-XX:TieredStopAtLevel=1",
-                "-XX:+UseSerialGC",
-                "-javaagent:" + AgentJar.find() + "=out=" + name
-                        + ".counts,woven=cache,test=Suite#sized,test=Suite#priced",
-                "-cp",
-                String.join(File.pathSeparator, first, "test-classes", classPath()),
-                "Suite"));
+        List<String> words = new ArrayList<>(
+                List.of("-cp", String.join(File.pathSeparator, first, "test-classes", classPath()), "Suite"));
         words.addAll(List.of(tests.split(" ")));
-        Path log = folder.resolve(name + ".txt");
-        Process process = new ProcessBuilder(words)
-                .directory(folder.toFile())
-                .redirectErrorStream(true)
-                .redirectOutput(log.toFile())
-                .start();
-        assertThat(process.waitFor(5, TimeUnit.MINUTES)).isTrue();
-        assertThat(process.exitValue()).as(Files.readString(log)).isZero();
+        SuiteJvm.run(folder, name, "test=Suite#sized,test=Suite#priced", words);
     }
 
     private static JsonNode json(CommandLineRun run) throws IOException {

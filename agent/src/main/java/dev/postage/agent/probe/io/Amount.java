@@ -5,7 +5,7 @@ import dev.postage.agent.instrument.MetricEmitter.Call;
 import net.bytebuddy.jar.asm.Opcodes;
 import net.bytebuddy.jar.asm.Type;
 
-/** How to find out, after a call, how many bytes it moved and in how many writes. Negative amounts count as 0. */
+/** How to find out, after a call, how many bytes it moved and in how many system calls. Negative amounts count as 0. */
 enum Amount {
     /** The call returns the bytes, or a negative error code. */
     RESULT(false) {
@@ -23,7 +23,7 @@ enum Amount {
         }
 
         @Override
-        void pushWrites(MetricCode code, Call call) {
+        void pushCalls(MetricCode code, Call call) {
             pushOneUnlessNegative(code, call);
         }
     },
@@ -71,7 +71,7 @@ enum Amount {
         }
 
         @Override
-        void pushWrites(MetricCode code, Call call) {
+        void pushCalls(MetricCode code, Call call) {
             pushBytes(code, call);
             code.visitor().visitLdcInsn(OLD_SOCKET_BUFFER_BYTES);
             BootCalls.call(code, "chunks", "(JI)J");
@@ -100,7 +100,7 @@ enum Amount {
         }
 
         @Override
-        void pushWrites(MetricCode code, Call call) {
+        void pushCalls(MetricCode code, Call call) {
             pushCopiedSize(code);
             code.pushOperand(operands(call) - 2);
             BootCalls.call(code, "chunks", "(JI)J");
@@ -128,8 +128,8 @@ enum Amount {
         }
 
         @Override
-        void pushWrites(MetricCode code, Call call) {
-            RESULT.pushWrites(code, call);
+        void pushCalls(MetricCode code, Call call) {
+            RESULT.pushCalls(code, call);
         }
     };
 
@@ -146,8 +146,8 @@ enum Amount {
     /** Stack: ..., result if any -> ..., result if any, bytes as a long. */
     abstract void pushBytes(MetricCode code, Call call);
 
-    /** Stack: ..., result if any -> ..., result if any, writes as a long. */
-    void pushWrites(MetricCode code, Call call) {
+    /** Stack: ..., result if any -> ..., result if any, system calls as a long. */
+    void pushCalls(MetricCode code, Call call) {
         pushBytes(code, call);
         BootCalls.call(code, "once", "(J)J");
     }

@@ -42,10 +42,10 @@ final class Transfer extends Effect {
 
     @Override
     void after(MetricCode code, Call call) {
-        countRead(code, call, PostageIo.SOCKET, BuiltInMetric.SOCKET_BYTES_READ);
-        countRead(code, call, PostageIo.FILE, BuiltInMetric.FILE_BYTES_READ);
-        countWrite(code, call, PostageIo.SOCKET, BuiltInMetric.SOCKET_WRITES, BuiltInMetric.SOCKET_BYTES_WRITTEN);
-        countWrite(code, call, PostageIo.FILE, BuiltInMetric.FILE_WRITES, BuiltInMetric.FILE_BYTES_WRITTEN);
+        countBytes(code, call, from, PostageIo.SOCKET, BuiltInMetric.SOCKET_BYTES_READ);
+        count(code, call, from, PostageIo.FILE, BuiltInMetric.FILE_READS, BuiltInMetric.FILE_BYTES_READ);
+        count(code, call, to, PostageIo.SOCKET, BuiltInMetric.SOCKET_WRITES, BuiltInMetric.SOCKET_BYTES_WRITTEN);
+        count(code, call, to, PostageIo.FILE, BuiltInMetric.FILE_WRITES, BuiltInMetric.FILE_BYTES_WRITTEN);
         countExchange(code, call);
     }
 
@@ -55,7 +55,7 @@ final class Transfer extends Effect {
             report(code, call, from, "read", "(JII)J"); // round trips
             code.add(BuiltInMetric.SOCKET_ROUND_TRIPS); // (empty)
         } else if (to.mayBe(PostageIo.SOCKET)) {
-            amount.pushWrites(code, call); // writes
+            amount.pushCalls(code, call); // writes
             report(code, call, to, "wrote", "(JII)J"); // delayed writes
             code.add(BuiltInMetric.SOCKET_WRITES_DELAYED); // (empty)
         }
@@ -68,19 +68,19 @@ final class Transfer extends Effect {
         SocketEvents.tellExchanges(code, method, descriptor);
     }
 
-    private void countRead(MetricCode code, Call call, int kind, BuiltInMetric bytes) {
-        if (from.mayBe(kind)) {
-            amount.pushBytes(code, call);
-            add(code, call, from, kind, bytes);
+    private void count(
+            MetricCode code, Call call, Endpoint endpoint, int kind, BuiltInMetric calls, BuiltInMetric bytes) {
+        if (endpoint.mayBe(kind)) {
+            amount.pushCalls(code, call);
+            add(code, call, endpoint, kind, calls);
         }
+        countBytes(code, call, endpoint, kind, bytes);
     }
 
-    private void countWrite(MetricCode code, Call call, int kind, BuiltInMetric writes, BuiltInMetric bytes) {
-        if (to.mayBe(kind)) {
-            amount.pushWrites(code, call);
-            add(code, call, to, kind, writes);
+    private void countBytes(MetricCode code, Call call, Endpoint endpoint, int kind, BuiltInMetric bytes) {
+        if (endpoint.mayBe(kind)) {
             amount.pushBytes(code, call);
-            add(code, call, to, kind, bytes);
+            add(code, call, endpoint, kind, bytes);
         }
     }
 

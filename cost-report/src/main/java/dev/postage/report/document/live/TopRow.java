@@ -87,7 +87,7 @@ record TopRow(String name, Map<Column, String> cells, Map<TopOrder, BigDecimal> 
 
     private void putCosts(ServiceTotals.Row totals) {
         ServiceTotals.Runs runs = totals.typical();
-        putMeans(runs.total().minus(runs.oneTime()), runs.count());
+        putMeans(runs.total().minus(runs.oneTime().filter(key -> false)), runs.count());
         if (totals.later().count() == 0) {
             cells.put(Column.INSTRUCTIONS, WARM_UP + cell(Column.INSTRUCTIONS));
             cells.put(Column.BYTES, WARM_UP + cell(Column.BYTES));

@@ -3,7 +3,6 @@ package dev.postage.report.document.section;
 import dev.postage.report.cost.Amount;
 import dev.postage.report.cost.Metric;
 import dev.postage.report.cost.MetricId;
-import dev.postage.report.cost.MetricType;
 import dev.postage.report.cost.RunCosts;
 import dev.postage.report.document.Amounts;
 import dev.postage.report.document.TestSuite;
@@ -17,17 +16,12 @@ import dev.postage.report.document.text.MetricWords;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The metrics of a suite's tests that have no column in its main table, in words. */
 final class SuiteMetrics {
     private static final int MAX_TESTS = 10;
-
-    /** Loading a class reads a file. */
-    private static final Set<MetricType> OF_CLASS_LOADING =
-            Set.of(MetricType.FILE_BYTES_READ, MetricType.FILE_OPERATIONS);
 
     private final List<MetricId> metrics;
     private final TestSuite suite;
@@ -113,7 +107,7 @@ final class SuiteMetrics {
         return before(test).stream()
                 .flatMap(before -> metrics.stream()
                         .filter(metric -> !MetricWords.isLowLevel(metric) && before.has(metric))
-                        .filter(metric -> !(oneTimeMoved && OF_CLASS_LOADING.contains(metric.type())))
+                        .filter(metric -> !(oneTimeMoved && metric.type().growsWithClassLoading()))
                         .filter(metric -> before.of(metric).compareTo(runs(test).mean(metric)) != 0));
     }
 

@@ -24,6 +24,7 @@ public final class MetricWords {
     private static final Map<MetricType, Detail> DETAILS = Map.of(
             MetricType.SOCKET_WRITES, new Detail(MetricType.SOCKET_BYTES_WRITTEN, "bytes"),
             MetricType.FILE_WRITES, new Detail(MetricType.FILE_BYTES_WRITTEN, "bytes"),
+            MetricType.FILE_READS, new Detail(MetricType.FILE_BYTES_READ, "bytes"),
             MetricType.WAITS, new Detail(MetricType.WAIT_MICROS, MILLISECONDS),
             MetricType.EXCEPTIONS, new Detail(MetricType.EXCEPTION_FRAMES, "stack frames"),
             MetricType.RETAINED_BYTES, new Detail(MetricType.RETAINED_OBJECTS, "objects"));

@@ -7,11 +7,13 @@ import dev.postage.agent.counts.MethodName;
 import dev.postage.agent.counts.PointCounts;
 import dev.postage.agent.counts.RawCounts;
 import dev.postage.agent.counts.ThreadCounts;
+import dev.postage.report.cost.MetricType;
 import dev.postage.report.cost.TestDetails;
 import dev.postage.report.cost.code.MethodCode;
 import dev.postage.report.cost.code.ProjectCode;
 import dev.postage.report.cost.code.ProjectDigester;
 import dev.postage.report.runs.Counts;
+import dev.postage.report.runs.CountsDecoder;
 import dev.postage.report.runs.MethodKey;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -21,9 +23,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.BiFunction;
+import java.util.stream.Stream;
 
 /** Collects the code in the counts files of several JVMs. Not thread-safe. */
 final class CodeReader {
+    private static final List<String> OF_CLASS_LOADING = Stream.of(MetricType.values())
+            .filter(MetricType::growsWithClassLoading)
+            .map(MetricType::key)
+            .toList();
+
     private final ProjectDigester classes = new ProjectDigester();
     private final Set<MethodCode> libraries = new LinkedHashSet<>();
     private final Set<MethodKey> expectingException = new HashSet<>();
@@ -31,7 +39,8 @@ final class CodeReader {
     private final Map<MethodKey, String> otherThreads = new HashMap<>();
 
     /** Adds the code of one JVM, and returns a function that names the details of a point in that JVM. */
-    BiFunction<PointCounts, CodeCounts.Point, TestDetails> add(RawCounts counts, CodeCounts code) {
+    BiFunction<PointCounts, CodeCounts.Point, TestDetails> add(
+            RawCounts counts, CodeCounts code, CountsDecoder decoder) {
         code.classFiles().stream()
                 .flatMap(file -> classes.add(file.bytes(), file.ofTests()).stream())
                 .filter(MethodCode::expectsException)
@@ -39,8 +48,8 @@ final class CodeReader {
         addExecuted(counts);
         List<MethodKey> units = code.units().stream().map(this::key).toList();
         return (test, point) -> new TestDetails(
-                counts(point.firstOneTime()),
-                counts(point.laterOneTime()),
+                decoder.of(point.firstOneTime()).retaining(OF_CLASS_LOADING),
+                decoder.of(point.laterOneTime()).retaining(OF_CLASS_LOADING),
                 code.classFiles().isEmpty() ? List.of() : uses(point, units),
                 point.arguments(),
                 expectingException.contains(key(test.method())));
@@ -82,10 +91,6 @@ final class CodeReader {
 
     private static MethodKey key(MethodName method) {
         return new MethodKey(method.className(), method.name(), method.descriptor());
-    }
-
-    private static Counts counts(PointCounts.Cost cost) {
-        return new Counts(cost.instructions(), cost.blocks(), cost.bytes());
     }
 
     ProjectCode code() {

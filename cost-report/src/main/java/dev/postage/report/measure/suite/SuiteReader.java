@@ -134,7 +134,7 @@ public final class SuiteReader {
 
     private List<TestCost> addRows(RawCounts counts, CountsDecoder decoder) {
         Optional<BiFunction<PointCounts, CodeCounts.Point, TestDetails>> details =
-                counts.code().map(recorded -> code.add(counts, recorded));
+                counts.code().map(recorded -> code.add(counts, recorded, decoder));
         List<TestCost> rows = new ArrayList<>();
         for (int i = 0; i < counts.points().size(); i++) {
             int index = i;
