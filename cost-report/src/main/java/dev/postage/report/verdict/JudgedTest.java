@@ -127,7 +127,7 @@ public record JudgedTest(
     }
 
     /** Limits on {@code cold.} numbers are about one-time work too. */
-    private boolean leavesOutOneTime(Measure measure) {
+    boolean leavesOutOneTime(Measure measure) {
         return measure.phase() == Phase.STEADY
                 && comparesOwnCost()
                 && (!measure.id().type().growsWithClassLoading() || knowsOneTimeReads());

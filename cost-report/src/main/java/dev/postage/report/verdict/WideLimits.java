@@ -38,6 +38,7 @@ public final class WideLimits {
                 && !WRITES.contains(check.limit().measure().id().type()));
         List<Limit> given = checks.stream().map(LimitCheck::limit).toList();
         AppliedLimits.remainingDefaults(Limit.of(SuiteLimits.failing(strict.cost(), metrics)), given).stream()
+                .filter(limit -> !includesClassLoading(strict, limit.measure()))
                 .map(limit -> sinceAccepted(strict, strict.check(limit)))
                 // most rows have no I/O at all
                 .filter(check -> check.before().isPresent()
@@ -47,6 +48,10 @@ public final class WideLimits {
                         buysSpeed(strict, check) ? check.waived("it trades memory for fewer instructions") : check)
                 .forEach(checks::add);
         return strict.with(List.copyOf(checks));
+    }
+
+    private static boolean includesClassLoading(JudgedTest test, Measure measure) {
+        return measure.id().type().growsWithClassLoading() && !test.leavesOutOneTime(measure);
     }
 
     /** A small step fails if it adds up with the earlier steps that were saved. */

@@ -87,7 +87,7 @@ final class SuiteIoGateIT {
     }
 
     @Test
-    void aBaselineFromBeforeFileReadsStillLimitsOneTimeBytes() throws Exception {
+    void aBaselineFromBeforeFileReadsKeepsItsLimits() throws Exception {
         String current = Files.readString(folder.resolve("baselines/old.tests"));
         Files.writeString(
                 folder.resolve("baselines/earlier.tests"),
@@ -97,6 +97,7 @@ final class SuiteIoGateIT {
         assertThat(CommandLineRun.of(folder, "read", "new.counts", "--baseline", "earlier", limit, "--all")
                         .ends(3)
                         .out())
-                .containsPattern("Archive.starts +file.bytes.read +0.0 +100,");
+                .containsPattern("Archive.starts +file.bytes.read +0.0 +100,")
+                .doesNotContain("+75%+1000000");
     }
 }

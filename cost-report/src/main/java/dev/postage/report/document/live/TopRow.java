@@ -87,6 +87,7 @@ record TopRow(String name, Map<Column, String> cells, Map<TopOrder, BigDecimal> 
 
     private void putCosts(ServiceTotals.Row totals) {
         ServiceTotals.Runs runs = totals.typical();
+        // SQL statements and HTTP calls count in full
         putMeans(runs.total().minus(runs.oneTime().filter(key -> false)), runs.count());
         if (totals.later().count() == 0) {
             cells.put(Column.INSTRUCTIONS, WARM_UP + cell(Column.INSTRUCTIONS));
