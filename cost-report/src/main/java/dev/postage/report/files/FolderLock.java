@@ -3,6 +3,7 @@ package dev.postage.report.files;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
+import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -55,6 +56,9 @@ public final class FolderLock implements AutoCloseable {
         try (FileChannel channel = FileChannel.open(folder.resolve(FILE), StandardOpenOption.WRITE);
                 FileLock lock = channel.tryLock()) {
             return lock != null;
+        } catch (OverlappingFileLockException e) {
+            // another thread is asking the same, and will act on the answer
+            return false;
         } catch (IOException e) {
             // the lock file is missing, or belongs to another user
             return false;
