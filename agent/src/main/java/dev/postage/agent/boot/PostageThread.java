@@ -100,6 +100,11 @@ public final class PostageThread extends PostageLock {
     long waitFrom;
     long waitSince;
 
+    /** The timeout last passed to {@code java.util.concurrent}, and the real time of that call; both in nanoseconds. */
+    long requestedWait;
+
+    long requestedAt;
+
     /** Nanoseconds of waiting not yet added to the clock. The amount is halved at each delivery. */
     long waited;
 

@@ -25,6 +25,28 @@ public final class PostageWaits {
         }
     }
 
+    /** Called with a timeout in nanoseconds that {@code java.util.concurrent} is about to turn into a deadline. */
+    public static void requested(long nanoseconds) {
+        PostageThread state = PostageThreads.current().primary();
+        state.requestedWait = nanoseconds;
+        state.requestedAt = PostageClock.real();
+    }
+
+    /**
+     * Like {@link #begins}, with what remains of a {@linkplain #requested requested} timeout. That depends on how long the
+     * thread was held up on its way here, so the wait is backdated to the request.
+     */
+    public static void beginsRemainder(long nanoseconds) {
+        begins(nanoseconds);
+        PostageThread state = PostageThreads.current().primary();
+        long spent = state.requestedWait - nanoseconds;
+        if (spent > 0 && spent <= state.waitSince - state.requestedAt) {
+            state.waitLimit += spent;
+            state.waitSince -= spent;
+        }
+        state.requestedWait = 0;
+    }
+
     /** Like {@link #begins}, with the timeout in milliseconds. */
     public static void beginsMillis(long milliseconds) {
         begins((milliseconds < LONGEST ? milliseconds : LONGEST) * PostageClock.MILLISECOND);
@@ -84,7 +106,7 @@ public final class PostageWaits {
         }
     }
 
-    /** Rounds a timeout up, because the JDK has subtracted the varying time that passed since it was requested. */
+    /** Rounds a timeout up, because the caller may have subtracted the varying time that passed since it was requested. */
     private static long rounded(long limit) {
         long step = PostageClock.MILLISECOND;
         while (limit < 10 * step && step > 1) {

@@ -22,6 +22,8 @@ abstract class ClockCalls {
     };
 
     private static final List<String> WAITING = List.of("sleep", "wait", "poll", "read0", "readv0");
+    private static final List<String> TIMED =
+            List.of("awaitNanos(J)J", "tryAcquireNanos(IJ)Z", "tryAcquireSharedNanos(IJ)Z");
     private static final String CLOCK = "dev/postage/agent/boot/PostageClock";
     private static final String DATE = "dev/postage/agent/boot/PostageDate";
     private static final String WAITS = "dev/postage/agent/boot/PostageWaits";
@@ -54,6 +56,10 @@ abstract class ClockCalls {
 
         @Override
         void emit(MethodVisitor mv, int opcode, String owner, String name, String descriptor, boolean ofInterface) {
+            // whatever the owner, because a synchronizer calls these on its own class
+            if (name.endsWith("Nanos") && TIMED.contains(name + descriptor)) {
+                requested(mv);
+            }
             switch (owner) {
                 case "java/lang/System", "jdk/internal/misc/VM" -> asked(mv, opcode, owner, name, descriptor);
                 case "java/lang/Object", "sun/nio/ch/EPoll", "sun/nio/ch/Net", "sun/nio/ch/SocketDispatcher" ->
@@ -61,6 +67,12 @@ abstract class ClockCalls {
                 case "java/util/Timer" -> {
                     scheduled(mv, name + descriptor);
                     mv.visitMethodInsn(opcode, owner, name, descriptor, ofInterface);
+                }
+                case "java/util/concurrent/TimeUnit" -> {
+                    mv.visitMethodInsn(opcode, owner, name, descriptor, ofInterface);
+                    if (name.equals("toNanos") && isConcurrent()) {
+                        requested(mv);
+                    }
                 }
                 case "java/util/concurrent/locks/LockSupport" -> parking(mv, owner, name, descriptor);
                 case "java/util/concurrent/locks/Condition" -> {
@@ -86,6 +98,16 @@ abstract class ClockCalls {
                     }
                 }
             }
+        }
+
+        private boolean isConcurrent() {
+            return className.startsWith("java/util/concurrent/");
+        }
+
+        /** Stack: ..., ns -> ..., ns. */
+        private static void requested(MethodVisitor mv) {
+            mv.visitInsn(Opcodes.DUP2); // ns, ns
+            call(mv, WAITS, "requested", "(J)V"); // ns
         }
 
         private void asked(MethodVisitor mv, int opcode, String owner, String name, String descriptor) {
@@ -176,7 +198,7 @@ abstract class ClockCalls {
             }
             if (name.equals("parkNanos")) {
                 mv.visitInsn(Opcodes.DUP2); // ns, ns
-                call(mv, WAITS, "begins", "(J)V"); // ns
+                call(mv, WAITS, isConcurrent() ? "beginsRemainder" : "begins", "(J)V"); // ns
             } else if (name.equals("parkUntil")) {
                 mv.visitInsn(Opcodes.DUP2); // time, time
                 call(mv, WAITS, "beginsUntil", "(J)V"); // time

@@ -50,6 +50,13 @@ class ClockIT {
     }
 
     @Tag("each-jdk")
+    @Test
+    void aTimeoutCountsInFullIfTheThreadIsHeldUpBeforeItParks() throws IOException {
+        // after a wait this long, the clock may also catch up by whole seconds
+        assertThat(times("held-up").seen() % (1_000 * MILLISECOND)).isEqualTo(600 * MILLISECOND + LOOK);
+    }
+
+    @Tag("each-jdk")
     @ParameterizedTest
     @ValueSource(strings = {"until", "condition"})
     void waitsUntilADateOfTheProgram(String way) throws IOException {

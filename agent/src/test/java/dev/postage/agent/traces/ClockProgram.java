@@ -6,6 +6,7 @@ import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.locks.AbstractQueuedSynchronizer;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
@@ -65,6 +66,7 @@ public final class ClockProgram {
                 }
             }
             case "queue" -> new ArrayBlockingQueue<String>(1).poll(30, TimeUnit.MILLISECONDS);
+            case "held-up" -> new SlowLock().tryAcquireNanos(1, 600_000_000);
             case "woken" -> wokenEarly();
             case "loop", "late-loop" -> {
                 long deadline = System.nanoTime() + 200_000_000;
@@ -80,6 +82,20 @@ public final class ClockProgram {
                 }
             }
             default -> throw new IllegalArgumentException(way);
+        }
+    }
+
+    /** Is never free, and takes 5 ms to say so, like a thread that loses its processor just before it parks. */
+    private static final class SlowLock extends AbstractQueuedSynchronizer {
+        private static final long serialVersionUID = 1;
+
+        @Override
+        protected boolean tryAcquire(int permits) {
+            long end = elsewhere() + 5_000_000;
+            while (elsewhere() < end) {
+                Thread.onSpinWait();
+            }
+            return false;
         }
     }
 
