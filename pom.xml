@@ -55,7 +55,8 @@
     <test.jvm>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:MetaspaceSize=512m</test.jvm>
     <!-- JVMs that run a module's tests at the same time. .ci/run runs several modules at once, with one each. -->
     <test.forks>2</test.forks>
-    <!-- Runs on different JDKs need a folder each if they overlap. -->
+    <!-- Runs of one module's tests need folders of their own if they overlap. -->
+    <it.temp>failsafe-${jdk}</it.temp>
     <it.reports>${project.build.directory}/failsafe-reports</it.reports>
     <!-- Instrumented classes depend on the agent's jar, so the modules that run postage.jar share them. -->
     <test.cache>${maven.multiModuleProjectDirectory}/target/postage-cache/distribution</test.cache>
@@ -295,7 +296,7 @@
             <forkCount>${test.forks}</forkCount>
             <reportsDirectory>${it.reports}</reportsDirectory>
             <summaryFile>${it.reports}/failsafe-summary.xml</summaryFile>
-            <tempDir>failsafe-${jdk}</tempDir>
+            <tempDir>${it.temp}</tempDir>
             <argLine>${test.jvm}</argLine>
             <excludedGroups>${excluded.tags},not-on-${jdk}</excludedGroups>
             <environmentVariables>
