@@ -3,6 +3,7 @@ package dev.postage.report.launch;
 import dev.postage.report.files.FolderLock;
 import dev.postage.report.files.PrivateFolder;
 import java.io.IOException;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.DirectoryIteratorException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.FileVisitResult;
@@ -85,7 +86,15 @@ public final class TempFolder {
     private static final class Removal extends SimpleFileVisitor<Path> {
         @Override
         public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) throws IOException {
-            Files.deleteIfExists(file);
+            try {
+                Files.deleteIfExists(file);
+            } catch (AccessDeniedException e) {
+                // Windows keeps read-only files, such as Git's objects
+                if (!attributes.isRegularFile() || !file.toFile().setWritable(true)) {
+                    throw e;
+                }
+                Files.deleteIfExists(file);
+            }
             return FileVisitResult.CONTINUE;
         }
 

@@ -2,12 +2,12 @@ package dev.postage.report.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.postage.report.cli.releases.FileTree;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -131,6 +131,7 @@ final class ProjectUpgradeIT {
     @Test
     void comparesAnUpgradeWithTheCommitBeforeIt() throws Exception {
         write("text/pom.xml", MODULE.formatted("text", "org.yaml", "snakeyaml", "2.3"));
+        String before = FileTree.digest(project);
         CommandLineRun run = CommandLineRun.of(
                 project,
                 "upgrade",
@@ -150,14 +151,7 @@ final class ProjectUpgradeIT {
                 .containsPattern("per message +HEAD +now");
         assertThat(folder.resolve("comparison.md")).content().contains("**`snakeyaml 2.2 -> 2.3`**");
         assertThat(folder.resolve("comparison.html")).content().contains("Jars that differ");
-        // the project is left as it was
-        try (Stream<Path> files = Files.list(project)) {
-            assertThat(files.map(file -> file.getFileName().toString())).doesNotContain("target");
-        }
-        assertThat(project.resolve(".git/worktrees"))
-                .satisfiesAnyOf(
-                        place -> assertThat(place).doesNotExist(),
-                        place -> assertThat(place).isEmptyDirectory());
+        assertThat(FileTree.digest(project)).isEqualTo(before);
     }
 
     @Test

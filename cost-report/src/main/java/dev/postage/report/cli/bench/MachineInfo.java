@@ -54,7 +54,7 @@ final class MachineInfo {
     }
 
     private static String git(Path folder, String... words) throws InterruptedException {
-        List<String> command = new java.util.ArrayList<>(List.of("git"));
+        List<String> command = new java.util.ArrayList<>(List.of("git", "--no-optional-locks"));
         command.addAll(List.of(words));
         try {
             Process process = new ProcessBuilder(command)

@@ -68,6 +68,8 @@ public record ExternalTool(Path directory, Map<String, String> variables, String
     private Process started(List<String> command) throws LaunchException {
         ProcessBuilder builder =
                 new ProcessBuilder(command).directory(directory.toFile()).redirectErrorStream(true);
+        // in a Git hook, these would make a build or a test that runs Git work on the user's repository
+        builder.environment().keySet().removeIf(Git.LOCAL_VARIABLE.asMatchPredicate());
         builder.environment().putAll(variables);
         try {
             return builder.start();

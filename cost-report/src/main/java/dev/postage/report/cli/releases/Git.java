@@ -14,24 +14,36 @@ import java.util.regex.Pattern;
 /**
  * Runs Git in a folder.
  *
- * @param variables added to its environment
+ * @param variables added to its environment, which inherits no {@link #LOCAL_VARIABLE}
  */
 record Git(Path directory, Map<String, String> variables, Cleanup cleanup) {
     /** No hooks, an author for temporary commits, and no side effects on the user's submodules. */
     private static final List<String> SETTINGS = List.of(
             "core.hooksPath=/dev/null", "user.name=Postage", "user.email=postage@localhost", "submodule.recurse=false");
 
-    /** A submodule in the output of {@code ls-tree -z}. */
-    private static final Pattern GITLINK = Pattern.compile("(?:^|\0)160000 commit ([0-9a-f]+)\t([^\0]+)");
+    /** The variables that tie Git to one repository or command. Git sets them for its hooks, aliases and rebases. */
+    static final Pattern LOCAL_VARIABLE = Pattern.compile(
+            "GIT_(DIR|COMMON_DIR|(IMPLICIT_)?WORK_TREE|NAMESPACE"
+                    + "|(INDEX|GRAFT|SHALLOW)_FILE|OBJECT_DIRECTORY|ALTERNATE_OBJECT_DIRECTORIES|QUARANTINE_PATH"
+                    + "|CONFIG(_PARAMETERS|_COUNT)?|NO_REPLACE_OBJECTS|REPLACE_REF_BASE|(INTERNAL_SUPER_)?PREFIX|.*_PATHSPECS)");
+
+    /** A submodule in the output of {@code ls-files --stage -z}. */
+    private static final Pattern GITLINK = Pattern.compile("(?:^|\0)160000 ([0-9a-f]+) \\d\t([^\0]+)");
 
     Git(Path directory, Cleanup cleanup) {
         this(directory, Map.of(), cleanup);
     }
 
-    Git with(String variable, Path value) {
+    Git with(String variable, String value) {
         Map<String, String> all = new HashMap<>(variables);
-        all.put(variable, value.toString());
+        all.put(variable, value);
         return new Git(directory, all, cleanup);
+    }
+
+    /** A copy that has this process's value of a variable, if it is set. */
+    Git inheriting(String variable) {
+        String value = System.getenv(variable);
+        return value == null ? this : with(variable, value);
     }
 
     /** The hash of the commit that a revision names; empty if the repository lacks it. */
@@ -52,10 +64,10 @@ record Git(Path directory, Map<String, String> variables, Cleanup cleanup) {
         return text.lines().filter(line -> line.matches("[0-9a-f]{40,64}")).findFirst();
     }
 
-    /** The commits of the submodules in a tree or commit, by their paths. */
-    Map<String, String> submodules(String tree) throws LaunchException, InterruptedException {
+    /** The commits of the submodules in the index, by their paths. */
+    Map<String, String> submodules() throws LaunchException, InterruptedException {
         Map<String, String> commits = new LinkedHashMap<>();
-        GITLINK.matcher(required("ls-tree", "-r", "-z", "--full-tree", tree))
+        GITLINK.matcher(required("ls-files", "--stage", "-z"))
                 .results()
                 .forEach(link -> commits.put(link.group(2), link.group(1)));
         return commits;
@@ -69,8 +81,12 @@ record Git(Path directory, Map<String, String> variables, Cleanup cleanup) {
     String required(String... words) throws LaunchException, InterruptedException {
         ExternalTool.Result result = run(words);
         if (result.exitCode() != 0) {
-            throw new LaunchException("git " + words[0] + " failed in " + directory + ": "
-                    + result.text().lines().findFirst().orElse("exit code " + result.exitCode()));
+            String reason = result.text()
+                    .lines()
+                    .filter(line -> line.matches("(fatal|error): .*"))
+                    .findFirst()
+                    .orElseGet(result::summary);
+            throw new LaunchException("git " + words[0] + " failed in " + directory + ": " + reason);
         }
         return result.text().strip();
     }
@@ -79,7 +95,9 @@ record Git(Path directory, Map<String, String> variables, Cleanup cleanup) {
         List<String> command = new ArrayList<>(List.of("git"));
         SETTINGS.forEach(setting -> command.addAll(List.of("-c", setting)));
         command.addAll(List.of(words));
-        return new ExternalTool(directory, variables, "git cannot be started: put it on the PATH")
+        // build servers pass safe.directory and credentials this way
+        Git configured = inheriting("GIT_CONFIG_COUNT").inheriting("GIT_CONFIG_PARAMETERS");
+        return new ExternalTool(directory, configured.variables, "git cannot be started: put it on the PATH")
                 .run(command, cleanup);
     }
 }

@@ -3,11 +3,11 @@ package dev.postage.report.cli.releases;
 import dev.postage.report.cli.session.ShellQuoting;
 import dev.postage.report.launch.Cleanup;
 import dev.postage.report.launch.LaunchException;
-import java.io.IOException;
+import dev.postage.report.launch.TempFolder;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -15,18 +15,19 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * The user's Git repository with its submodules. Its files, index, branches and configuration are never changed, and
- * nothing is fetched. Not thread-safe.
+ * The user's Git repository with its submodules. It is only read: snapshots and checkouts are {@link PrivateClone}s, so
+ * not even a killed process leaves anything in it. Not thread-safe.
  */
 public final class WorkingCopy {
-    private static final String INDEX = "GIT_INDEX_FILE";
-
     private final Path directory;
     private final Path root;
+    private final String prefix;
+    private final SourceRepository repository;
     private final Path scratch;
     private final Cleanup cleanup;
+    private final Map<SourceRepository, PrivateClone> stores = new HashMap<>();
     private final List<String> missingSubmodules = new ArrayList<>();
-    private int indexes;
+    private final List<String> lfsFetches = new ArrayList<>();
 
     /**
      * @param directory any folder of the repository
@@ -34,8 +35,15 @@ public final class WorkingCopy {
      * @throws LaunchException if the directory is in no repository
      */
     public WorkingCopy(Path directory, Path scratch, Cleanup cleanup) throws LaunchException, InterruptedException {
+        Git git = new Git(directory, cleanup);
+        // a hook's variables are wrong once it changes folder, so they only serve a working tree without .git
+        if (git.run("rev-parse", "--show-toplevel").exitCode() != 0) {
+            git = git.inheriting("GIT_DIR").inheriting("GIT_WORK_TREE");
+        }
         this.directory = directory;
-        this.root = Path.of(new Git(directory, cleanup).required("rev-parse", "--show-toplevel"));
+        this.root = Path.of(git.required("rev-parse", "--show-toplevel"));
+        this.prefix = git.required("rev-parse", "--show-prefix");
+        this.repository = SourceRepository.of(git);
         this.scratch = scratch;
         this.cleanup = cleanup;
     }
@@ -46,8 +54,8 @@ public final class WorkingCopy {
     }
 
     /** The path of {@link #directory} within the repository; empty at its root. */
-    public String prefix() throws LaunchException, InterruptedException {
-        return new Git(directory, cleanup).required("rev-parse", "--show-prefix");
+    public String prefix() {
+        return prefix;
     }
 
     /**
@@ -56,12 +64,11 @@ public final class WorkingCopy {
      * @throws LaunchException if there is none
      */
     public String commit(String revision) throws LaunchException, InterruptedException {
-        Git git = new Git(root, cleanup);
-        Optional<String> commit = git.commit(revision);
+        Optional<String> commit = repository.commit(revision);
         if (commit.isEmpty()) {
             throw new LaunchException("there is no commit '" + revision + "' in the repository at " + directory
-                    + (isShallow(git)
-                            ? ", which is a shallow clone. Fetch its history with: " + fetch(git, List.of())
+                    + (repository.isShallow()
+                            ? ", which is a shallow clone. Fetch its history with: " + repository.fetchCommand()
                             : ". Check the name, or fetch the commit first"));
         }
         return commit.get();
@@ -69,7 +76,7 @@ public final class WorkingCopy {
 
     /** The hash of a commit's files, which commits with the same content share. */
     public String tree(String commit) throws LaunchException, InterruptedException {
-        return new Git(root, cleanup).created("rev-parse", commit + "^{tree}");
+        return store(repository).git().created("rev-parse", commit + "^{tree}");
     }
 
     /**
@@ -78,7 +85,8 @@ public final class WorkingCopy {
      */
     public Set<String> variablesNamedIn(String commit) throws LaunchException, InterruptedException {
         String pattern = "(env[.]|[$][{]|['\"])[A-Z][A-Z0-9_]+";
-        return new Git(root, cleanup)
+        return store(repository)
+                .git()
                 .run(
                         "grep",
                         "-IohE",
@@ -97,134 +105,135 @@ public final class WorkingCopy {
                 .collect(Collectors.toSet());
     }
 
-    private static boolean isShallow(Git git) throws LaunchException, InterruptedException {
-        return git.required("rev-parse", "--is-shallow-repository").equals("true");
-    }
-
-    /** A shallow clone usually tracks a single branch, so the command asks for all. */
-    private static String fetch(Git git, List<String> options) throws LaunchException, InterruptedException {
-        List<String> remotes = git.required("remote").lines().toList();
-        String remote = remotes.isEmpty() || remotes.contains("origin") ? "origin" : remotes.get(0);
-        List<String> words = new ArrayList<>(List.of("git"));
-        words.addAll(options);
-        words.addAll(isShallow(git) ? List.of("fetch", "--unshallow") : List.of("fetch"));
-        words.addAll(List.of(remote, "+refs/heads/*:refs/remotes/" + remote + "/*"));
-        return ShellQuoting.join(words);
-    }
-
     /**
-     * Commits the tracked files as they are now, on no branch. That includes files added with {@code git add -N} and
-     * changes inside submodules.
+     * Commits the tracked files as they are now, outside the user's repository. That includes files added with {@code git
+     * add -N} and changes inside submodules.
      *
-     * @return the hash of that commit
+     * @return the hash of that commit; that of {@code HEAD} if nothing has changed
      */
     public String snapshot() throws LaunchException, InterruptedException {
-        return snapshot(root);
+        return snapshot(repository, root);
     }
 
-    private String snapshot(Path repository) throws LaunchException, InterruptedException {
-        Git git = new Git(repository, cleanup).with(INDEX, copyOfIndex(repository));
-        git.required("add", "--update");
-        for (String path : git.submodules(git.created("write-tree")).keySet()) {
-            if (Files.exists(repository.resolve(path).resolve(".git"))) {
-                git.required("update-index", "--cacheinfo", "160000", snapshot(repository.resolve(path)), path);
+    private String snapshot(SourceRepository source, Path files) throws LaunchException, InterruptedException {
+        Git git = store(source).gitIn(files);
+        List<String> add = new ArrayList<>(List.of("add", "--update", "--"));
+        for (String path : git.submodules().keySet()) {
+            Optional<SourceRepository> submodule = repositoryIn(files.resolve(path));
+            if (submodule.isPresent()) {
+                git.required(
+                        "update-index",
+                        "--add",
+                        "--cacheinfo",
+                        "160000",
+                        snapshot(submodule.get(), files.resolve(path)),
+                        path);
+                // Git would ask for its status, which rewrites its index
+                add.add(":(exclude,literal)" + path);
             }
         }
-        return git.created(
-                "commit-tree", "--no-gpg-sign", "-p", "HEAD", "-m", "Uncommitted changes", git.created("write-tree"));
+        git.required(add.toArray(String[]::new));
+        String tree = git.created("write-tree");
+        return tree.equals(git.created("rev-parse", "HEAD^{tree}"))
+                ? git.created("rev-parse", "HEAD")
+                : git.created("commit-tree", "--no-gpg-sign", "-p", "HEAD", "-m", "Uncommitted changes", tree);
     }
 
-    private Path copyOfIndex(Path repository) throws LaunchException, InterruptedException {
-        Path index = repository.resolve(new Git(repository, cleanup).required("rev-parse", "--git-path", "index"));
-        try {
-            // Git compares the index's timestamp with those of the files
-            return Files.copy(index, newIndex(), StandardCopyOption.COPY_ATTRIBUTES);
-        } catch (IOException e) {
-            throw new LaunchException("Git's index " + index + " cannot be copied: " + e.getMessage());
+    /** The clone that holds a repository's snapshot, and outlives the checkouts. */
+    private PrivateClone store(SourceRepository source) throws LaunchException, InterruptedException {
+        if (!stores.containsKey(source)) {
+            String head = source.commit("HEAD")
+                    .orElseThrow(() -> new LaunchException("the current branch of " + source.directory()
+                            + " has no commit yet. Commit your files first"));
+            PrivateClone store = PrivateClone.create(source, scratch.resolve("git-" + stores.size()), head, List.of());
+            store.copyIndex();
+            stores.put(source, store);
         }
-    }
-
-    private Path newIndex() {
-        indexes++;
-        return scratch.resolve("index-" + indexes);
+        return stores.get(source);
     }
 
     /**
      * Checks a commit out with its submodules, until the result is closed.
      *
-     * @param folder must not exist
-     * @throws LaunchException if a submodule lacks the commit that it needs
+     * @throws LaunchException if the folder exists, or a submodule lacks the commit that it needs
      */
     public Cleanup.Held<Path> checkOut(String commit, Path folder) throws LaunchException, InterruptedException {
-        Cleanup.Held<Path> held = cleanup.hold(() -> folder, this::remove);
-        Git git = new Git(root, cleanup);
-        git.required("worktree", "add", "--quiet", "--detach", folder.toString(), commit);
+        if (Files.exists(folder)) {
+            throw new LaunchException("the last checkout cannot be deleted from " + folder
+                    + ". Check whether the build leaves a process running, or files that you may not delete");
+        }
+        Cleanup.Held<Path> held = cleanup.hold(() -> folder, TempFolder::removeAll);
         missingSubmodules.clear();
-        checkOutSubmodules(git, commit, root, folder);
+        lfsFetches.clear();
+        checkOut(repository, commit, root, folder);
         return held;
     }
 
-    private void checkOutSubmodules(Git parent, String commit, Path source, Path target)
+    private void checkOut(SourceRepository source, String commit, Path files, Path target)
             throws LaunchException, InterruptedException {
-        for (Map.Entry<String, String> link : parent.submodules(commit).entrySet()) {
+        PrivateClone clone = PrivateClone.create(source, target, commit, List.of(store(source)));
+        if (!clone.checkOut()) {
+            lfsFetches.add(ShellQuoting.join(List.of("git", "-C", files.toString(), "lfs", "fetch", "--all")));
+        }
+        for (Map.Entry<String, String> link : clone.git().submodules().entrySet()) {
             String path = link.getKey();
-            Optional<Path> repository = repositoryOfSubmodule(parent, commit, source, path);
-            if (repository.isEmpty()) {
-                missingSubmodules.add(root.relativize(source.resolve(path)).toString());
-                continue;
+            Optional<SourceRepository> submodule = submodule(clone, files, path);
+            if (submodule.isEmpty()) {
+                missingSubmodules.add(root.relativize(files.resolve(path)).toString());
+            } else {
+                requireCommit(submodule.get(), path, link.getValue());
+                checkOut(submodule.get(), link.getValue(), files.resolve(path), target.resolve(path));
             }
-            Git git = new Git(target.resolve(path), cleanup)
-                    .with("GIT_DIR", repository.get())
-                    .with("GIT_WORK_TREE", target.resolve(path))
-                    .with(INDEX, newIndex());
-            if (git.commit(link.getValue()).isEmpty()) {
-                throw new LaunchException("the submodule " + path + " lacks the commit " + link.getValue()
-                        + ". Fetch it with: "
-                        + fetch(git, List.of("--git-dir", repository.get().toString())));
-            }
-            git.required("read-tree", "--reset", "-u", link.getValue());
-            checkOutSubmodules(git, link.getValue(), source.resolve(path), target.resolve(path));
+        }
+    }
+
+    private void requireCommit(SourceRepository submodule, String path, String commit)
+            throws LaunchException, InterruptedException {
+        if (store(submodule).git().commit(commit).isEmpty()) {
+            throw new LaunchException("the submodule " + path + " lacks the commit " + commit + ". Fetch it with: "
+                    + submodule.fetchCommand("--git-dir", submodule.directory().toString()));
         }
     }
 
     /** Git keeps the repository of a submodule that has since been moved or removed, under the submodule's name. */
-    private Optional<Path> repositoryOfSubmodule(Git parent, String commit, Path source, String path)
+    private Optional<SourceRepository> submodule(PrivateClone parent, Path files, String path)
             throws LaunchException, InterruptedException {
-        if (Files.exists(source.resolve(path).resolve(".git"))) {
-            return Optional.of(gitDirectory(new Git(source.resolve(path), cleanup)));
+        Optional<SourceRepository> present = repositoryIn(files.resolve(path));
+        if (present.isPresent()) {
+            return present;
         }
-        Path modules = gitDirectory(parent).resolve("modules");
+        Path modules = parent.source().directory().resolve("modules");
         String suffix = ".path=" + path;
-        return parent.run("config", "--blob", commit + ":.gitmodules", "--list")
+        Optional<Path> kept = parent.git()
+                .run("config", "--blob", "HEAD:.gitmodules", "--list")
                 .text()
                 .lines()
                 .filter(line -> line.startsWith("submodule.") && line.endsWith(suffix))
                 .map(line -> modules.resolve(line.substring("submodule.".length(), line.length() - suffix.length())))
                 .filter(Files::isDirectory)
                 .findFirst();
+        return kept.isEmpty() ? Optional.empty() : Optional.of(SourceRepository.at(kept.get(), cleanup));
     }
 
-    private static Path gitDirectory(Git git) throws LaunchException, InterruptedException {
-        return Path.of(git.required("rev-parse", "--absolute-git-dir"));
+    private Optional<SourceRepository> repositoryIn(Path folder) throws LaunchException, InterruptedException {
+        return Files.exists(folder.resolve(".git"))
+                ? Optional.of(SourceRepository.of(new Git(folder, cleanup)))
+                : Optional.empty();
     }
 
-    /** A sentence about the submodules that the last checkout left empty; empty if there are none. */
-    public Optional<String> submoduleAdvice() {
-        return missingSubmodules.isEmpty()
-                ? Optional.empty()
-                : Optional.of("Submodules that were never cloned stay empty: " + String.join(", ", missingSubmodules)
-                        + ". Clone them with: "
-                        + ShellQuoting.join(
-                                List.of("git", "-C", root.toString(), "submodule", "update", "--init", "--recursive")));
-    }
-
-    private void remove(Path folder) {
-        try (Cleanup own = new Cleanup()) {
-            new Git(root, own).run("worktree", "remove", "--force", folder.toString());
-        } catch (LaunchException gone) {
-            // its files are removed with the command's other ones, and Git forgets folders that are gone
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
+    /** Says which submodules or Git LFS files the last checkout lacked, and how to get them; empty if it was complete. */
+    public Optional<String> missingFiles() {
+        List<String> advice = new ArrayList<>();
+        if (!missingSubmodules.isEmpty()) {
+            advice.add("Submodules that were never cloned stay empty: " + String.join(", ", missingSubmodules)
+                    + ". Clone them with: "
+                    + ShellQuoting.join(
+                            List.of("git", "-C", root.toString(), "submodule", "update", "--init", "--recursive")));
         }
+        if (!lfsFetches.isEmpty()) {
+            advice.add("Git LFS files that were never fetched stay pointers. Fetch them with: "
+                    + String.join(" && ", lfsFetches));
+        }
+        return advice.stream().reduce((first, second) -> first + "\n" + second);
     }
 }

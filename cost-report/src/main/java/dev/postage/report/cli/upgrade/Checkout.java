@@ -10,6 +10,7 @@ import dev.postage.report.launch.LaunchException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -26,6 +27,7 @@ final class Checkout implements AutoCloseable {
     private final Consumer<String> steps;
     private Optional<Cleanup.Held<Path>> files = Optional.empty();
     private Map<Commit, Side> current = Map.of();
+    private final List<String> notes = new ArrayList<>();
 
     /**
      * @param folder for files of this measurement alone; a real path, as build tools report it
@@ -48,6 +50,7 @@ final class Checkout implements AutoCloseable {
             close();
             steps.accept("checking out the project");
             files = Optional.of(repository.checkOut(commit.hash(), folder.resolve("project")));
+            repository.missingFiles().ifPresent(advice -> advice.lines().forEach(notes::add));
             current = Map.of(commit, compiled(commit.name(), files.get().value()));
         }
         return current.get(commit);
@@ -62,13 +65,13 @@ final class Checkout implements AutoCloseable {
             return side;
         } catch (LaunchException e) {
             throw repository
-                    .submoduleAdvice()
+                    .missingFiles()
                     .map(advice -> new LaunchException(e.getMessage() + " " + advice))
                     .orElse(e);
         }
     }
 
-    private Build buildIn(String name, Path checkout) throws LaunchException, IOException, InterruptedException {
+    private Build buildIn(String name, Path checkout) throws LaunchException, IOException {
         Path scratch = folder.resolve("build");
         FileTree.delete(scratch);
         return Build.in(
@@ -78,6 +81,11 @@ final class Checkout implements AutoCloseable {
                         cleanup)
                 .orElseThrow(() -> new LaunchException(name + " has no pom.xml, build.gradle or settings.gradle in this"
                         + " folder. Run the command in the folder of a Maven or Gradle project that Git tracks"));
+    }
+
+    /** Says which files the checkouts have lacked, since a test that reads one does other work. */
+    List<String> notes() {
+        return List.copyOf(notes);
     }
 
     /** Tells the user what is being done with it. */

@@ -126,14 +126,14 @@ final class CommitComparison {
         return new SuiteCounter(checkout, commit, folder);
     }
 
-    private static ReportDocument document(
+    private ReportDocument document(
             Map<String, ReportDocument> reports, List<Jar> earlierJars, Side now, List<List<String>> notes) {
         JarChanges changes = new JarChanges(earlierJars, now.libraries());
         return ReportDocument.merged(reports)
                 .of(new Upgrade(
                         changes.list(artifact -> now.modules().stream()
                                 .anyMatch(module -> module.declared().contains(artifact))),
-                        Stream.concat(Stream.of(changes.notes()), notes.stream())
+                        Stream.concat(Stream.of(changes.notes(), checkout.notes()), notes.stream())
                                 .flatMap(List::stream)
                                 .distinct()
                                 .toList()));

@@ -74,7 +74,7 @@ final class SuiteCache {
             throws LaunchException, IOException, InterruptedException {
         Set<String> parts = new TreeSet<>();
         parts.add("tests of " + repository.tree(commit.hash()) + " in " + repository.prefix());
-        parts.add("submodules " + repository.submoduleAdvice().orElse("complete"));
+        parts.add("checkout " + repository.missingFiles().orElse("complete"));
         parts.add("postage " + FileTree.digest(AgentJar.find()));
         parts.add("environment " + environment.describe(repository.variablesNamedIn(commit.hash())));
         run.suites()

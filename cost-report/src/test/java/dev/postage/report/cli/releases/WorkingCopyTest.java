@@ -11,8 +11,11 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class WorkingCopyTest {
     private static final Map<String, String> GIT = Map.of(
@@ -50,6 +53,84 @@ final class WorkingCopyTest {
         assertThat(sh("app", "git status -s")).isEqualTo(status);
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "git clone -q --recurse-submodules app user && touch -t 200101010000 'user/the lib/a'",
+                "git clone -q --depth 1 \"file://$PWD/app\" user",
+                "git clone -q app user && git -C user update-index --split-index",
+                "git clone -q app user && git -C user sparse-checkout set other",
+                "git clone -q --bare app user.git && git -C user.git worktree add -q ../user",
+                "git clone -q --separate-git-dir 'user \"#.git' app user",
+                "git init -q --object-format=sha256 user && cp app/b user && git -C user add b && git -C user commit -qm b",
+                "git clone -q app user && cd user && git switch -qc side HEAD~ && echo other > b && git add b"
+                        + " && git commit -qm c && ! git rebase origin/HEAD"
+            })
+    void neitherPostageNorABuildChangesAnyKindOfRepository(String setup) throws Exception {
+        sh("app", "echo old > b && git add b && git commit -qm b");
+        sh(".", setup);
+        sh("user", "git config core.hooksPath \"$PWD\" && echo new > b");
+        String before = usersFiles();
+        WorkingCopy user = copy("user");
+        Path now = checkOut(user, user.snapshot());
+        assertThat(now.resolve("b")).hasContent("new");
+        assertThat(checkOut(user, "HEAD").resolve("b")).hasContent("old");
+        sh(
+                now.toString(),
+                "git tag built && git config a.b c && echo x > b && git commit -qam x && git gc -q"
+                        + " && touch \"$(git rev-parse --git-path hooks)/pre-push\"");
+        assertThat(usersFiles()).isEqualTo(before);
+    }
+
+    @Test
+    void showsABuildTheUsersTagsBranchesAndRemotes() throws Exception {
+        sh(".", "git clone -q app user && cd user && git tag -am v1 v1 && git branch mine");
+        String questions = "git describe --dirty && git rev-parse origin/HEAD mine && git config remote.origin.url";
+        WorkingCopy user = copy("user");
+        Path now = checkOut(user, user.snapshot());
+        assertThat(now.resolve(".git")).isDirectory();
+        assertThat(sh(now.toString(), questions)).isEqualTo(sh("user", questions));
+    }
+
+    @Test
+    void fetchesWhatAPartialCloneLacksIntoTheCheckout() throws Exception {
+        sh("app", "for text in old new; do echo $text > b; git add b; git commit -qm b; done");
+        sh(
+                ".",
+                "git -C app config uploadpack.allowFilter true && git clone -q --filter=blob:none \"file://$PWD/app\" user");
+        String before = usersFiles();
+        assertThat(checkOut(copy("user"), "HEAD~").resolve("b")).hasContent("old");
+        assertThat(usersFiles()).isEqualTo(before);
+    }
+
+    @Test
+    @Tag("ci")
+    void usesTheLfsFilesThatArePresentAndDownloadsNone() throws Exception {
+        sh(
+                "lib",
+                "git lfs install --local && git lfs track '*.png' && for name in here absent edited; do"
+                        + " echo $name > $name.png; done && git add . && git commit -qm b");
+        sh(".", "GIT_LFS_SKIP_SMUDGE=1 git clone -q \"file://$PWD/lib\" user");
+        sh("user", "git lfs install --local && git lfs pull -I here.png && echo new > edited.png");
+        String before = usersFiles();
+        WorkingCopy user = copy("user");
+        Path now = checkOut(user, user.snapshot());
+        assertThat(now.resolve("here.png")).hasContent("here");
+        assertThat(now.resolve("edited.png")).hasContent("new");
+        assertThat(now.resolve("absent.png")).content().contains("oid sha256:");
+        assertThat(usersFiles()).isEqualTo(before);
+        sh(".", command(user.missingFiles().orElseThrow()));
+        assertThat(checkOut(user, "HEAD").resolve("absent.png")).hasContent("absent");
+        assertThat(user.missingFiles()).isEmpty();
+    }
+
+    @Test
+    void knowsEveryVariableThatTiesGitToARepository() throws Exception {
+        assertThat(sh(".", "git rev-parse --local-env-vars").lines())
+                .isNotEmpty()
+                .allMatch(Git.LOCAL_VARIABLE.asMatchPredicate());
+    }
+
     @Test
     void checksOutASubmoduleThatWasRemovedSince() throws Exception {
         sh("app", "git rm -q 'the lib' && git commit -qm b");
@@ -63,7 +144,7 @@ final class WorkingCopyTest {
         WorkingCopy clone = copy("Ann's clone");
         sh("Ann's clone", command(catchThrowable(() -> clone.commit("HEAD~")).getMessage()));
         assertThat(checkOut(clone, "HEAD~").resolve("the lib")).isEmptyDirectory();
-        sh(".", command(clone.submoduleAdvice().orElseThrow()));
+        sh(".", command(clone.missingFiles().orElseThrow()));
         assertThat(checkOut(clone, "HEAD~").resolve("the lib/a")).hasContent("old");
     }
 
@@ -79,6 +160,10 @@ final class WorkingCopyTest {
         }
     }
 
+    private String usersFiles() throws Exception {
+        return sh(".", "find user* -print -type f -exec cksum {} + | sort");
+    }
+
     private static String command(String advice) {
         return advice.substring(advice.indexOf("with: ") + "with: ".length());
     }
@@ -89,7 +174,7 @@ final class WorkingCopyTest {
 
     private Path checkOut(WorkingCopy copy, String revision) throws Exception {
         return copy.checkOut(
-                        copy.commit(revision),
+                        revision.startsWith("HEAD") ? copy.commit(revision) : revision,
                         Files.createTempDirectory(folder, "out").resolve("project"))
                 .value();
     }

@@ -1,0 +1,154 @@
+package dev.postage.report.cli.releases;
+
+import dev.postage.report.launch.LaunchException;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * A repository that reads the objects and settings of the user's, and keeps whatever Git, a filter or a build writes.
+ *
+ * <p>It is laid out as gitrepository-layout(5) describes. {@code git clone --shared} would rename the refs and the
+ * remote that builds ask for, and cannot share the objects of a shallow clone.
+ *
+ * @param folder holds its {@code .git}
+ */
+record PrivateClone(SourceRepository source, Path folder) {
+    private static final int SHA_1_DIGITS = 40;
+
+    /** The user's settings are included rather than copied, because they may hold credentials. */
+    private static final String CONFIGURATION = """
+            [include]
+            path = %s
+            path = %s
+            [gc]
+            auto = 0
+            [maintenance]
+            auto = false
+            [core]
+            bare = false
+            worktree = %s
+            hooksPath = %s
+            fsmonitor =
+            splitIndex = false
+            repositoryformatversion = %s
+            """;
+
+    /**
+     * Creates it with a detached {@code HEAD} and no files.
+     *
+     * @param others further clones whose objects it needs
+     * @throws LaunchException if it cannot be written
+     */
+    static PrivateClone create(SourceRepository source, Path folder, String head, List<PrivateClone> others)
+            throws LaunchException, InterruptedException {
+        PrivateClone clone = new PrivateClone(source, folder);
+        try {
+            clone.layOut(head, others);
+        } catch (IOException e) {
+            throw new LaunchException("cannot clone " + source.directory() + " to " + folder + ": " + e.getMessage()
+                    + ". Check the free space and the permissions");
+        }
+        return clone;
+    }
+
+    private void layOut(String head, List<PrivateClone> others)
+            throws IOException, LaunchException, InterruptedException {
+        for (String name : List.of("objects/info", "objects/pack", "refs/heads", "refs/tags", "info", "hooks")) {
+            Files.createDirectories(directory().resolve(name));
+        }
+        write("HEAD", Stream.of(head));
+        write("config", configuration(head).lines());
+        write("packed-refs", source.refs().stream());
+        write(
+                "objects/info/alternates",
+                Stream.concat(Stream.of(source.common()), others.stream().map(PrivateClone::directory))
+                        .map(lender -> withSlashes(lender.resolve("objects"))));
+        copy(source.common(), "shallow", "info/attributes", "info/exclude");
+        copy(source.directory(), "info/sparse-checkout");
+    }
+
+    private String configuration(String head) {
+        return CONFIGURATION.formatted(
+                quoted(source.common().resolve("config")),
+                quoted(source.directory().resolve("config.worktree")),
+                quoted(folder),
+                quoted(directory().resolve("hooks")),
+                head.length() == SHA_1_DIGITS ? "0" : "1\n[extensions]\nobjectformat = sha256");
+    }
+
+    private static String quoted(Path path) {
+        return '"' + withSlashes(path).replace("\\", "\\\\").replace("\"", "\\\"") + '"';
+    }
+
+    private static String withSlashes(Path path) {
+        return path.toString().replace(File.separatorChar, '/');
+    }
+
+    /**
+     * Takes over the user's index.
+     *
+     * @throws LaunchException if it cannot be copied
+     */
+    void copyIndex() throws LaunchException {
+        try (DirectoryStream<Path> files = Files.newDirectoryStream(source.directory(), "{index,sharedindex.*}")) {
+            for (Path file : files) {
+                copy(source.directory(), file.getFileName().toString());
+            }
+        } catch (IOException e) {
+            throw new LaunchException("Git's index in " + source.directory() + " cannot be copied: " + e.getMessage());
+        }
+    }
+
+    /**
+     * Writes the files of its {@code HEAD}.
+     *
+     * @return whether it had the content of all Git LFS files; the others stay pointers
+     */
+    boolean checkOut() throws LaunchException, InterruptedException {
+        Git git = git().with("GIT_LFS_SKIP_SMUDGE", "1");
+        git.required("read-tree", "--reset", "-u", "HEAD");
+        if (git.required("ls-files", ":(attr:filter=lfs)").isEmpty()) {
+            return true;
+        }
+        // this downloads nothing, and fails if Git LFS is not installed
+        return git().run("lfs", "checkout").exitCode() == 0
+                && git.run("lfs", "ls-files").text().lines().noneMatch(line -> line.matches("[0-9a-f]+ - .*"));
+    }
+
+    Git git() {
+        return gitIn(folder);
+    }
+
+    /** Git with this repository, and with the files of any folder. */
+    Git gitIn(Path files) {
+        return new Git(files, source.cleanup())
+                .with("GIT_DIR", directory().toString())
+                .with("GIT_WORK_TREE", files.toString());
+    }
+
+    private Path directory() {
+        return folder.resolve(".git");
+    }
+
+    /** Git needs Unix line ends on Windows too. */
+    private void write(String name, Stream<String> lines) throws IOException {
+        Files.writeString(
+                directory().resolve(name), lines.map(line -> line + "\n").collect(Collectors.joining()));
+    }
+
+    /** Timestamps are kept, because Git compares that of the index with those of the files. */
+    private void copy(Path from, String... names) throws IOException {
+        for (String name : names) {
+            if (Files.isRegularFile(from.resolve(name))) {
+                Files.copy(from.resolve(name), directory().resolve(name), StandardCopyOption.COPY_ATTRIBUTES);
+            }
+        }
+    }
+}

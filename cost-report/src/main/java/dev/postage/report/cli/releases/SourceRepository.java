@@ -1,0 +1,72 @@
+package dev.postage.report.cli.releases;
+
+import dev.postage.report.cli.session.ShellQuoting;
+import dev.postage.report.launch.Cleanup;
+import dev.postage.report.launch.LaunchException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The user's repository or one of its submodules, which is only ever read.
+ *
+ * @param directory the Git directory that has its {@code HEAD} and index
+ * @param common the one that has its objects, refs and configuration; another only for a linked worktree
+ */
+record SourceRepository(Path directory, Path common, Cleanup cleanup) {
+
+    /**
+     * The repository in which this Git runs.
+     *
+     * @throws LaunchException if there is none
+     */
+    static SourceRepository of(Git git) throws LaunchException, InterruptedException {
+        return at(Path.of(git.required("rev-parse", "--absolute-git-dir")), git.cleanup());
+    }
+
+    static SourceRepository at(Path directory, Cleanup cleanup) throws LaunchException, InterruptedException {
+        String common = reader(directory, cleanup).required("rev-parse", "--git-common-dir");
+        return new SourceRepository(directory, directory.resolve(common).normalize(), cleanup);
+    }
+
+    private static Git reader(Path directory, Cleanup cleanup) {
+        return new Git(directory, cleanup)
+                .with("GIT_DIR", directory.toString())
+                // the configuration of a removed submodule names a folder that is gone
+                .with("GIT_WORK_TREE", directory.toString())
+                // a partial clone would fetch a commit that it lacks
+                .with("GIT_ALLOW_PROTOCOL", "none");
+    }
+
+    /** The hash of the commit that a revision names; empty if the repository lacks it. */
+    Optional<String> commit(String revision) throws LaunchException, InterruptedException {
+        return reader(directory, cleanup).commit(revision);
+    }
+
+    /** Its branches, tags and other refs, as the lines of a {@code packed-refs} file. */
+    List<String> refs() throws LaunchException, InterruptedException {
+        return reader(directory, cleanup)
+                .required("for-each-ref", "--format=%(objectname) %(refname)")
+                .lines()
+                .filter(line -> line.matches("[0-9a-f]+ refs/.+"))
+                .toList();
+    }
+
+    boolean isShallow() {
+        return Files.exists(common.resolve("shallow"));
+    }
+
+    /** The command that fetches all history. A shallow clone usually tracks a single branch, so it asks for all. */
+    String fetchCommand(String... gitOptions) throws LaunchException, InterruptedException {
+        List<String> remotes =
+                reader(directory, cleanup).required("remote").lines().toList();
+        String remote = remotes.isEmpty() || remotes.contains("origin") ? "origin" : remotes.get(0);
+        List<String> words = new ArrayList<>(List.of("git"));
+        words.addAll(List.of(gitOptions));
+        words.addAll(isShallow() ? List.of("fetch", "--unshallow") : List.of("fetch"));
+        words.addAll(List.of(remote, "+refs/heads/*:refs/remotes/" + remote + "/*"));
+        return ShellQuoting.join(words);
+    }
+}
