@@ -89,7 +89,6 @@
     <okio.version>3.6.0</okio.version>
     <async-profiler.version>4.6</async-profiler.version>
     <jfr-converter.version>4.5</jfr-converter.version>
-    <slf4j.version>2.0.17</slf4j.version>
     <surefire.version>3.5.4</surefire.version>
     <!-- Peers of the codec, all Apache-2.0: ProtonJ2, Qpid JMS with proton-j, RabbitMQ's client for AMQP 1.0. -->
     <protonj2.version>1.1.0</protonj2.version>
@@ -461,12 +460,6 @@
                     <includes>
                       <include>dev.postage</include>
                     </includes>
-                    <excludes>
-                      <!-- japicmp takes a new annotation element for an abstract method, although it has a default -->
-                      <exclude>dev.postage.junit.MessageCost#requests()</exclude>
-                      <exclude>dev.postage.junit.MessageCost#sizes()</exclude>
-                      <exclude>dev.postage.junit.MessageCost#predict()</exclude>
-                    </excludes>
                     <!-- the released classes refer to others, which are not part of the API -->
                     <ignoreMissingClasses>true</ignoreMissingClasses>
                     <onlyModified>true</onlyModified>
