@@ -50,7 +50,7 @@ runs:
       id: restore
       continue-on-error: true
       if: steps.cache.outputs.folder != ''
-      uses: actions/cache/restore@v4
+      uses: actions/cache/restore@v6
       with:
         path: ${{ steps.cache.outputs.folder }}
         key: ${{ steps.cache.outputs.prefix }}
@@ -87,7 +87,7 @@ runs:
     - name: Save the cache
       continue-on-error: true
       if: steps.measure.outputs.cache-content != '' && steps.restore.outputs.cache-matched-key != format('{0}{1}', steps.cache.outputs.prefix, steps.measure.outputs.cache-content)
-      uses: actions/cache/save@v4
+      uses: actions/cache/save@v6
       with:
         path: ${{ steps.cache.outputs.folder }}
         key: ${{ steps.cache.outputs.prefix }}${{ steps.measure.outputs.cache-content }}
@@ -107,7 +107,7 @@ runs:
       id: upload
       continue-on-error: true
       if: always() && steps.measure.outputs.results != ''
-      uses: actions/upload-artifact@v4
+      uses: actions/upload-artifact@v7
       with:
         name: ${{ inputs.name }}
         path: ${{ steps.measure.outputs.results }}
@@ -115,7 +115,7 @@ runs:
     - name: Keep the report under the job's name
       continue-on-error: true
       if: steps.upload.outcome == 'failure'
-      uses: actions/upload-artifact@v4
+      uses: actions/upload-artifact@v7
       with:
         name: ${{ inputs.name }}-${{ steps.job.outputs.id }}
         path: ${{ steps.measure.outputs.results }}
