@@ -1,31 +1,95 @@
-# Runs the tests and linters on each push, and checks that users can build Postage with the newest JDK.
+# Runs every lane of .ci/run --all, tries Postage on Windows and macOS, and checks that users can build it with the newest JDK.
 name: test
-on: [push, pull_request]
+on:
+  push:
+    # the release workflow calls this one for tags
+    branches: ["**"]
+  pull_request:
+  workflow_call:
 permissions:
   contents: read
 concurrency:
   group: test-${{ github.ref }}
   cancel-in-progress: true
 jobs:
-  verify:
+  list:
+    runs-on: ubuntu-latest
+    timeout-minutes: 5
+    outputs:
+      lanes: ${{ steps.list.outputs.lanes }}
+    steps:
+      - uses: actions/checkout@v7
+      - id: list
+        shell: bash
+        run: |
+          lanes=$(.ci/run --list | jq -Rnc '[inputs]')
+          echo "lanes=$lanes" >>"$GITHUB_OUTPUT"
+  lane:
+    name: ${{ matrix.lane }}
+    needs: list
     runs-on: ubuntu-latest
     timeout-minutes: 60
+    strategy:
+      fail-fast: false
+      matrix:
+        lane: ${{ fromJSON(needs.list.outputs.lanes) }}
+    container:
+      # The tests use Debian's packages. They also mount folders for RabbitMQ 4, and expect orphaned processes to be reaped.
+      image: debian:12
+      options: --init --privileged
+    env:
+      LANG: C.UTF-8
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-java@v4
+      - name: Install JDK 17 and Maven
+        run: |
+          apt-get update -qq
+          DEBIAN_FRONTEND=noninteractive apt-get install -y -qq --no-install-recommends \
+            bzip2 ca-certificates curl fonts-dejavu-core git maven openjdk-17-jdk procps python3 unzip xz-utils zstd
+          git config --system --add safe.directory "$GITHUB_WORKSPACE"
+      - uses: actions/checkout@v7
+      - uses: actions/setup-java@v6
+        with:
+          distribution: temurin
+          java-version: "25"
+          set-default: false
+      - uses: mamba-org/setup-micromamba@v3
+        with:
+          init-shell: none
+      - uses: actions/cache@v6
+        with:
+          path: /root/.m2/repository
+          key: maven-${{ matrix.lane }}-${{ hashFiles('**/pom.xml') }}
+      - name: Run the lane
+        env:
+          LANE: ${{ matrix.lane }}
+        # GitHub moves HOME in a container, but Java and Maven keep using the account's home folder
+        run: HOME=/root JAVA25_HOME="$JAVA_HOME_25_X64" .ci/run "$LANE"
+  platform:
+    runs-on: ${{ matrix.os }}
+    timeout-minutes: 20
+    strategy:
+      fail-fast: false
+      matrix:
+        os: [windows-latest, macos-latest]
+    defaults:
+      run:
+        shell: bash
+    steps:
+      - uses: actions/checkout@v7
+      - uses: actions/setup-java@v6
         with:
           distribution: temurin
           java-version: "17"
           cache: maven
-      # With CI set, tests that need Debian's packages would fail instead of being skipped; .ci/run covers those.
-      # The other two would change what the Postage under test does.
-      - run: env -u CI -u GITHUB_ACTIONS -u GITHUB_STEP_SUMMARY mvn -B -ntp verify
+      - run: mvn -B -ntp -DskipTests -Dmaven.test.skip=true -pl distribution -am package
+      # The Postage under test must not annotate the job that tests it.
+      - run: env -u GITHUB_ACTIONS -u GITHUB_STEP_SUMMARY .ci/platform-check
   build-for-use:
     runs-on: ubuntu-latest
     timeout-minutes: 15
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-java@v4
+      - uses: actions/checkout@v7
+      - uses: actions/setup-java@v6
         with:
           distribution: temurin
           java-version: "25"
