@@ -11,6 +11,7 @@ package dev.postage.agent.boot;
 public final class PostageWaits {
     private static final long SEEN = 10 * PostageClock.MILLISECOND;
     private static final long IDLE = 100 * PostageClock.MILLISECOND;
+    private static final long WINDOWS_TICK = 16 * PostageClock.MILLISECOND;
     private static final long LONGEST = Long.MAX_VALUE / PostageClock.MILLISECOND;
 
     private PostageWaits() {}
@@ -65,6 +66,19 @@ public final class PostageWaits {
         } finally {
             PostageThreads.unmute(state);
         }
+    }
+
+    /**
+     * Like {@link #ends}, for a wait that has timed out if it has no events. Windows measures timeouts in ticks of up to 16 ms,
+     * and may return up to a tick early, which would look like a wake-up.
+     */
+    public static void endsWithEvents(int events) {
+        PostageThread state = PostageThreads.current().primary();
+        long missing;
+        do {
+            missing = state.waitLimit - (PostageClock.real() - state.waitSince);
+        } while (events == 0 && state.waitSince != 0 && missing > 0 && missing <= WINDOWS_TICK);
+        ends();
     }
 
     /** The wait is over. */

@@ -21,7 +21,7 @@ abstract class ClockCalls {
         }
     };
 
-    private static final List<String> WAITING = List.of("sleep", "wait", "poll", "read0", "readv0");
+    private static final List<String> WAITING = List.of("sleep", "wait", "poll", "poll0", "read0", "readv0");
     private static final List<String> TIMED =
             List.of("awaitNanos(J)J", "tryAcquireNanos(IJ)Z", "tryAcquireSharedNanos(IJ)Z");
     private static final String CLOCK = "dev/postage/agent/boot/PostageClock";
@@ -62,21 +62,20 @@ abstract class ClockCalls {
             }
             switch (owner) {
                 case "java/lang/System", "jdk/internal/misc/VM" -> asked(mv, opcode, owner, name, descriptor);
-                case "java/lang/Object", "sun/nio/ch/EPoll", "sun/nio/ch/Net", "sun/nio/ch/SocketDispatcher" ->
-                    waiting(mv, opcode, owner, name, descriptor);
+                case "java/lang/Object" -> waiting(mv, opcode, owner, name, descriptor, ofInterface);
                 case "java/util/Timer" -> {
                     scheduled(mv, name + descriptor);
                     mv.visitMethodInsn(opcode, owner, name, descriptor, ofInterface);
                 }
                 case "java/util/concurrent/TimeUnit" -> {
                     mv.visitMethodInsn(opcode, owner, name, descriptor, ofInterface);
-                    if (name.equals("toNanos") && isConcurrent()) {
+                    if (name.equals("toNanos") && descriptor.equals("(J)J") && isConcurrent()) {
                         requested(mv);
                     }
                 }
                 case "java/util/concurrent/locks/LockSupport" -> parking(mv, owner, name, descriptor);
                 case "java/util/concurrent/locks/Condition" -> {
-                    if (name.equals("awaitUntil") && !use().ofJdk()) {
+                    if (name.equals("awaitUntil") && descriptor.equals("(Ljava/util/Date;)Z") && !use().ofJdk()) {
                         date(mv, "realDate"); // date
                     }
                     mv.visitMethodInsn(opcode, owner, name, descriptor, ofInterface);
@@ -91,13 +90,20 @@ abstract class ClockCalls {
                 }
                 default -> {
                     // a class that extends Thread calls it by its own name
-                    if (opcode == Opcodes.INVOKESTATIC && name.equals("sleep")) {
-                        waiting(mv, opcode, owner, name, descriptor);
+                    boolean sleeps = opcode == Opcodes.INVOKESTATIC && name.equals("sleep");
+                    if (sleeps || mayWaitForSockets(owner)) {
+                        waiting(mv, opcode, owner, name, descriptor, ofInterface);
                     } else {
                         dated(mv, opcode, owner, name, descriptor, ofInterface);
                     }
                 }
             }
+        }
+
+        /** Each operating system has its own classes in this package. Those for files have a {@code read0} too. */
+        private static boolean mayWaitForSockets(String owner) {
+            return owner.startsWith("sun/nio/ch/")
+                    && (!owner.contains("Dispatcher") || owner.endsWith("/SocketDispatcher"));
         }
 
         private boolean isConcurrent() {
@@ -111,10 +117,10 @@ abstract class ClockCalls {
         }
 
         private void asked(MethodVisitor mv, int opcode, String owner, String name, String descriptor) {
-            String asked = switch (name) {
-                case "nanoTime" -> use().nanoseconds();
-                case "currentTimeMillis" -> use().millis();
-                case "getNanoTimeAdjustment" -> "nanoTimeAdjustment";
+            String asked = switch (name + descriptor) {
+                case "nanoTime()J" -> use().nanoseconds();
+                case "currentTimeMillis()J" -> use().millis();
+                case "getNanoTimeAdjustment(J)J" -> "nanoTimeAdjustment";
                 default -> "";
             };
             if (asked.isEmpty()) {
@@ -124,10 +130,14 @@ abstract class ClockCalls {
             }
         }
 
-        private static void waiting(MethodVisitor mv, int opcode, String owner, String name, String descriptor) {
+        private static void waiting(
+                MethodVisitor mv, int opcode, String owner, String name, String descriptor, boolean ofInterface) {
             boolean waits = WAITING.contains(name) && waits(mv, name + descriptor);
-            mv.visitMethodInsn(opcode, owner, name, descriptor, false);
-            if (waits) {
+            mv.visitMethodInsn(opcode, owner, name, descriptor, ofInterface);
+            if (waits && owner.equals("sun/nio/ch/WEPoll")) {
+                mv.visitInsn(Opcodes.DUP); // events, events
+                call(mv, WAITS, "endsWithEvents", "(I)V"); // events
+            } else if (waits) {
                 call(mv, WAITS, "ends", "()V");
             }
         }
@@ -165,14 +175,22 @@ abstract class ClockCalls {
          */
         private static boolean waits(MethodVisitor mv, String kind) {
             switch (kind) {
-                case "sleep(J)V", "wait(J)V", "poll(Ljava/io/FileDescriptor;IJ)I" ->
+                // the last two wait for one socket, and for a kqueue
+                case "sleep(J)V", "wait(J)V", "poll(Ljava/io/FileDescriptor;IJ)I", "poll(IJIJ)I" ->
                     mv.visitInsn(Opcodes.DUP2); // ms, ms
                 case "sleep(JI)V", "wait(JI)V" -> {
                     mv.visitInsn(Opcodes.DUP_X2); // ns, ms, ns
                     mv.visitInsn(Opcodes.POP); // ns, ms
                     mv.visitInsn(Opcodes.DUP2_X1); // ms, ns, ms
                 }
-                case "wait(IJII)I" -> {
+                // the old selector of Windows
+                case "poll0(JI[I[I[IJJ)I" -> {
+                    mv.visitInsn(Opcodes.DUP2_X2); // buffer, ms, buffer
+                    mv.visitInsn(Opcodes.POP2); // buffer, ms
+                    mv.visitInsn(Opcodes.DUP2_X2); // ms, buffer, ms
+                }
+                // epoll, wepoll and poll
+                case "wait(IJII)I", "wait(JJII)I", "poll(JII)I" -> {
                     mv.visitInsn(Opcodes.DUP); // ms, ms
                     mv.visitInsn(Opcodes.I2L); // ms, ms
                 }
@@ -193,13 +211,14 @@ abstract class ClockCalls {
 
         private void parking(MethodVisitor mv, String owner, String name, String descriptor) {
             boolean parks = name.startsWith("park");
-            if (name.equals("parkUntil") && !use().ofJdk()) {
+            boolean timed = descriptor.endsWith("J)V");
+            if (timed && name.equals("parkUntil") && !use().ofJdk()) {
                 call(mv, WAITS, "realMillis", "(J)J"); // time
             }
-            if (name.equals("parkNanos")) {
+            if (timed && name.equals("parkNanos")) {
                 mv.visitInsn(Opcodes.DUP2); // ns, ns
                 call(mv, WAITS, isConcurrent() ? "beginsRemainder" : "begins", "(J)V"); // ns
-            } else if (name.equals("parkUntil")) {
+            } else if (timed && name.equals("parkUntil")) {
                 mv.visitInsn(Opcodes.DUP2); // time, time
                 call(mv, WAITS, "beginsUntil", "(J)V"); // time
             } else if (parks) {

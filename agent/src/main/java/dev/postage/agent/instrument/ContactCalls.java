@@ -55,7 +55,7 @@ final class ContactCalls extends MethodVisitor {
                 MethodVisitor written = cv.visitMethod(access, name, descriptor, signature, exceptions);
                 List<ContactMethods.Entry> ofMethod = new ArrayList<>();
                 for (ContactMethods.Entry entry : ofClass) {
-                    if (entry.is(name, descriptor)) {
+                    if (entry.is(access, name, descriptor)) {
                         ofMethod.add(entry);
                     }
                 }
@@ -78,7 +78,7 @@ final class ContactCalls extends MethodVisitor {
         before(owner, name, descriptor);
         mv.visitMethodInsn(opcode, owner, name, descriptor, ofInterface);
         if (use.ofJdk()) {
-            after(owner, name);
+            after(owner, name, descriptor);
         }
     }
 
@@ -147,18 +147,22 @@ final class ContactCalls extends MethodVisitor {
     }
 
     /** Stack: ..., result -> ..., result. */
-    private void after(String owner, String name) {
-        if (owner.equals("sun/nio/ch/Net") && (name.equals("localPort") || name.equals("accept"))) {
+    private void after(String owner, String name, String descriptor) {
+        if (owner.equals("sun/nio/ch/Net")
+                && (name.equals("localPort") || name.equals("accept"))
+                && descriptor.endsWith(")I")) {
             mv.visitInsn(Opcodes.DUP); // result, number
             mv.visitInsn(Opcodes.ACONST_NULL); // result, number, null
             mv.visitInsn(Opcodes.SWAP); // result, null, number
             report(name.equals("accept") ? ContactEvent.ACCEPTS : ContactEvent.OWNS_PORT); // result
-        } else if ((owner.equals("java/nio/file/TempFileHelper") && name.equals("generatePath"))
-                || (owner.equals("java/io/File$TempDirectory") && name.equals("generateFile"))) {
+        } else if (((owner.equals("java/nio/file/TempFileHelper") && name.equals("generatePath"))
+                        || (owner.equals("java/io/File$TempDirectory") && name.equals("generateFile")))
+                && descriptor.endsWith(";")) {
             mv.visitInsn(Opcodes.DUP); // file, file
             mv.visitInsn(Opcodes.ICONST_0); // file, file, 0
             report(ContactEvent.NAMES_TEMPORARY_FILE); // file
         } else if (name.equals("nextLong")
+                && descriptor.equals("()J")
                 && (className.equals("java/nio/file/TempFileHelper")
                         || className.equals("java/io/File$TempDirectory"))) {
             fixLength();

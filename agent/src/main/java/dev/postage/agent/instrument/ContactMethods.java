@@ -119,8 +119,11 @@ final class ContactMethods {
      * @param mask the bits of that variable that matter
      */
     record Entry(String className, String method, String parameters, int event, int subject, int number, int mask) {
-        boolean is(String name, String descriptor) {
-            return method.equals(name) && descriptor.startsWith(parameters);
+        boolean is(int access, String name, String descriptor) {
+            return method.equals(name)
+                    && descriptor.startsWith(parameters)
+                    && (subject == NONE || MetricCode.parameterIn(subject, access, descriptor) == 'L')
+                    && (number == NONE || MetricCode.parameterIn(number, access, descriptor) == 'I');
         }
 
         /** Stack: ... -> ..., subject, number. */

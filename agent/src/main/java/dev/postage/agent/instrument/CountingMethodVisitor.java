@@ -236,12 +236,12 @@ final class CountingMethodVisitor extends MethodVisitor {
         settle();
         paths.beforeCall(count);
         messages.beforeCall(owner, name);
-        lambdaTests.before(owner, name);
+        lambdaTests.before(owner, name, descriptor);
         MetricEmitter.Call measured = new MetricEmitter.Call(opcode, owner, name, descriptor, initialises);
         metrics.beforeCall(measured);
         call.emit(opcode, owner, name, descriptor, isInterface, initialises);
         metrics.afterCall(measured);
-        lambdaTests.after(owner);
+        lambdaTests.after(owner, descriptor);
     }
 
     @Override

@@ -31,19 +31,21 @@ final class IntrinsicCall {
                         && descriptor.startsWith("([Ljava/lang/Object;")
                         && descriptor.endsWith("Ljava/lang/Class;)[Ljava/lang/Object;");
             case "java/lang/StringUTF16" -> name.equals("toBytes") && descriptor.equals("([CII)[B");
-            case "jdk/internal/misc/Unsafe" -> name.equals("allocateUninitializedArray0");
+            case "jdk/internal/misc/Unsafe" -> name.equals("allocateUninitializedArray0") && descriptor.endsWith(";");
             default -> false;
         };
     }
 
     /** Whether the call is {@code BigInteger}'s, which returns either a new array or the caller's last parameter. */
-    private static boolean mayAllocate(String owner, String name) {
-        return owner.equals("java/math/BigInteger") && name.equals("implMultiplyToLen");
+    private static boolean mayAllocate(String owner, String name, String descriptor) {
+        return owner.equals("java/math/BigInteger")
+                && name.equals("implMultiplyToLen")
+                && descriptor.equals("([II[II[I)[I");
     }
 
     /** Whether the call may need a slot for what it allocates. */
     static boolean counts(String owner, String name, String descriptor) {
-        return allocates(owner, name, descriptor) || mayAllocate(owner, name);
+        return allocates(owner, name, descriptor) || mayAllocate(owner, name, descriptor);
     }
 
     /**
@@ -67,11 +69,13 @@ final class IntrinsicCall {
     static void after(MethodVisitor mv, MethodPlan plan, int opcode, String owner, String name, String descriptor) {
         if (allocates(owner, name, descriptor)) {
             CounterCalls.made(mv, plan, "object", plan.sites().measured(ARRAY));
-        } else if (mayAllocate(owner, name)) {
+        } else if (mayAllocate(owner, name, descriptor)) {
             CounterCalls.madeUnless(mv, plan, GIVEN, plan.sites().measured(ARRAY));
         } else if (opcode == Opcodes.INVOKESTATIC && boxes(owner, name, descriptor)) {
             escape(mv);
-        } else if (name.equals("isCompileConstant") && owner.equals("java/lang/invoke/MethodHandleImpl")) {
+        } else if (name.equals("isCompileConstant")
+                && descriptor.endsWith(")Z")
+                && owner.equals("java/lang/invoke/MethodHandleImpl")) {
             mv.visitInsn(Opcodes.POP); // (empty)
             mv.visitInsn(Opcodes.ICONST_0); // false
         }

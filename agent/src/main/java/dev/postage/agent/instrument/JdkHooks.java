@@ -117,7 +117,7 @@ final class JdkHooks {
         return className.equals("java/lang/Thread")
                 && name.equals("<init>")
                 && (access & Opcodes.ACC_PUBLIC) == 0
-                && descriptor.contains("J");
+                && MetricCode.shape(true, descriptor).contains("J");
     }
 
     /** Stack: unchanged. Scales the stack size, the constructor's {@code long} parameter, for instrumented code. */

@@ -32,20 +32,20 @@ final class LambdaTestCalls {
     }
 
     /** Stack: the call's operands, unchanged. */
-    void before(String owner, String name) {
-        if (executor && ENGINE.fetchesBody(owner, name)) {
+    void before(String owner, String name, String descriptor) {
+        if (executor && ENGINE.fetchesBody(owner, name) && descriptor.startsWith("()")) {
             bodyFetched = true;
             mv.visitInsn(Opcodes.DUP); // test case, test case
             call("lambdaTestSelected", OBJECT); // test case
-        } else if (invokesBody(owner)) {
+        } else if (invokesBody(owner, descriptor)) {
             mv.visitInsn(Opcodes.DUP); // body, scope, completion, completion
             call("lambdaTestBegins", OBJECT); // body, scope, completion
         }
     }
 
     /** Stack: the call's result, unchanged. */
-    void after(String owner) {
-        if (invokesBody(owner)) {
+    void after(String owner, String descriptor) {
+        if (invokesBody(owner, descriptor)) {
             bodyFetched = false;
             runsTest = true;
             CoroutineCalls.callEnds(mv, false);
@@ -59,8 +59,8 @@ final class LambdaTestCalls {
         }
     }
 
-    private boolean invokesBody(String owner) {
-        return bodyFetched && ENGINE.invokesBody(owner);
+    private boolean invokesBody(String owner, String descriptor) {
+        return bodyFetched && ENGINE.invokesBody(owner) && descriptor.endsWith(";)Ljava/lang/Object;");
     }
 
     private void call(String name, String descriptor) {

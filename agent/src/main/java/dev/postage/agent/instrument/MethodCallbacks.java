@@ -41,7 +41,9 @@ final class MethodCallbacks {
         this.task = TaskCalls.isTask(access, name, descriptor);
         this.acceptsTasks = (access & Opcodes.ACC_STATIC) == 0
                 && TaskHandover.of(context.className(), name, descriptor) != TaskHandover.NONE;
-        this.coroutine = context.isContinuation() && Libraries.COROUTINES.isBody(name, descriptor);
+        this.coroutine = context.isContinuation()
+                && (access & Opcodes.ACC_STATIC) == 0
+                && Libraries.COROUTINES.isBody(name, descriptor);
         if (inside && plan.direct()) {
             throw new InstrumentationException("the constructor " + name + descriptor
                     + " has unusual bytecode, and the agent cannot detect where it returns. Name a method that"

@@ -2,10 +2,14 @@ package dev.postage.agent.instrument;
 
 import dev.postage.agent.sites.MethodSite;
 import java.util.List;
+import net.bytebuddy.jar.asm.Opcodes;
 
 /**
  * Emits the code that counts a requested {@link ExtraMetric}, or the metrics of a {@link Probe}, in one class. The code is not counted itself. It must not branch, must leave
  * the operand stack as it found it, and may use six more stack slots.
+ *
+ * <p>An emitter that reads an operand or a result must check the descriptor or the {@linkplain Call#shape shape}. Methods of the same name differ
+ * between releases and operating systems, and the JVM does not verify the JDK's classes, so wrong code crashes it.
  */
 public interface MetricEmitter {
     /** Whether to call the other methods for this method of the class. */
@@ -48,5 +52,15 @@ public interface MetricEmitter {
      *
      * @param initialisesThis whether it is a constructor's call of {@code super(...)} or {@code this(...)}
      */
-    record Call(int opcode, String owner, String name, String descriptor, boolean initialisesThis) {}
+    record Call(int opcode, String owner, String name, String descriptor, boolean initialisesThis) {
+        /** The {@linkplain MetricCode#shape(boolean, String) shape} of its operands and result. */
+        public String shape() {
+            return MetricCode.shape(opcode != Opcodes.INVOKESTATIC, descriptor);
+        }
+
+        /** Whether it has this name and {@link #shape}. */
+        public boolean is(String method, String shape) {
+            return name.equals(method) && shape().equals(shape);
+        }
+    }
 }

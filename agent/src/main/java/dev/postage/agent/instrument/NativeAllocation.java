@@ -16,6 +16,9 @@ enum NativeAllocation {
     CLONE;
 
     static NativeAllocation at(int opcode, String owner, String name, String descriptor) {
+        if (!descriptor.endsWith(")Ljava/lang/Object;")) {
+            return NONE;
+        }
         if (name.equals("clone") && descriptor.equals("()Ljava/lang/Object;")) {
             return clone(opcode, owner);
         }

@@ -46,7 +46,9 @@ final class RequestCalls {
         }
         boolean needsReceiver = hook.role() != Hook.Role.CALL && hook.role() != Hook.Role.EVENT_LOOP;
         return (!needsReceiver || plan.isThis(0))
-                && hook.matches(plan.access(), plan.name(), plan.descriptor(), plan.facts().annotations);
+                && hook.matches(plan.access(), plan.name(), plan.descriptor(), plan.facts().annotations)
+                && (!needsReceiver
+                        || MetricCode.parameterIn(hook.callbackVariable(), plan.access(), plan.descriptor()) == 'L');
     }
 
     /** Whether the method reports the polled messages that it handles. */

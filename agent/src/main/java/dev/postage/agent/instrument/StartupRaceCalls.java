@@ -22,7 +22,9 @@ final class StartupRaceCalls {
     static boolean emit(MethodVisitor mv, String className, String owner, String name, String descriptor) {
         switch (className) {
             case "java/lang/ThreadLocal" -> {
-                return name.equals("getAndAdd") && replaced(mv, owner, name, descriptor, "hashCode", "(I)I");
+                return name.equals("getAndAdd")
+                        && descriptor.equals("(I)I")
+                        && replaced(mv, owner, name, descriptor, "hashCode", "(I)I");
             }
             case "java/util/concurrent/ThreadLocalRandom" -> {
                 return switch (name + descriptor) {
@@ -32,7 +34,7 @@ final class StartupRaceCalls {
                 };
             }
             case "java/util/concurrent/ConcurrentHashMap" -> {
-                if (!name.equals("compareAndSetLong")) {
+                if (!name.equals("compareAndSetLong") || !descriptor.equals("(Ljava/lang/Object;JJJ)Z")) {
                     return false;
                 }
                 mv.visitMethodInsn(
@@ -40,7 +42,7 @@ final class StartupRaceCalls {
                 return true;
             }
             case "java/util/concurrent/atomic/LongAdder" -> {
-                if (!name.equals("casBase")) {
+                if (!name.equals("casBase") || !descriptor.equals("(JJ)Z")) {
                     return false;
                 }
                 mv.visitMethodInsn(Opcodes.INVOKEVIRTUAL, owner, name, descriptor, false); // done

@@ -49,13 +49,18 @@ enum TaskHandover {
             case "execute" -> onTopIf(descriptor.equals(RUNNABLE));
             case "delayedExecute" -> onTopIf(descriptor.equals("(Ljava/util/concurrent/RunnableScheduledFuture;)V"));
             case "fork" -> onTopIf(descriptor.equals("()Ljava/util/concurrent/ForkJoinTask;"));
-            case "externalSubmit", "poolSubmit", "scheduleDelayedTask" -> onTopIf(owner.equals(POOL));
+            case "externalSubmit", "poolSubmit", "scheduleDelayedTask" ->
+                onTopIf(owner.equals(POOL) && descriptor.contains(";)"));
             case "createWorker" -> owner.equals(POOL) ? INTERNAL : NONE;
-            case "add" -> onTopIf(owner.equals("java/util/TaskQueue"));
+            case "add" -> onTopIf(owner.equals("java/util/TaskQueue") && descriptor.contains(";)"));
             // a virtual thread has no start0, and its own class is not instrumented
-            case "start", "start0" -> !owner.equals(THREAD) ? NONE : descriptor.equals("()V") ? ON_TOP : BELOW_TOP;
+            case "start", "start0" -> owner.equals(THREAD) ? ofStart(descriptor) : NONE;
             default -> Libraries.COROUTINES.dispatches(name, descriptor) ? DISPATCH : NONE;
         };
+    }
+
+    private static TaskHandover ofStart(String descriptor) {
+        return MetricCode.shape(true, descriptor).equals("(LL)V") ? BELOW_TOP : onTopIf(descriptor.equals("()V"));
     }
 
     private static TaskHandover onTopIf(boolean condition) {

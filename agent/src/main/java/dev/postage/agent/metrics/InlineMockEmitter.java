@@ -22,7 +22,9 @@ final class InlineMockEmitter implements MetricEmitter {
 
     @Override
     public boolean instruments(int access, String name, String descriptor) {
-        return Libraries.INLINE_MOCKS.isHandler(name, descriptor);
+        return Libraries.INLINE_MOCKS.isHandler(name, descriptor)
+                && MetricCode.shape((access & Opcodes.ACC_STATIC) == 0, descriptor)
+                        .equals("(LLLL)L");
     }
 
     @Override

@@ -22,7 +22,7 @@ class ClockIT {
     private static final long MILLISECOND = 1_000_000;
 
     /** Between them, these ways load the JDK's classes that any of the others loads, so only their runs verify them. */
-    private static final List<String> VERIFIED = List.of("queue", "condition", "date");
+    private static final List<String> VERIFIED = List.of("queue", "condition", "date", "poll-select");
 
     private final TestJdk jdk = TestJdk.tested();
 
@@ -42,7 +42,7 @@ class ClockIT {
 
     @Tag("each-jdk")
     @ParameterizedTest
-    @ValueSource(strings = {"sleep", "units", "monitor", "park", "queue"})
+    @ValueSource(strings = {"sleep", "units", "monitor", "park", "queue", "interface", "select", "poll-select"})
     void aWaitThatReachesItsLimitTakesJustThat(String way) throws IOException {
         Times times = times(way);
         assertThat(times.seen()).isEqualTo(30 * MILLISECOND + LOOK);

@@ -1,5 +1,6 @@
 package dev.postage.agent.traces;
 
+import java.nio.channels.Selector;
 import java.time.Instant;
 import java.util.Date;
 import java.util.concurrent.ArrayBlockingQueue;
@@ -21,6 +22,9 @@ public final class ClockProgram {
 
     /** One delivery for each argument; the first argument is a time in milliseconds that the start takes. */
     public static void main(String[] arguments) throws Exception {
+        if (arguments[1].equals("poll-select")) {
+            System.setProperty("java.nio.channels.spi.SelectorProvider", "sun.nio.ch.PollSelectorProvider");
+        }
         pass(Long.parseLong(arguments[0]));
         for (int i = 1; i < arguments.length; i++) {
             deliver(arguments[i]);
@@ -55,6 +59,12 @@ public final class ClockProgram {
                     MONITOR.wait(30);
                 }
             }
+            case "interface" -> Pauses.sleep(30);
+            case "select", "poll-select" -> {
+                try (Selector selector = Selector.open()) {
+                    selector.select(30);
+                }
+            }
             case "park" -> LockSupport.parkNanos(30_000_000);
             case "until" -> LockSupport.parkUntil(System.currentTimeMillis() + 30);
             case "condition" -> {
@@ -82,6 +92,13 @@ public final class ClockProgram {
                 }
             }
             default -> throw new IllegalArgumentException(way);
+        }
+    }
+
+    /** A call of its method looks like one of {@code Thread.sleep} in a subclass. */
+    private interface Pauses {
+        static void sleep(long millis) throws InterruptedException {
+            Thread.sleep(millis);
         }
     }
 

@@ -32,7 +32,7 @@ class Callback extends Hook {
         return new Callback(owner, Role.RUNS_CALLBACK, methods);
     }
 
-    /** Uses an argument in place of the receiver. That argument and those before it must be objects in every matching method. */
+    /** Uses an argument in place of the receiver. Overloads that have no object in its local variable are left alone. */
     final Callback forArgument(int index) {
         variable = index + 1;
         return this;

@@ -31,6 +31,11 @@ enum Amount {
     /** The call writes one byte or throws. */
     ONE_BYTE(false) {
         @Override
+        boolean fits(MetricCode code, Call call) {
+            return true;
+        }
+
+        @Override
         void pushBytes(MetricCode code, Call call) {
             code.visitor().visitInsn(Opcodes.LCONST_1);
         }
@@ -56,6 +61,11 @@ enum Amount {
     /** The call is {@code stream.write(array, offset, length, ...)}, which writes everything or throws. */
     LENGTH(true) {
         @Override
+        boolean fits(MetricCode code, Call call) {
+            return call.shape().startsWith("(LLII");
+        }
+
+        @Override
         void pushBytes(MetricCode code, Call call) {
             code.pushOperand(3);
             code.visitor().visitInsn(Opcodes.I2L);
@@ -64,6 +74,11 @@ enum Amount {
 
     /** The call is {@code socketWrite0(fd, array, offset, length)} of JDK 17's old sockets, which writes from a buffer of its own. */
     BUFFERED_LENGTH(true) {
+        @Override
+        boolean fits(MetricCode code, Call call) {
+            return call.shape().startsWith("(LLLII");
+        }
+
         @Override
         void pushBytes(MetricCode code, Call call) {
             code.pushOperand(4);
@@ -81,6 +96,12 @@ enum Amount {
     /** The call has the kernel copy a whole file, and returns nothing or a status. */
     COPIED_FILE(false) {
         @Override
+        boolean fits(MetricCode code, Call call) {
+            return hasAttributes(code)
+                    && (call.descriptor().endsWith(")V") || call.descriptor().endsWith(")I"));
+        }
+
+        @Override
         void pushBytes(MetricCode code, Call call) {
             if (call.descriptor().endsWith("V")) {
                 pushCopiedSize(code);
@@ -94,6 +115,11 @@ enum Amount {
 
     /** The call is {@code bufferedCopy(to, from, buffer, bufferSize, ...)}, which copies a whole file. */
     BUFFERED_FILE(true) {
+        @Override
+        boolean fits(MetricCode code, Call call) {
+            return hasAttributes(code) && call.shape().contains("IJ)");
+        }
+
         @Override
         void pushBytes(MetricCode code, Call call) {
             pushCopiedSize(code);
@@ -110,6 +136,11 @@ enum Amount {
     /** The call returns Netty's address of a datagram's sender, which also holds the bytes; or null. */
     SENDER(false) {
         @Override
+        boolean fits(MetricCode code, Call call) {
+            return call.descriptor().endsWith(";");
+        }
+
+        @Override
         void pushBytes(MetricCode code, Call call) {
             code.visitor().visitInsn(Opcodes.DUP);
             BootCalls.call(code, "receivedFrom", "(Ljava/lang/Object;)J");
@@ -118,6 +149,11 @@ enum Amount {
 
     /** The call is Netty's {@code sendmmsg} or {@code recvmmsg(..., packets, first, number)}, and returns how many it moved. */
     PACKETS(true) {
+        @Override
+        boolean fits(MetricCode code, Call call) {
+            return call.descriptor().contains("[L") && call.descriptor().endsWith(";II)I");
+        }
+
         @Override
         void pushBytes(MetricCode code, Call call) {
             code.visitor().visitInsn(Opcodes.DUP); // number
@@ -141,6 +177,11 @@ enum Amount {
 
     Amount(boolean needsOperands) {
         this.needsOperands = needsOperands;
+    }
+
+    /** Whether the call and its caller have the operands and the result from which the amount is read. */
+    boolean fits(MetricCode code, Call call) {
+        return call.descriptor().endsWith(")I") || call.descriptor().endsWith(")J");
     }
 
     /** Stack: ..., result if any -> ..., result if any, bytes as a long. */
@@ -172,6 +213,10 @@ enum Amount {
     private static void pushCopiedSize(MetricCode code) {
         code.visitor().visitVarInsn(Opcodes.ALOAD, (code.access() & Opcodes.ACC_STATIC) == 0 ? 2 : 1);
         BootCalls.call(code, "fileSize", "(Ljava/lang/Object;)J");
+    }
+
+    private static boolean hasAttributes(MetricCode code) {
+        return code.descriptor().startsWith("(Lsun/nio/fs/UnixPath;Lsun/nio/fs/UnixFileAttributes;");
     }
 
     private static int operands(Call call) {

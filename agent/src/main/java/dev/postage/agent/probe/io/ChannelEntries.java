@@ -28,7 +28,7 @@ final class ChannelEntries {
             BootCalls.store(code, "pipeSink", "Ljava/lang/Class;");
         } else if (className.equals(FILE)
                 && code.name().equals("transferTo")
-                && code.descriptor().startsWith("(JJL")) {
+                && code.shape().startsWith("(LJJL")) {
             mv.visitVarInsn(Opcodes.ALOAD, TARGET); // target
             mv.visitInsn(Opcodes.DUP); // target, target
             mv.visitTypeInsn(Opcodes.INSTANCEOF, FILE); // target, whether it is a file

@@ -37,6 +37,12 @@ enum Endpoint {
         this.kinds = kinds;
     }
 
+    /** Whether {@link #pushKind} works in this method. */
+    boolean isKnownIn(MetricCode code) {
+        return this != CALLING_DESCRIPTOR
+                || ((code.access() & Opcodes.ACC_STATIC) == 0 && !code.name().equals("<init>"));
+    }
+
     boolean mayBe(int kind) {
         return (kinds & kind) != 0;
     }

@@ -1,5 +1,6 @@
 package dev.postage.agent.probe.io;
 
+import dev.postage.agent.boot.PostageIo;
 import dev.postage.agent.instrument.MetricCode;
 import dev.postage.agent.instrument.MetricEmitter;
 
@@ -29,12 +30,26 @@ final class IoEmitter implements MetricEmitter {
 
     @Override
     public void beforeCall(MetricCode code, Call call) {
-        effectOf(code, call).before(code, call);
+        Effect effect = effectOf(code, call);
+        if (effect.fits(code, call)) {
+            effect.before(code, call);
+            return;
+        }
+        String culprit = "this version of " + call.owner().replace('/', '.') + "." + call.name();
+        if (effect.concerns(PostageIo.SOCKET)) {
+            new Bypass(Endpoint.SOCKET, culprit).before(code, call);
+        }
+        if (effect.concerns(PostageIo.FILE)) {
+            new Bypass(Endpoint.FILE, culprit).before(code, call);
+        }
     }
 
     @Override
     public void afterCall(MetricCode code, Call call) {
-        effectOf(code, call).after(code, call);
+        Effect effect = effectOf(code, call);
+        if (effect.fits(code, call)) {
+            effect.after(code, call);
+        }
     }
 
     @Override

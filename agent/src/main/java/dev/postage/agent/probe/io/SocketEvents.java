@@ -14,6 +14,11 @@ final class SocketEvents {
     /** The call is the JDK's {@code socket0(preferIPv6, stream, ...)}. */
     static final Effect OPEN_INTERNET = new WithOperands() {
         @Override
+        boolean fits(MetricCode code, Call call) {
+            return call.shape().startsWith("(II") && call.descriptor().endsWith(")I");
+        }
+
+        @Override
         void after(MetricCode code, Call call) {
             code.visitor().visitInsn(Opcodes.DUP); // descriptor
             code.pushOperand(1); // descriptor, type
@@ -23,6 +28,14 @@ final class SocketEvents {
 
     /** The call is the JDK's {@code accept(listener, accepted, ...)}, or Netty's, which returns the accepted descriptor. */
     static final Effect ACCEPT = new WithOperands() {
+        @Override
+        boolean fits(MetricCode code, Call call) {
+            return call.opcode() == Opcodes.INVOKESTATIC
+                    && call.descriptor()
+                            .startsWith(call.descriptor().contains(DESCRIPTOR) ? "(" + DESCRIPTOR + DESCRIPTOR : "(I")
+                    && call.descriptor().endsWith(")I");
+        }
+
         @Override
         void after(MetricCode code, Call call) {
             if (call.descriptor().contains(DESCRIPTOR)) {
@@ -38,6 +51,15 @@ final class SocketEvents {
 
     /** The call's last argument is a port, with an address somewhere before it, or the path of a Unix domain socket. */
     static final Effect CONNECT = new WithOperands() {
+        @Override
+        boolean fits(MetricCode code, Call call) {
+            String descriptor = call.descriptor();
+            return call.opcode() == Opcodes.INVOKESTATIC
+                    && (descriptor.contains(";I)")
+                            || descriptor.contains("[BII)")
+                            || call.shape().contains("L)"));
+        }
+
         @Override
         void before(MetricCode code, Call call) {
             super.before(code, call);
@@ -59,6 +81,11 @@ final class SocketEvents {
 
     /** The call is {@code setIntOption0(fd, convert, level, number, value, ...)} in {@code setSocketOption(fd, family, option, ...)}. */
     static final Effect SET_JDK_OPTION = new WithOperands() {
+        @Override
+        boolean fits(MetricCode code, Call call) {
+            return call.shape().startsWith("(LIIII");
+        }
+
         @Override
         void after(MetricCode code, Call call) {
             if (code.descriptor().startsWith("(" + DESCRIPTOR + "Ljava/net/ProtocolFamily;Ljava/net/SocketOption;")) {
@@ -92,6 +119,11 @@ final class SocketEvents {
     static Effect open(int type) {
         return new Effect() {
             @Override
+            boolean fits(MetricCode code, Call call) {
+                return call.descriptor().endsWith(")I");
+            }
+
+            @Override
             void after(MetricCode code, Call call) {
                 code.visitor().visitInsn(Opcodes.DUP); // descriptor
                 code.push(type); // descriptor, type
@@ -103,6 +135,11 @@ final class SocketEvents {
     /** The call is a static {@code set(descriptor, value)}. */
     static Effect set(String option) {
         return new WithOperands() {
+            @Override
+            boolean fits(MetricCode code, Call call) {
+                return call.shape().startsWith("(II)");
+            }
+
             @Override
             void after(MetricCode code, Call call) {
                 code.pushOperand(0); // descriptor
@@ -116,7 +153,9 @@ final class SocketEvents {
 
     /** Reports where a read of a {@code java.net.Socket} begins. It blocks its caller even if its system calls do not. */
     static void onEntry(String className, MetricCode code) {
-        if (className.equals("sun/nio/ch/NioSocketImpl") && code.name().equals("implRead")) {
+        if (className.equals("sun/nio/ch/NioSocketImpl")
+                && code.name().equals("implRead")
+                && (code.access() & Opcodes.ACC_STATIC) == 0) {
             code.visitor().visitVarInsn(Opcodes.ALOAD, 0); // this
             code.visitor().visitFieldInsn(Opcodes.GETFIELD, className, "fd", DESCRIPTOR); // FileDescriptor
             tellTable(code, "number", "(Ljava/lang/Object;)I"); // descriptor

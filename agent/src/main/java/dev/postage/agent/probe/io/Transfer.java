@@ -29,6 +29,16 @@ final class Transfer extends Effect {
     }
 
     @Override
+    boolean fits(MetricCode code, Call call) {
+        return amount.fits(code, call) && from.isKnownIn(code) && to.isKnownIn(code);
+    }
+
+    @Override
+    boolean concerns(int kind) {
+        return from.mayBe(kind) || to.mayBe(kind);
+    }
+
+    @Override
     void before(MetricCode code, Call call) {
         if (amount.needsOperands || from.mayBe(PostageIo.SOCKET) || to.mayBe(PostageIo.SOCKET)) {
             code.saveOperands(call);

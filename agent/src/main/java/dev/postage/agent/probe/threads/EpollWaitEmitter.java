@@ -32,7 +32,7 @@ final class EpollWaitEmitter implements MetricEmitter {
         if (takesMillis(call)) {
             code.visitor().visitInsn(Opcodes.DUP); // events, events
             NativeWaitEmitter.count(code, KIND, EPOLL_WAITS, "waitedMillis", "I");
-        } else if (takesSecondsAndNanos(call) && call.descriptor().endsWith("J")) {
+        } else if (takesSecondsAndNanos(call) && call.descriptor().endsWith(")J")) {
             code.visitor().visitInsn(Opcodes.DUP2); // result, result
             NativeWaitEmitter.count(code, KIND, EPOLL_WAITS, "waited", "J");
         } else if (takesSecondsAndNanos(call)) {
@@ -41,7 +41,7 @@ final class EpollWaitEmitter implements MetricEmitter {
     }
 
     private static boolean takesSecondsAndNanos(Call call) {
-        return call.name().equals("epollWait0") && call.descriptor().startsWith("(IJIIII");
+        return call.name().equals("epollWait0") && call.shape().startsWith("(IJIIII");
     }
 
     private static boolean takesMillis(Call call) {

@@ -23,10 +23,10 @@ final class HandoffEmitter implements MetricEmitter {
     /** Whether instances of the class have a queue of tasks, or are the worker of one. */
     private final boolean mayDrain;
 
-    /** @param executor whether the class itself implements {@code Executor}, which pools and event loops only do indirectly */
+    /** @param executor whether the class is the worker of a queue, or itself implements {@code Executor}, which pools and event loops only do indirectly */
     HandoffEmitter(String className, boolean executor) {
         this.className = className;
-        this.mayDrain = executor || SerialExecutors.isTaskQueue(className) || SerialExecutors.isQueueWorker(className);
+        this.mayDrain = executor || SerialExecutors.isTaskQueue(className);
     }
 
     @Override

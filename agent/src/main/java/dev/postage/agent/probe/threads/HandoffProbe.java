@@ -2,10 +2,12 @@ package dev.postage.agent.probe.threads;
 
 import dev.postage.agent.boot.PostageHandoffs;
 import dev.postage.agent.boot.PostageVirtualThreads;
+import dev.postage.agent.instrument.DeclaredMethods;
 import dev.postage.agent.instrument.MetricCode;
 import dev.postage.agent.instrument.MetricEmitter;
 import dev.postage.agent.instrument.Probe;
 import dev.postage.agent.instrument.ProbedClass;
+import dev.postage.agent.library.SerialExecutors;
 import dev.postage.agent.sites.BuiltInMetric;
 import java.util.Optional;
 import java.util.concurrent.Executor;
@@ -30,7 +32,13 @@ public final class HandoffProbe implements Probe {
     public Optional<MetricEmitter> emitterFor(ProbedClass type) {
         return type.name().equals(THREAD)
                 ? threadStarts
-                : Optional.of(new HandoffEmitter(type.name(), implementsExecutor(type)));
+                : Optional.of(new HandoffEmitter(type.name(), implementsExecutor(type) || isQueueWorker(type)));
+    }
+
+    /** A shrinker may have renamed the field that leads to its executor. */
+    private static boolean isQueueWorker(ProbedClass type) {
+        return SerialExecutors.isQueueWorker(type.name())
+                && new DeclaredMethods(type.reader()).declaresField("this$0", "/SequentialExecutor;");
     }
 
     private static boolean implementsExecutor(ProbedClass type) {
@@ -48,7 +56,7 @@ public final class HandoffProbe implements Probe {
         /** {@code VirtualThread} is not instrumented, but it calls this method of {@code Thread} once, when it starts. */
         @Override
         public void onEntry(MetricCode code) {
-            if (code.name().equals("inheritScopedValueBindings")) {
+            if (code.name().equals("inheritScopedValueBindings") && (code.access() & Opcodes.ACC_STATIC) == 0) {
                 MethodVisitor mv = code.visitor();
                 mv.visitVarInsn(Opcodes.ALOAD, 0); // thread
                 mv.visitInsn(Opcodes.DUP); // thread, thread

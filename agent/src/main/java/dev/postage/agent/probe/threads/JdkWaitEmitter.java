@@ -24,7 +24,9 @@ final class JdkWaitEmitter extends NativeWaitEmitter {
         Optional<TimedMethod> method = timed(code);
         if (method.isPresent()) {
             enter(code, method.get().timeout);
-        } else if (className.equals(POOL_TIMER) && code.name().equals("loop")) {
+        } else if (className.equals(POOL_TIMER)
+                && code.name().equals("loop")
+                && code.shape().startsWith("(LL")) {
             code.visitor().visitVarInsn(Opcodes.ALOAD, 1); // pool
             tell(code, "timesPool", "(Ljava/lang/Object;)V");
         }
@@ -65,7 +67,7 @@ final class JdkWaitEmitter extends NativeWaitEmitter {
         } else if (parksTimer(call)) {
             mv.visitInsn(Opcodes.DUP2); // nanos, nanos
             tell(code, "callsNative", "(J)V");
-        } else if (code.name().equals("doSelect") && call.name().equals("processEvents")) {
+        } else if (code.name().equals("doSelect") && call.is("processEvents", "(LIL)I")) {
             // a selector that was woken up selects no key either, but it has an event
             code.saveOperands(call);
             code.pushOperand(1); // events
@@ -82,6 +84,11 @@ final class JdkWaitEmitter extends NativeWaitEmitter {
         } else if (convertsTimeout(code, call)) {
             code.visitor().visitInsn(Opcodes.DUP2); // nanos, nanos
             tell(code, "converted", "(J)V");
+        } else if (code.name().equals("doSelect") && call.is("poll", "(JII)I")) {
+            // the poll selector does not pass its number of events on to processEvents
+            code.visitor().visitInsn(Opcodes.DUP); // events, events
+            code.visitor().visitInsn(Opcodes.I2L); // events, events
+            tell(code, "result", "(J)V");
         }
     }
 
@@ -92,6 +99,7 @@ final class JdkWaitEmitter extends NativeWaitEmitter {
     private boolean convertsTimeout(MetricCode code, Call call) {
         return call.owner().equals("java/util/concurrent/TimeUnit")
                 && (call.name().equals("toNanos") || call.name().equals("convert"))
+                && call.descriptor().endsWith(")J")
                 && (className.equals(TimedMethod.SOCKET) || timed(code).isPresent());
     }
 
@@ -120,7 +128,7 @@ final class JdkWaitEmitter extends NativeWaitEmitter {
         if (result.getSort() <= Type.INT) {
             mv.visitInsn(Opcodes.I2L); // result, result
         }
-        tell(code, "result", result.getSort() == Type.OBJECT ? "(Ljava/lang/Object;)V" : "(J)V");
+        tell(code, "result", result.getSort() >= Type.ARRAY ? "(Ljava/lang/Object;)V" : "(J)V");
     }
 
     private Optional<TimedMethod> timed(MetricCode code) {

@@ -74,6 +74,17 @@ public final class LockProbe implements Probe {
         }
 
         @Override
+        public boolean instruments(int access, String name, String descriptor) {
+            return switch (name) {
+                case "tryLock" -> descriptor.endsWith(")Z");
+                case "tryReadLock", "tryWriteLock" -> descriptor.endsWith(")J");
+                case "tryConvertToReadLock", "tryConvertToWriteLock" ->
+                    (access & Opcodes.ACC_STATIC) == 0 && descriptor.equals("(J)J");
+                default -> true;
+            };
+        }
+
+        @Override
         public void onExit(MetricCode code, boolean thrown) {
             if (thrown) {
                 return;

@@ -1,5 +1,6 @@
 package dev.postage.agent.probe.threads;
 
+import dev.postage.agent.instrument.MetricCode;
 import java.util.Optional;
 
 /**
@@ -61,6 +62,19 @@ final class TimedMethod {
 
     /** Describes a method of such a class; empty if it is no timed wait. */
     static Optional<TimedMethod> of(String className, String name, String descriptor) {
+        Optional<TimedMethod> method = named(className, name, descriptor);
+        return method.isPresent() && method.get().fits(MetricCode.shape(false, descriptor)) ? method : Optional.empty();
+    }
+
+    private boolean fits(String shape) {
+        boolean hasTimeout = timeout == Timeout.CONVERTED
+                || shape.contains("J)")
+                || (timeout == Timeout.MILLIS && shape.contains("JI)"));
+        return hasTimeout
+                && (outcome != Outcome.RESULT || shape.endsWith("I") || shape.endsWith("J") || shape.endsWith("L"));
+    }
+
+    private static Optional<TimedMethod> named(String className, String name, String descriptor) {
         if (className.startsWith(CHANNELS)) {
             return ofChannels(className, name, descriptor);
         }
@@ -95,8 +109,7 @@ final class TimedMethod {
             return timed(Timeout.MILLIS, Outcome.RESULT);
         }
         // what the socket of a channel calls, and DatagramSocket
-        boolean waits = name.startsWith("blocking") && descriptor.contains("J)");
-        return waits ? timed(Timeout.NANOS, Outcome.EXCEPTION) : Optional.empty();
+        return name.startsWith("blocking") ? timed(Timeout.NANOS, Outcome.EXCEPTION) : Optional.empty();
     }
 
     private static Optional<TimedMethod> withUnit(String name, String descriptor) {

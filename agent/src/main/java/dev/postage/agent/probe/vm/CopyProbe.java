@@ -84,7 +84,7 @@ public final class CopyProbe implements Probe {
 
         private static boolean isCopyMemory(Call call) {
             return call.owner().equals("jdk/internal/misc/Unsafe")
-                    && (call.name().equals("copyMemory0") || call.name().equals("copySwapMemory0"));
+                    && (call.is("copyMemory0", "(LLJLJJ)V") || call.is("copySwapMemory0", "(LLJLJJJ)V"));
         }
 
         /** Kotlin and old Java compilers name {@code Object} as the owner of an array's {@code clone}. */
@@ -99,7 +99,7 @@ public final class CopyProbe implements Probe {
         private boolean isUncountedCopyOf(Call call) {
             return outsideIntrinsics
                     && call.owner().equals("java/util/Arrays")
-                    && (call.name().equals("copyOf") || call.name().equals("copyOfRange"))
+                    && (call.is("copyOf", "(LIL)L") || call.is("copyOfRange", "(LIIL)L"))
                     && call.descriptor().endsWith("Ljava/lang/Class;)[Ljava/lang/Object;");
         }
     }

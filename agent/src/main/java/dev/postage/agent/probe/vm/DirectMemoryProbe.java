@@ -12,9 +12,6 @@ import net.bytebuddy.jar.asm.Opcodes;
 public final class DirectMemoryProbe implements Probe, MetricEmitter {
     private static final String UNSAFE = "jdk/internal/misc/Unsafe";
     private static final String TRACKER = "dev/postage/agent/boot/PostageDirectMemory";
-    private static final String ALLOCATE = "allocateMemory0";
-    private static final String REALLOCATE = "reallocateMemory0";
-    private static final String FREE = "freeMemory0";
 
     private final Optional<MetricEmitter> buffers = Optional.of(new Buffers());
 
@@ -29,8 +26,8 @@ public final class DirectMemoryProbe implements Probe, MetricEmitter {
 
     @Override
     public void beforeCall(MetricCode code, Call call) {
-        boolean frees = call.name().equals(FREE) || call.name().equals(REALLOCATE);
-        if (frees || call.name().equals(ALLOCATE)) {
+        boolean frees = call.is("freeMemory0", "(LJ)V") || reallocates(call);
+        if (frees || allocates(call)) {
             code.saveOperands(call);
         }
         if (frees) {
@@ -41,13 +38,21 @@ public final class DirectMemoryProbe implements Probe, MetricEmitter {
 
     @Override
     public void afterCall(MetricCode code, Call call) {
-        if (call.name().equals(ALLOCATE) || call.name().equals(REALLOCATE)) {
+        if (allocates(call) || reallocates(call)) {
             code.visitor().visitInsn(Opcodes.DUP2); // address, address
-            code.pushOperand(call.name().equals(ALLOCATE) ? 1 : 2); // address, address, size
+            code.pushOperand(allocates(call) ? 1 : 2); // address, address, size
             code.visitor()
                     .visitMethodInsn(Opcodes.INVOKESTATIC, TRACKER, "allocated", "(JJ)J", false); // address, bytes
             code.add(BuiltInMetric.BYTES_DIRECT); // address
         }
+    }
+
+    private static boolean allocates(Call call) {
+        return call.is("allocateMemory0", "(LJ)J");
+    }
+
+    private static boolean reallocates(Call call) {
+        return call.is("reallocateMemory0", "(LJJ)J");
     }
 
     /**
@@ -57,7 +62,7 @@ public final class DirectMemoryProbe implements Probe, MetricEmitter {
     private static final class Buffers implements MetricEmitter {
         @Override
         public void beforeCall(MetricCode code, Call call) {
-            if (call.name().equals("allocateMemory")) {
+            if (call.is("allocateMemory", "(LJ)J")) {
                 code.visitor().visitInsn(Opcodes.DUP2); // size, size
                 code.add(BuiltInMetric.WORK_DIRECT_BUFFER); // size
             }

@@ -30,7 +30,7 @@ public final class ExceptionProbe implements Probe, MetricEmitter {
     @Override
     public void afterCall(MetricCode code, Call call) {
         // the native overload, which sets the depth and returns its receiver
-        if (call.name().equals("fillInStackTrace") && call.descriptor().startsWith("(I)")) {
+        if (call.name().equals("fillInStackTrace") && call.descriptor().equals("(I)Ljava/lang/Throwable;")) {
             code.visitor().visitInsn(Opcodes.DUP); // this, this
             code.visitor().visitFieldInsn(Opcodes.GETFIELD, THROWABLE, "depth", "I"); // this, frames
             code.visitor().visitInsn(Opcodes.I2L); // this, frames

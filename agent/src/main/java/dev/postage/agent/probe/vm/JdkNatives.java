@@ -3,6 +3,7 @@ package dev.postage.agent.probe.vm;
 import dev.postage.agent.library.JniLibraries;
 import dev.postage.agent.library.LiteralMap;
 import dev.postage.agent.library.Literals;
+import java.io.File;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -18,6 +19,9 @@ final class JdkNatives {
     static final String THREAD = "java/lang/Thread";
     static final String METHOD_HANDLE = "java/lang/invoke/MethodHandle";
     static final String UNSAFE = "jdk/internal/misc/Unsafe";
+
+    private static final String FILE_SYSTEM =
+            File.separatorChar == '/' ? "java/io/UnixFileSystem" : "java/io/WinNTFileSystem";
 
     /** In these packages, calls are too frequent to check them all, so only the listed methods are suspects. */
     private static final List<String> LISTED_PACKAGES = new ArrayList<>(List.of("java/", "javax/", "jdk/internal/"));
@@ -88,7 +92,7 @@ final class JdkNatives {
         list("jdk/internal/reflect/Reflection", "areNestMates", "getCallerClass", "getClassAccessFlags");
         list("jdk/internal/vm/vector/VectorSupport", "getCPUFeatures", "getMaxLaneCount");
         listWhole(
-                "java/io/UnixFileSystem",
+                FILE_SYSTEM,
                 "java/lang/ProcessHandleImpl",
                 "java/lang/Runtime",
                 "java/lang/Shutdown",
@@ -113,7 +117,7 @@ final class JdkNatives {
                 "sun/management/GarbageCollectorImpl",
                 "sun/management/VMManagementImpl");
         // native implementations that are called through an abstract type
-        alias("java/io/FileSystem", "java/io/UnixFileSystem");
+        alias("java/io/FileSystem", FILE_SYSTEM);
         alias("java/lang/management/GarbageCollectorMXBean", "sun/management/GarbageCollectorImpl");
         alias("com/sun/management/GarbageCollectorMXBean", "sun/management/GarbageCollectorImpl");
         alias("java/net/Inet4AddressImpl", "java/net/InetAddressImpl");

@@ -52,7 +52,12 @@ public final class NativeAmountProbe implements Probe, MetricEmitter {
 
     @Override
     public void afterCall(MetricCode code, Call call) {
-        if (call.owner().equals(DEFLATER) && call.name().startsWith("deflateB")) {
+        if (!call.descriptor().endsWith(")J")) {
+            return;
+        }
+        if (call.owner().equals(DEFLATER)
+                && (code.access() & Opcodes.ACC_STATIC) == 0
+                && call.name().startsWith("deflateB")) {
             countDeflated(code, STORING_LEVELS, BuiltInMetric.WORK_DEFLATE_STORED);
             countDeflated(code, FAST_LEVELS, BuiltInMetric.WORK_DEFLATE_FAST);
             countDeflated(code, ~(STORING_LEVELS | FAST_LEVELS), BuiltInMetric.WORK_DEFLATE);
@@ -74,14 +79,14 @@ public final class NativeAmountProbe implements Probe, MetricEmitter {
 
     private static void countLength(
             MetricCode code, Call call, String forArray, String forBuffer, BuiltInMetric metric) {
-        if (call.name().equals(forArray) || call.name().equals(forBuffer)) {
+        if (call.is(forArray, "(ILII)I") || call.is(forBuffer, "(IJII)I")) {
             code.visitor().visitInsn(Opcodes.DUP); // length, length
             add(code, metric); // length
         }
     }
 
     private static void countRange(MetricCode code, Call call) {
-        if (call.name().equals("updateBytes") || call.name().equals("updateDirectByteBuffer")) {
+        if (call.is("updateBytes", "(ILII)I") || call.is("updateDirectByteBuffer", "(IJII)I")) {
             code.visitor().visitInsn(Opcodes.DUP2); // from, to, from, to
             code.visitor().visitInsn(Opcodes.SWAP); // from, to, to, from
             code.visitor().visitInsn(Opcodes.ISUB); // from, to, length
@@ -90,7 +95,7 @@ public final class NativeAmountProbe implements Probe, MetricEmitter {
     }
 
     private static void countFilling(MetricCode code, Call call) {
-        if (call.name().equals("setMemory0")) {
+        if (call.is("setMemory0", "(LLJJI)V")) {
             code.saveOperands(call);
             code.pushOperand(BYTES_TO_FILL); // bytes
             code.add(BuiltInMetric.WORK_FILL); // (empty)

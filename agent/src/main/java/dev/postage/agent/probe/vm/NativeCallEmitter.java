@@ -134,7 +134,8 @@ final class NativeCallEmitter implements MetricEmitter {
             // it links every access through a VarHandle, and always to a Java method; the check would be slow
             return;
         }
-        if (call.name().equals("linkToStatic") || call.name().equals("linkToSpecial")) {
+        if ((call.name().equals("linkToStatic") || call.name().equals("linkToSpecial"))
+                && call.descriptor().contains(";)")) {
             code.visitor().visitInsn(Opcodes.DUP); // member, member
             count(code, INDIRECT, "linking", "Ljava/lang/Object;"); // member
         } else if (call.name().equals("linkToNative")) {
@@ -146,7 +147,7 @@ final class NativeCallEmitter implements MetricEmitter {
     private void beforeOwn(MetricCode code, Call call) {
         if (isOwnNative(call)) {
             code.increment(NATIVE_CALLS, item(className, call.name()));
-            if (className.startsWith("jdk/internal/reflect/") && call.name().equals("invoke0")) {
+            if (className.startsWith("jdk/internal/reflect/") && call.is("invoke0", "(LLL)L")) {
                 code.saveOperands(call);
                 code.pushOperand(0); // method
                 code.pushCounter(NATIVE_CALLS, INDIRECT); // method, counters, slot
