@@ -1,6 +1,7 @@
 package dev.postage.plugin;
 
 import java.io.BufferedReader;
+import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -75,7 +76,7 @@ public record PostageCommand(Path jar, Path directory, BuildLog log) {
         // The command mostly waits for measured JVMs, and the optimising compiler would take processor time from them.
         List<String> command =
                 new ArrayList<>(List.of(java.toString(), "-XX:TieredStopAtLevel=1", "-jar", jar.toString()));
-        command.addAll(arguments);
+        arguments.forEach(argument -> command.add(File.separatorChar == '/' ? argument : quotedForWindows(argument)));
         ProcessBuilder builder =
                 new ProcessBuilder(command).directory(directory.toFile()).redirectErrorStream(true);
         builder.environment().putAll(overrides);
@@ -84,6 +85,15 @@ public record PostageCommand(Path jar, Path directory, BuildLog log) {
         } catch (IOException e) {
             throw new PostageException("Could not start Postage: " + e.getMessage(), e);
         }
+    }
+
+    /** {@link ProcessBuilder} only protects white space, so {@code java.exe} would drop quotes and expand wildcards. */
+    private static String quotedForWindows(String argument) {
+        if (!argument.matches("(?s).*[\"*?].*")) {
+            return argument;
+        }
+        // backslashes are only escapes before a quote, which includes the closing one
+        return '"' + argument.replaceAll("\\\\+(?=\"|\\z)", "$0$0").replace("\"", "\\\"") + '"';
     }
 
     /** Reads on another thread, because reading a pipe cannot be interrupted. An empty element marks the end. */

@@ -1,5 +1,6 @@
 package dev.postage.report.launch;
 
+import dev.postage.report.launch.process.WindowsArguments;
 import java.io.File;
 import java.nio.file.Path;
 import java.util.List;
@@ -81,7 +82,7 @@ public record Load(String command, String ready) {
                 ? command
                 : Sizes.PLACEHOLDER.matcher(command).replaceAll(Long.toString(size.getAsLong()));
         String text = sized.replace(ScenarioPlan.DELIVERIES, Long.toString(n));
-        return File.separatorChar == '/' ? List.of("/bin/sh", "-c", text) : List.of("cmd", "/c", text);
+        return File.separatorChar == '/' ? List.of("/bin/sh", "-c", text) : WindowsArguments.inShell(text);
     }
 
     @Override

@@ -4,6 +4,7 @@ import dev.postage.report.cli.session.Console;
 import dev.postage.report.launch.AgentJar;
 import dev.postage.report.launch.Cleanup;
 import dev.postage.report.launch.LaunchException;
+import dev.postage.report.launch.process.WindowsArguments;
 import dev.postage.report.verdict.ExitCode;
 import java.io.File;
 import java.io.IOException;
@@ -32,7 +33,9 @@ public final class CodecBenchmarks {
      */
     public int run(List<String> words, Cleanup cleanup) {
         try {
-            ProcessBuilder program = new ProcessBuilder(command(folder(AgentJar.find()), words)).inheritIO();
+            ProcessBuilder program = new ProcessBuilder(
+                            WindowsArguments.quotedIfNeeded(command(folder(AgentJar.find()), words)))
+                    .inheritIO();
             try (Cleanup.Held<Process> held = cleanup.hold(() -> started(program), CodecBenchmarks::end)) {
                 return held.value().waitFor();
             }

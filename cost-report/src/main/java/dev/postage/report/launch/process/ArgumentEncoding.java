@@ -2,8 +2,10 @@ package dev.postage.report.launch.process;
 
 import java.io.File;
 import java.nio.charset.Charset;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.stream.Stream;
 
 /**
@@ -24,9 +26,23 @@ final class ArgumentEncoding {
      * @throws ProcessException if a character would be lost
      */
     static void requireEncodable(Command command) throws ProcessException {
-        // Windows passes them as Unicode
         if (File.separatorChar == '/') {
             requireEncodable(command, charset());
+        } else if (command.words().get(0).endsWith("java.exe")) {
+            requireInCodePage(command.words(), Charset.forName(System.getProperty("sun.jnu.encoding", "UTF-8")));
+        }
+    }
+
+    /** Windows passes everything as Unicode, but {@code java.exe} reads its arguments in the system's code page. */
+    private static void requireInCodePage(List<String> words, Charset codePage) throws ProcessException {
+        OptionalInt lost = words.stream()
+                .flatMapToInt(String::codePoints)
+                .filter(character -> !codePage.newEncoder().canEncode(Character.toString(character)))
+                .findFirst();
+        if (lost.isPresent()) {
+            throw new ProcessException("an argument with '" + Character.toString(lost.getAsInt())
+                    + "' cannot be passed to java.exe, because this system's code page is " + codePage
+                    + ". Pass the text in a file or an environment variable");
         }
     }
 

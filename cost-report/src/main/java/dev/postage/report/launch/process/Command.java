@@ -43,8 +43,8 @@ public record Command(
     }
 
     ProcessBuilder builder() {
-        ProcessBuilder builder =
-                new ProcessBuilder(words).directory(directory.toAbsolutePath().toFile());
+        ProcessBuilder builder = new ProcessBuilder(WindowsArguments.quotedIfNeeded(words))
+                .directory(directory.toAbsolutePath().toFile());
         builder.environment().clear();
         builder.environment().putAll(environment);
         input.ifPresent(file -> builder.redirectInput(file.toFile()));
