@@ -20,7 +20,8 @@ public record HugePages(boolean offered) {
 
     /** The setting of this system. */
     public static HugePages here() {
-        return at(SETTING);
+        // on Windows the path is relative to the current drive, which under Wine may be the root of Linux
+        return SETTING.isAbsolute() ? at(SETTING) : new HugePages(false);
     }
 
     /** @param setting the kernel's list of modes, with the active one in brackets */

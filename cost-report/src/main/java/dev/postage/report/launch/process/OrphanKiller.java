@@ -36,7 +36,7 @@ final class OrphanKiller implements AutoCloseable {
 
     /** Starts the shell. */
     static OrphanKiller start() {
-        if (!Files.isExecutable(SHELL)) {
+        if (!SHELL.isAbsolute() || !Files.isExecutable(SHELL)) {
             return none();
         }
         ProcessBuilder builder = new ProcessBuilder(List.of(SHELL.toString(), "-c", SCRIPT))

@@ -85,7 +85,7 @@ public final class ServiceProcess implements AutoCloseable {
      * broker are left behind.
      */
     private static Command shielded(Command command) {
-        if (!Files.isExecutable(SHELL)) {
+        if (!SHELL.isAbsolute() || !Files.isExecutable(SHELL)) {
             return command;
         }
         List<String> words = new ArrayList<>(List.of(SHELL.toString(), "-c", "trap '' INT HUP; exec \"$@\"", "sh"));
