@@ -61,7 +61,7 @@ final class SecretVariables {
 
     /** A command or URL, or a variable in place of all of it: replacing only the secret would depend on how it is quoted. */
     String command(String key, String text) {
-        return CommandSecrets.in(text).isEmpty() ? text : "{env:" + newName(key) + "}";
+        return CommandSecrets.areIn(text) ? "{env:" + newName(key) + "}" : text;
     }
 
     private String variable(String name, String value) {

@@ -30,24 +30,52 @@ public final class CommandSecrets {
     private static final Pattern RANDOM =
             Pattern.compile("(?<![\\w$])([A-Za-z]{24,}|(?=\\w*\\d)(?=\\w*[A-Za-z])\\w{8,})[\\w+-]*");
 
-    private static final Pattern VARIABLE = Pattern.compile("(?:\\$\\{?|\\{env:)(\\w+)}?");
+    private static final Pattern VARIABLE = Pattern.compile("(?:(?<!\\\\)\\$\\{?|\\{env:)(\\w+)}?");
+
+    /** Its group is text in single quotes, where a dollar sign starts no variable. */
+    private static final Pattern QUOTING = Pattern.compile("\"(?:[^\"\\\\]++|\\\\.)*+\"|('[^']*+')|\\\\.");
+
+    private static final int MAX_SHOWN_LENGTH = 3;
 
     private CommandSecrets() {}
 
+    /** Whether any is written out in the text, even one that is too short to be hidden in other text. */
+    public static boolean areIn(String text) {
+        return !in(text).isEmpty()
+                || CredentialOptions.in(withoutVariables(text)).anyMatch(value -> !value.endsWith("\0"));
+    }
+
     /** Those that are written out in the text. */
     public static Set<String> in(String text) {
-        String literal = VARIABLE.matcher(text).replaceAll("\0");
+        String literal = withoutVariables(text);
         Stream<String> named = SETTING.matcher(literal)
                 .results()
                 .filter(setting -> Redaction.suggestsSecret(setting.group(1))
                         || CREDENTIALS.matcher(setting.group(1)).matches())
                 .map(setting -> setting.group(2));
         Stream<String> users = USER.matcher(literal).results().map(user -> user.group(1));
-        Stream<String> values = Stream.concat(named, users)
-                .filter(value -> value.length() > 3 && !value.endsWith("\0"))
-                .flatMap(value -> Stream.of(value, value.replaceFirst("^[^:=]*[:=](?=[^=])", "")));
+        Stream<String> values = Stream.of(named, users, CredentialOptions.in(literal))
+                .flatMap(found -> found)
+                .filter(value -> value.length() > MAX_SHOWN_LENGTH && !value.endsWith("\0"))
+                .flatMap(value -> Stream.of(value, value.replaceFirst("^[^:=]*[:=](?=[^=])", "")))
+                .filter(value -> value.length() > MAX_SHOWN_LENGTH);
         return Stream.concat(values, RANDOM.matcher(literal).results().map(MatchResult::group))
                 .collect(Collectors.toSet());
+    }
+
+    /** The text with a NUL character in place of each variable. */
+    private static String withoutVariables(String text) {
+        List<MatchResult> literal = QUOTING.matcher(text)
+                .results()
+                .filter(part -> part.group(1) != null)
+                .toList();
+        return VARIABLE.matcher(text)
+                .replaceAll(variable -> variable.group().startsWith("$")
+                                && literal.stream()
+                                        .anyMatch(part ->
+                                                part.start() < variable.start() && variable.start() < part.end())
+                        ? "$0"
+                        : "\0");
     }
 
     /** Those, and the ones in the variables that the command can read. */

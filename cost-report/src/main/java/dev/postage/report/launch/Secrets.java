@@ -62,7 +62,9 @@ public final class Secrets {
                 secrets.addArguments(List.of(option.substring("--env=".length())));
             } else if (option.startsWith("--load=") || option.startsWith("--ready=")) {
                 secrets.found.addAll(CommandSecrets.in(option.substring(option.indexOf('=') + 1)));
-            } else if (option.startsWith("--prepare=") || option.startsWith("--broker=")) {
+            } else if (option.startsWith("--prepare=")) {
+                secrets.addCommand(option.substring(option.indexOf('=') + 1));
+            } else if (option.startsWith("--broker=")) {
                 secrets.addParts(option.substring(option.indexOf('=') + 1));
             }
         }
@@ -122,7 +124,13 @@ public final class Secrets {
         return this;
     }
 
-    /** Adds the values in a URL, a list of settings or a shell command. */
+    /** Adds the values and credentials in a shell command. */
+    public Secrets addCommand(String command) {
+        found.addAll(CommandSecrets.in(command));
+        return addParts(command);
+    }
+
+    /** Adds the values in a URL or a list of settings. */
     public Secrets addParts(String text) {
         SETTING.matcher(text).results().forEach(setting -> addWhole(setting.group(1), setting.group(2)));
         PASSWORD.matcher(text).results().forEach(url -> addWhole("password", url.group(1)));

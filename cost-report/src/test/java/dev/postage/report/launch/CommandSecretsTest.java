@@ -21,6 +21,26 @@ final class CommandSecretsTest {
                 "curl -d \"{\\\"password\\\": \\\"opal\\\"}\"",
                 "PGPASSWORD=opal ./load",
                 "./load --password opal",
+                "curl -fsSu ann:opal x",
+                "curl -uann:opal x",
+                "/usr/bin/curl -sUann:opal x",
+                "curl -su ann:'opal' x",
+                "curl -su \\\n ann:opal x",
+                "curl -su \"$USER:opal\" x",
+                "curl --cert my.pem:opal x",
+                "curl -sb 'a=1; id=opal' x",
+                "curl --cookie \"a=$A; id=opal\" x",
+                "curl -H 'Cookie: a=1; id=opal' x",
+                "wrk -H 'Authorization: JWT opal' x",
+                "ab -n {n} -A ann:opal x",
+                "ab -kPann:opal x",
+                "ab -C id=opal x",
+                "mysql -uroot -popal shop",
+                "seq {n} | xargs -n1 mosquitto_pub -Popal -m",
+                "sh -c 'redis-benchmark -aopal'",
+                "ldapsearch -xw opal",
+                "./load --login ann:opal",
+                "mkdir -p out && ./load -p opal",
                 "k6 run -e API_KEY=opal"
             })
     void findsAValueByItsName(String command) {
@@ -38,9 +58,29 @@ final class CommandSecretsTest {
                 "curl -fsS -H content-type:application/json -d @order.json 'http://127.0.0.1:{port}/auth/products/sku-1?[1-{n}]'",
                 "curl -H \"Authorization: Bearer $TOKEN\" -u \"ann:${PASSWORD}\"",
                 "k6 run -u 4 --iterations {n} -e PORT={port} load.js",
+                "curl -fsSu \"ann:$PASSWORD\" -XPUT -dquantity=2 -oout.bin localhost:{port}/a",
+                "curl -s localhost:{port}/a -d '{\"a\":\"b\"}'",
+                "ab -n {n} -p order.json -T application/json http://localhost:{port}/",
+                "mkdir -p results && mvn -q gatling:test -P load",
+                "redis-benchmark -p 6379 -n {n}",
+                "mysql -p\"$PASSWORD\" -P3306 shop",
+                "./load -p {port} --server localhost:9092",
                 "{env:APP_LOAD}"
             })
     void leavesOrdinaryCommandsAlone(String command) {
         assertThat(CommandSecrets.in(command)).isEmpty();
+        assertThat(CommandSecrets.areIn(command)).isFalse();
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "mysql -pabc",
+                "curl -su a:b x",
+                "curl -u 'ann:pa$word' x",
+                "curl -u ann:pa\\$word x",
+            })
+    void noticesAPasswordThatIsShortOrLooksLikeAVariable(String command) {
+        assertThat(CommandSecrets.areIn(command)).isTrue();
     }
 }

@@ -201,7 +201,7 @@ public final class ReleaseMeasurements {
                 .run(List.of("sh", "-c", command), cleanup);
         if (result.exitCode() != 0) {
             throw new LaunchException(new Secrets(directory)
-                    .addParts(command)
+                    .addCommand(command)
                     .hideIn("'" + command + "' failed for " + named(version) + " with exit code " + result.exitCode()
                             + ": " + result.text().strip()));
         }
