@@ -13,7 +13,9 @@ import java.util.TreeMap;
 
 /** Collects the settings that this JVM's counts depend on: the JDK, its flags, the object layout and other agents. */
 public final class Fingerprint {
-    private static final String[] PROPERTIES = {"java.vendor", "java.vm.name", "java.runtime.version", "os.arch"};
+    private static final String[] PROPERTIES = {
+        "java.vendor", "java.vm.name", "java.runtime.version", "os.arch", "os.name"
+    };
 
     /** Raise it when a change moves cold costs but keeps the version, so that older baselines get their allowance for that. */
     private static final String REVISION = "+2";

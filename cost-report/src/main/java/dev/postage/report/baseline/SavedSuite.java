@@ -1,16 +1,15 @@
 package dev.postage.report.baseline;
 
-import dev.postage.report.cost.Figures;
-import dev.postage.report.cost.MetricId;
+import dev.postage.report.cost.Owners;
 import dev.postage.report.cost.Phase;
 import dev.postage.report.cost.RowKind;
-import dev.postage.report.cost.Spread;
 import dev.postage.report.cost.SuiteCost;
 import dev.postage.report.cost.TestCost;
 import dev.postage.report.cost.code.SavedCode;
 import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.Fingerprint;
-import java.util.Collections;
+import dev.postage.report.runs.MethodKey;
+import dev.postage.report.runs.PlatformChange;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -18,6 +17,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -39,6 +39,9 @@ public record SavedSuite(
         boolean strict,
         boolean released,
         Set<String> duplicates) {
+
+    /** The key of an entry's only sum of methods. */
+    static final MethodKey JDK = PackageSummary.ofPackage(Owners.JDK);
 
     private static final Pattern DESCRIPTOR_AND_PHASE = Pattern.compile("(\\(\\S*\\)\\[*([A-Z]|L\\S+;))? \\w+$");
 
@@ -82,6 +85,28 @@ public record SavedSuite(
             return costs.figures().messages();
         }
 
+        /** The part of {@link #own} that is in the JDK's classes, in the standard metrics; empty in older files. */
+        public Optional<Counts> inJdk() {
+            return Optional.ofNullable(costs.methods().get(JDK));
+        }
+
+        /** This entry with more or less work of its own and one-time work, both as totals of its runs. */
+        public Entry adjusted(Counts own, Counts oneTime) {
+            Counts perRun = own.map(total -> total / runs());
+            return new Entry(
+                    name,
+                    costs.shiftedBy(own.plus(oneTime)),
+                    details.map(known -> new Details(
+                            known.oneTime().plus(oneTime),
+                            known.arguments(),
+                            known.request()
+                                    .map(each -> new Request(
+                                            each.kind(),
+                                            each.cheapest().plus(perRun).positivePart())),
+                            known.ownThread(),
+                            known.accepted().map(perRun::plus))));
+        }
+
         private Entry moved(Counts drift, boolean strict) {
             if (drift.equals(Counts.ZERO) || details.isEmpty()) {
                 return this;
@@ -91,26 +116,15 @@ public record SavedSuite(
             Counts accepted = change.combine(
                             own(), (more, total) -> (total + Math.max(Math.min(0, more), -total / 2)) / runs())
                     .filter(key -> false);
-            Details known = details.get();
-            Optional<Request> request = known.request()
-                    .map(each -> new Request(
-                            each.kind(),
-                            each.cheapest()
-                                    .plus(change.map(total -> total / runs()))
-                                    .positivePart()));
-            Figures figures = costs.figures();
+            Entry moved = adjusted(change, Counts.ZERO);
+            Details known = moved.details.orElseThrow();
             return new Entry(
                     name,
-                    recorded(
-                            runs(),
-                            figures.steady().plus(change),
-                            figures.metrics(),
-                            costs.fingerprint(),
-                            costs.defaultLimits()),
+                    moved.costs,
                     Optional.of(new Details(
                             known.oneTime(),
                             known.arguments(),
-                            request,
+                            known.request(),
                             known.ownThread(),
                             strict ? Optional.empty() : Optional.of(accepted))));
         }
@@ -194,17 +208,15 @@ public record SavedSuite(
                 .orElse(RowKind.TEST);
     }
 
-    /** A test has no whole runs, coverage, methods or types, so its entry has no lines for them. */
-    static Recorded recorded(
-            long runs, Counts total, List<MetricId> metrics, Fingerprint conditions, List<DefaultLimit> limits) {
-        return new Recorded(
-                new Figures(runs, total, Counts.ZERO, Counts.ZERO, metrics),
-                Recorded.CoverageSize.NONE,
-                conditions,
-                Collections.emptySortedMap(),
-                Collections.emptySortedMap(),
-                Spread.none(total),
-                limits);
+    /**
+     * Whether saving a suite drops an entry with these conditions. Those of another platform stay if only a part of the
+     * suite has run.
+     */
+    Predicate<Fingerprint> outdatedBy(SuiteCost suite) {
+        Fingerprint now = suite.fingerprint();
+        boolean whole = isMostlyIn(suite);
+        return saved -> !PlatformChange.obstaclesAmong(saved.differencesTo(now)).isEmpty()
+                || (whole && PlatformChange.between(saved, now).isPresent());
     }
 
     static String rowName(String key) {

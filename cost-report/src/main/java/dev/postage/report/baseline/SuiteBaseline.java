@@ -66,7 +66,7 @@ public final class SuiteBaseline {
     }
 
     /**
-     * Records the tests that ran. The entries of other tests stay if they have the same conditions, because a build may have
+     * Records the tests that ran. The entries of other tests stay if they are comparable, because a build may have
      * run only part of the suite. If all tests ran, the requests that they no longer send are dropped.
      *
      * @throws IOException if the old file is damaged or the new one cannot be written; the old one is then unchanged
@@ -108,8 +108,8 @@ public final class SuiteBaseline {
         return read().stream()
                 .flatMap(saved -> saved.absentFrom(suite).stream()
                         .filter(SavedSuite::isFirst)
-                        .map(entry -> saved.file().scenarios().get(entry)))
-                .filter(entry -> !entry.fingerprint().equals(suite.fingerprint()))
+                        .map(entry -> saved.file().scenarios().get(entry).fingerprint())
+                        .filter(saved.outdatedBy(suite)))
                 .count();
     }
 }

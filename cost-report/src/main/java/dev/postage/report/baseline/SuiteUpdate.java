@@ -1,15 +1,20 @@
 package dev.postage.report.baseline;
 
+import dev.postage.report.cost.Figures;
 import dev.postage.report.cost.MetricId;
 import dev.postage.report.cost.Phase;
 import dev.postage.report.cost.RowKind;
 import dev.postage.report.cost.RunCosts;
+import dev.postage.report.cost.Spread;
 import dev.postage.report.cost.SuiteCost;
 import dev.postage.report.cost.TestCost;
 import dev.postage.report.cost.code.MethodCode;
 import dev.postage.report.cost.code.SavedCode;
 import dev.postage.report.runs.Counts;
+import dev.postage.report.runs.Fingerprint;
 import dev.postage.report.runs.MethodKey;
+import dev.postage.report.runs.PlatformChange;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -18,6 +23,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -67,7 +73,13 @@ final class SuiteUpdate {
     }
 
     private void dropObsolete(SavedCode loaded) {
-        entries.values().removeIf(entry -> !entry.fingerprint().equals(suite.fingerprint()));
+        Predicate<Fingerprint> outdated = earlier.outdatedBy(suite);
+        entries.values().removeIf(entry -> outdated.test(entry.fingerprint()));
+        // if one entry lacked the operating system, all others would have to repeat it
+        entries.replaceAll((name, entry) ->
+                PlatformChange.between(entry.fingerprint(), suite.fingerprint()).isEmpty()
+                        ? entry.with(suite.fingerprint())
+                        : entry);
         if (suite.hasTests()) {
             entries.keySet().removeAll(earlier.vanishedFrom(suite).keySet());
         }
@@ -135,7 +147,16 @@ final class SuiteUpdate {
         List<DefaultLimit> limits = SuiteLimits.of(test, phase, suite.metrics());
         List<String> measured = suite.metrics().stream().map(MetricId::label).toList();
         Counts total = runs.total().retaining(measured);
-        entries.put(key, SavedSuite.recorded(runs.runs(), total, suite.metrics(), suite.fingerprint(), limits));
+        entries.put(
+                key,
+                new Recorded(
+                        new Figures(runs.runs(), total, Counts.ZERO, Counts.ZERO, suite.metrics()),
+                        Recorded.CoverageSize.NONE,
+                        suite.fingerprint(),
+                        inJdk(test, phase),
+                        Collections.emptySortedMap(),
+                        Spread.none(total),
+                        limits));
         rewritten.add(Drift.digest(key, entries.get(key)));
         Optional<SavedSuite.Request> request = request(test, limits);
         test.details()
@@ -146,6 +167,15 @@ final class SuiteUpdate {
                                 known.arguments(),
                                 request,
                                 request.isEmpty() && test.ownThread().isEmpty())));
+    }
+
+    private static SortedMap<MethodKey, Counts> inJdk(TestCost test, Phase phase) {
+        Counts jdk = test.own(phase)
+                .retaining(List.of())
+                .minus(test.outsideJdk(phase))
+                .positivePart();
+        boolean known = test.details().filter(each -> !each.uses().isEmpty()).isPresent();
+        return new TreeMap<>(known ? Map.of(SavedSuite.JDK, jdk) : Map.of());
     }
 
     private static Optional<SavedSuite.Request> request(TestCost test, List<DefaultLimit> limits) {

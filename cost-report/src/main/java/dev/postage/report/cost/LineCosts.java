@@ -14,7 +14,7 @@ import java.util.Optional;
 
 /**
  * The steady cost by the code that asked for it, from a further run that counts by call path. Its numbers explain a verdict,
- * and never decide one.
+ * and only affect one if the baseline comes from another platform.
  *
  * @param lines the lines of the program's own code that messages execute
  * @param owners the cost by owner, with the work of the JDK charged to its callers; empty if it was not measured

@@ -100,6 +100,22 @@ public record TestCost(
                 .minus(details.map(known -> known.oneTime(phase)).orElse(Counts.ZERO));
     }
 
+    /**
+     * The part of {@link #own} that is in the project's code and its libraries, in the standard metrics. The agent adds
+     * it up over all runs, so the first and the later ones are taken to have the same share.
+     */
+    public Counts outsideJdk(Phase phase) {
+        Counts used = details.stream()
+                .flatMap(known -> known.uses().stream())
+                .map(TestDetails.Use::cost)
+                .reduce(Counts.ZERO, Counts::plus);
+        Counts all = later.isEmpty() ? own(Phase.COLD) : own(Phase.COLD).plus(own(Phase.STEADY));
+        return MetricId.standard().stream()
+                .map(metric -> metric.counts(
+                        Math.round((double) metric.of(own(phase)) * metric.of(used) / Math.max(1, metric.of(all)))))
+                .reduce(Counts.ZERO, Counts::plus);
+    }
+
     /** The runs of the phase that is {@linkplain #available available}. */
     public RunCosts runs(Phase phase) {
         return phase == Phase.COLD ? first : later.orElse(first);

@@ -84,7 +84,7 @@ public record Judgement(
      * @param name of the baseline
      * @param steady the cost per message; empty if the baseline has no entry for the scenario
      * @param cold the whole first run
-     * @param otherBuild the baseline's JDK build and what its classes cost, if it is a different build of the same release
+     * @param otherBuild the baseline's JDK build and what its classes cost, if it comes from another platform
      * @param dateCorrected whether it was recorded when every program had the fixed date, and this one now reads the real date
      */
     public record Earlier(

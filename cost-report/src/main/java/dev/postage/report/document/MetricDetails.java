@@ -6,6 +6,8 @@ import dev.postage.report.cost.MetricId;
 import dev.postage.report.verdict.ItemGrowth;
 import dev.postage.report.verdict.Judged;
 import dev.postage.report.verdict.Movement;
+import dev.postage.report.verdict.PlatformEffect;
+import dev.postage.report.verdict.ScenarioOnPlatform;
 import dev.postage.report.verdict.Verdict;
 import java.util.List;
 import java.util.Map;
@@ -23,6 +25,7 @@ import java.util.Optional;
  * @param skippedDefaults metrics that the baseline limits by default but that were not measured
  * @param time what the estimate of time consists of; empty if there is none
  * @param otherThreads where {@code background.instructions} ran; empty if no uncounted thread is busy
+ * @param otherPlatform present if the baseline comes from another platform
  */
 public record MetricDetails(
         Optional<PeerDetails> peers,
@@ -33,7 +36,8 @@ public record MetricDetails(
         @OmittedIfEmpty List<ItemGrowth> changedItems,
         @OmittedIfEmpty List<MetricId> skippedDefaults,
         @JsonProperty("estimatedTime") Optional<TimeDetails> time,
-        Optional<OtherThreads> otherThreads) {
+        Optional<OtherThreads> otherThreads,
+        Optional<PlatformEffect> otherPlatform) {
 
     static final MetricDetails NONE = new MetricDetails(
             Optional.empty(),
@@ -43,6 +47,7 @@ public record MetricDetails(
             List.of(),
             List.of(),
             List.of(),
+            Optional.empty(),
             Optional.empty(),
             Optional.empty());
 
@@ -57,7 +62,8 @@ public record MetricDetails(
                 judged.changedItems(),
                 metrics(judged.skippedDefaults()),
                 TimeDetails.of(judged),
-                OtherThreads.of(judged.cost()));
+                OtherThreads.of(judged.cost()),
+                ScenarioOnPlatform.of(judged).map(ScenarioOnPlatform::effect));
     }
 
     static List<MetricId> metrics(List<Verdict.Obstacle.UnmeasuredMetric> unmeasured) {

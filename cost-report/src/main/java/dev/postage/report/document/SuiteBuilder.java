@@ -139,6 +139,6 @@ final class SuiteBuilder {
                         each.name(),
                         new TestSuite.Condition(
                                 each.before().orElse(""), each.now().orElse(""))));
-        return new TestSuite.Comparison(baseline, obstacles, judged.missingInBaseline());
+        return new TestSuite.Comparison(baseline, obstacles, judged.missingInBaseline(), judged.platform());
     }
 }

@@ -15,6 +15,7 @@ import dev.postage.report.verdict.Allowance;
 import dev.postage.report.verdict.ExitCode;
 import dev.postage.report.verdict.Limit;
 import dev.postage.report.verdict.LimitCheck;
+import dev.postage.report.verdict.PlatformEffect;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -175,13 +176,15 @@ public record TestSuite(
      * The baseline that was asked for.
      *
      * @param name of the baseline
-     * @param obstacles the conditions that differ, by name; any difference prevents the comparison
+     * @param obstacles the conditions that prevent the comparison, by name
      * @param missingMetrics metrics whose growth is limited but which the baseline did not measure
+     * @param otherPlatform present if it comes from another platform
      */
     public record Comparison(
             String name,
             Map<String, Condition> obstacles,
-            @OmittedIfEmpty List<MetricId> missingMetrics) {}
+            @OmittedIfEmpty List<MetricId> missingMetrics,
+            Optional<PlatformEffect> otherPlatform) {}
 
     /**
      * The two values of a condition. A value that was not recorded is the empty string.

@@ -27,6 +27,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 
 /**
  * Measures what messages cost, with a fresh JVM for each run.
@@ -75,7 +76,7 @@ public final class Engine implements AutoCloseable {
             if (programs.isPresent()) {
                 Scheduler schedule = new Scheduler(
                         programs.get(), judge, listener, result -> closed ? result : finished.add(result));
-                withLines(programs.get(), schedule.results(workers(programs.get(), call.value())), listener)
+                withLines(programs.get(), schedule.results(workers(programs.get(), call.value())), judge, listener)
                         .forEach(finished::add);
             }
             // one at a time, because services tend to share a database or a port
@@ -110,25 +111,34 @@ public final class Engine implements AutoCloseable {
     }
 
     /** These runs wait until all scenarios are judged, so that they cannot disturb one. */
-    private List<ScenarioResult> withLines(Request request, List<ScenarioResult> results, Listener listener)
+    private List<ScenarioResult> withLines(
+            Request request,
+            List<ScenarioResult> results,
+            BiFunction<Cost, List<Limit>, Judged> judge,
+            Listener listener)
             throws InterruptedException {
         List<WorkerPool.Job<Engine, ScenarioResult>> jobs = new ArrayList<>();
         for (ScenarioResult result : results) {
-            ScenarioPlan plan = request.plans().get(jobs.size());
-            jobs.add(engine -> result instanceof Judged judged ? withLines(judged, plan, request, listener) : result);
+            PlannedScenario planned = request.scenarios().get(jobs.size());
+            jobs.add(engine -> result instanceof Judged judged
+                    ? withLines(judged, planned.plan(), request, cost -> judge.apply(cost, planned.limits()), listener)
+                    : result);
         }
         return new WorkerPool<>(Collections.nCopies(request.independent() ? request.workers() : 1, this)).all(jobs);
     }
 
-    private Judged withLines(Judged judged, ScenarioPlan plan, Request request, Listener listener)
+    private Judged withLines(
+            Judged judged, ScenarioPlan plan, Request request, Function<Cost, Judged> judge, Listener listener)
             throws InterruptedException {
         LineRun when = request.series().lines();
         ScenarioPlan sized = LineRun.needsExplaining(judged) ? plan : plan.atLargestSize();
         Judged steady = when.isFor(judged)
-                ? judged.withLines(
-                        lines(sized, judged.cost(), LineMeasurement.ownCode(judged.cost()), request.owners(), listener))
+                ? LineRun.apply(
+                        lines(sized, judged.cost(), LineMeasurement.ownCode(judged.cost()), request.owners(), listener),
+                        judged,
+                        judge)
                 : judged;
-        if (!when.isForColdStartOf(judged)) {
+        if (!when.isForColdStartOf(steady)) {
             return when.isFor(judged) ? withLeaks(steady, plan, listener) : steady;
         }
         try (Cleanup.Held<Cleanup> call = cleanup.hold(Cleanup::new, Cleanup::close)) {

@@ -1,19 +1,29 @@
 package dev.postage.report.measure;
 
+import dev.postage.report.cost.Cost;
+import dev.postage.report.cost.LineCosts;
 import dev.postage.report.verdict.Culprits;
 import dev.postage.report.verdict.Judged;
+import dev.postage.report.verdict.ScenarioOnPlatform;
+import java.util.function.Function;
 
 /** When a scenario gets the additional run that charges its cost to source lines. */
 public enum LineRun {
     /** Never. */
     NEVER,
-    /** After a limit is broken, or if the cost grows faster than the size of a message. */
+    /** After a limit is broken, if the cost grows faster than the size of a message, or if another platform may have moved it. */
     AFTER_FAILURE,
     /** Whatever the verdict, as for a baseline. */
     ALWAYS;
 
     boolean isFor(Judged judged) {
-        return this == ALWAYS || (this == AFTER_FAILURE && needsExplaining(judged));
+        return this == ALWAYS
+                || (this == AFTER_FAILURE && (needsExplaining(judged) || ScenarioOnPlatform.needsLines(judged)));
+    }
+
+    /** The result with its lines. They tell the program's growth from that of another platform, so it may be judged again. */
+    static Judged apply(LineCosts lines, Judged judged, Function<Cost, Judged> judge) {
+        return judged.build().isPresent() ? judge.apply(judged.cost().withLines(lines)) : judged.withLines(lines);
     }
 
     /** Whether the report will name lines. Only then are they measured at every size. */

@@ -1,5 +1,6 @@
 package dev.postage.report.measure;
 
+import dev.postage.report.baseline.Baseline;
 import dev.postage.report.baseline.Recorded;
 import dev.postage.report.cost.MetricId;
 import dev.postage.report.measure.runner.ScenarioRunner.Start;
@@ -53,7 +54,8 @@ record MissingLiveMemory(List<RunSet> measurements) implements RunStrategy {
 
     private static boolean mayDifferFromBaseline(Judged judged) {
         Counts now = judged.cost().figures().steady().retaining(List.of());
-        return judged.comparable()
+        // on another platform, the source lines may yet make the cost comparable
+        return (judged.build().isPresent() ? judged.baseline().flatMap(Baseline::entry) : judged.comparable())
                 .map(Recorded::figures)
                 .filter(before -> hasRetained(before.metrics()))
                 .filter(before -> !before.steady().retaining(List.of()).equals(now))

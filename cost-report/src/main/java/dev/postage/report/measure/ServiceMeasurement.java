@@ -34,6 +34,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -69,7 +70,8 @@ record ServiceMeasurement(RunnerFactory runners, Cleanup call, ScenarioPlan plan
                 Cost cost = Cost.of(Scenario.of(row.scenario(), Expectation.OPEN), measurements, request.owners());
                 judged.add(judge.apply(first.smaller().addedTo(cost, plan.sizes(), listener), planned.limitsOf(cost)));
             }
-            List<ScenarioResult> results = new ArrayList<>(withLines(judged, request));
+            List<ScenarioResult> results =
+                    new ArrayList<>(withLines(judged, request, cost -> judge.apply(cost, planned.limitsOf(cost))));
             results.addAll(request.judge().vanishedEndpoints(results));
             results.addAll(planned.unmatchedEndpoints(results));
             return results;
@@ -113,7 +115,8 @@ record ServiceMeasurement(RunnerFactory runners, Cleanup call, ScenarioPlan plan
     }
 
     /** One further JVM gives the lines of all rows. If it fails, the verdicts stand without them. */
-    private List<Judged> withLines(List<Judged> rows, Request request) throws InterruptedException {
+    private List<Judged> withLines(List<Judged> rows, Request request, Function<Cost, Judged> judge)
+            throws InterruptedException {
         Predicate<Judged> wanted = judged -> request.series().lines().isFor(judged)
                 && !judged.cost().serviceRow().orElseThrow().name().equals(ServiceRow.BACKGROUND);
         if (rows.stream().noneMatch(wanted)) {
@@ -127,7 +130,7 @@ record ServiceMeasurement(RunnerFactory runners, Cleanup call, ScenarioPlan plan
             Owners owners = request.owners().with(OwnCode.of(any.runs().fingerprint()));
             return rows.stream()
                     .map(row -> wanted.test(row)
-                            ? row.withLines(lines(row.cost().serviceRow().orElseThrow(), rounds, owners))
+                            ? LineRun.apply(lines(row.cost().serviceRow().orElseThrow(), rounds, owners), row, judge)
                             : row)
                     .toList();
         } catch (LaunchException e) {

@@ -223,5 +223,25 @@ public final class NoiseThresholds {
     /** How far timing may move even the cheapest request that uses a socket. Observed: 600 instructions. */
     public static final Counts SOCKET_JITTER = new Counts(2_000, 0, 0);
 
+    // Baselines from another platform
+
+    /** How much an update or another vendor's JDK may add to the cost of unchanged code. */
+    public static final int PLATFORM_PERCENT = 100;
+
+    /** How much it may add to any metric of a message, such as the objects of one that allocated none. */
+    public static final int PLATFORM_FLOOR = 2;
+
+    /** How much it may add if other code was edited, which can pass more data to the unchanged code. */
+    public static final int EDITED_PLATFORM_PERCENT = 25;
+
+    /** The same on another operating system, for code that uses it. Observed: building a path differs by 121 % between Linux and Windows. */
+    public static final int OTHER_SYSTEM_PERCENT = 300;
+
+    /** The share of a cost by which the same libraries may differ, because hash codes and the lengths of paths do. */
+    public static final int PLATFORM_LIBRARY_PERCENT = 2;
+
+    /** How much a test's instructions outside the JDK grow at least if its main loop runs twice as often. */
+    public static final int NEARLY_DOUBLE_PERCENT = 75;
+
     private NoiseThresholds() {}
 }

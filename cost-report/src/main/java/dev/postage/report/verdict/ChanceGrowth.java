@@ -24,7 +24,10 @@ final class ChanceGrowth {
         boolean races = judged.comparable()
                 .filter(before -> BackgroundCost.METRIC.of(before.figures().steady()) > 0)
                 .isPresent();
-        return races && judged.build().isEmpty() ? waived(judged) : judged;
+        boolean obscured = judged.build().isPresent()
+                && judged.checks().stream()
+                        .anyMatch(check -> check.outcome() == LimitCheck.Outcome.UNCHECKED && !check.undecided());
+        return races && !obscured ? waived(judged) : judged;
     }
 
     /** A pass if chance explains every limit that is broken or undecided; otherwise the same result. */

@@ -13,6 +13,7 @@ import dev.postage.report.cost.size.Scaling;
 import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.Coverage;
 import dev.postage.report.runs.Fingerprint;
+import dev.postage.report.runs.PlatformChange;
 import dev.postage.report.runs.Run;
 import dev.postage.report.runs.ThreadFilter;
 import dev.postage.report.runs.Unit;
@@ -97,9 +98,9 @@ final class ComparabilityCheck {
     }
 
     private static void addDifferences(Recorded before, Cost cost, List<Verdict.Obstacle> obstacles) {
-        List<Fingerprint.Difference> differences =
-                before.fingerprint().obstaclesTo(cost.runs().fingerprint());
-        if (!differences.isEmpty() && OtherBuild.between(before, cost).isEmpty()) {
+        List<Fingerprint.Difference> differences = PlatformChange.obstaclesAmong(
+                before.fingerprint().obstaclesTo(cost.runs().fingerprint()));
+        if (!differences.isEmpty()) {
             obstacles.add(new Verdict.Obstacle.OtherFingerprint(differences));
         }
         otherSizes(before, cost)
@@ -107,8 +108,10 @@ final class ComparabilityCheck {
                 .ifPresent(sizes -> obstacles.add(new Verdict.Obstacle.OtherFingerprint(List.of(sizes))));
         CoverageSize then = before.coverage();
         CoverageSize now = CoverageSize.of(cost.runs());
-        // a module path and other agents create hidden classes at startup, before Postage's agent can see them
-        if (!cost.runs().fingerprint().entries().containsKey(Fingerprint.INHERITED_OPTIONS)) {
+        // the hidden classes from before the agent's start depend on the module path, other agents and the platform
+        if (!cost.runs().fingerprint().entries().containsKey(Fingerprint.INHERITED_OPTIONS)
+                && PlatformChange.between(before.fingerprint(), cost.runs().fingerprint())
+                        .isEmpty()) {
             addIfCoverageFell(Kind.HIDDEN, then.hidden(), now.hidden(), obstacles);
         }
         long excluded = LegacyBaselines.excludedProgramClasses(then.excluded(), before.fingerprint());

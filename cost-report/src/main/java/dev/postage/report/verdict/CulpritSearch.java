@@ -39,7 +39,9 @@ final class CulpritSearch {
     }
 
     Culprits culprits() {
-        return judged.comparable()
+        return ScenarioOnPlatform.of(judged)
+                .map(ScenarioOnPlatform::baseline)
+                .or(judged::comparable)
                 .filter(before -> !before.lines().isEmpty())
                 .filter(before -> before.figures().metrics().containsAll(broken))
                 .map(before -> broken.isEmpty() && judged.cost().serviceRow().isPresent()

@@ -122,9 +122,12 @@ public final class Judge {
                 List.of(cost.scenario().name()), configured, commandLineFor(cost), withDefaults ? defaults : List.of());
         List<Verdict.Obstacle> obstacles = ComparabilityCheck.between(before, cost, limits.applied());
         boolean canCheckLimits = obstacles.stream().allMatch(Verdict.Obstacle::ofAPart);
-        Optional<Recorded> comparable = before.filter(recorded -> canCheckLimits);
-        Optional<OtherBuild> build = comparable.flatMap(recorded -> OtherBuild.between(recorded, cost));
-        List<LimitCheck> stated = check(limits.applied(), cost, comparable, build);
+        Optional<Recorded> saved = before.filter(recorded -> canCheckLimits);
+        Optional<ScenarioOnPlatform> platform = saved.flatMap(recorded -> ScenarioOnPlatform.of(recorded, whole));
+        Optional<Recorded> comparable =
+                platform.map(ScenarioOnPlatform::baseline).or(() -> saved);
+        Optional<OtherBuild> build = platform.map(ScenarioOnPlatform::build);
+        List<LimitCheck> stated = check(limits.applied(), cost, comparable, platform.map(ScenarioOnPlatform::share));
         List<LimitCheck> checks = comparable
                 .filter(recorded -> withDefaults)
                 .map(recorded -> ComplexityLimits.withDefaults(stated, recorded, cost))
@@ -145,7 +148,7 @@ public final class Judge {
     }
 
     private static List<LimitCheck> check(
-            List<Limit> limits, Cost cost, Optional<Recorded> comparable, Optional<OtherBuild> build) {
+            List<Limit> limits, Cost cost, Optional<Recorded> comparable, Optional<ScenarioOnPlatform.Share> platform) {
         return limits.stream()
                 .filter(limit -> cost.metrics().contains(limit.measure().id()))
                 .filter(limit -> !ComplexityLimits.lacksSizes(limit, cost))
@@ -155,7 +158,7 @@ public final class Judge {
                         comparable.filter(recorded -> recorded.figures()
                                 .metrics()
                                 .contains(limit.measure().id())),
-                        build))
+                        platform))
                 .toList();
     }
 
@@ -196,7 +199,7 @@ public final class Judge {
                     .or(() -> canCheckLimits ? breach() : notComparable())
                     .or(this::notComparable)
                     .or(this::breach)
-                    .or(this::obscuredByJdkBuild)
+                    .or(this::obscuredByPlatform)
                     .or(this::undecided)
                     .or(this::noBaseline)
                     .or(this::improved)
@@ -244,10 +247,10 @@ public final class Judge {
         }
 
         /**
-         * If another JDK build prevents checking a limit on growth, only a fixed limit on the same measure can give a
+         * If another platform prevents checking a limit on growth, only a fixed limit on the same measure can give a
          * pass.
          */
-        private Optional<Verdict> obscuredByJdkBuild() {
+        private Optional<Verdict> obscuredByPlatform() {
             if (build.isEmpty() || comparable.isEmpty()) {
                 return Optional.empty();
             }

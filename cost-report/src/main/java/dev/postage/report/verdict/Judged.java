@@ -13,7 +13,7 @@ import java.util.Optional;
  *
  * @param cost what it costs
  * @param baseline its entry in the baseline; empty if no baseline was requested
- * @param build the baseline's JDK build, if it is a different build of the same Java release
+ * @param build how the JDK's cost differs, if the baseline comes from another platform
  * @param checks every limit that applies, in the order in which limits were set, built-in ones last
  * @param replaced limits of the configuration that the command line overrides
  * @param verdict the verdict

@@ -14,11 +14,12 @@ import java.util.function.UnaryOperator;
  *
  * @param cost what they cost
  * @param baseline the name of the baseline that they were to be compared with
- * @param differences the conditions that differ from the baseline's; any difference prevents the comparison
+ * @param differences the conditions that prevent a comparison with the baseline
  * @param tests in the order of the cost
  * @param unmeasured the built-in metrics that a limit of the user names but that the counts files lack
  * @param causes the changes in the code that explain broken limits on growth, starting with the one that explains most
  * @param notices the changes that explain growth which is too small to fail, in the same order
+ * @param platform present if the baseline comes from another platform
  */
 public record JudgedSuite(
         SuiteCost cost,
@@ -28,11 +29,18 @@ public record JudgedSuite(
         List<Verdict.Obstacle.UnmeasuredMetric> unmeasured,
         List<GrowthCause> causes,
         List<GrowthCause> notices,
-        SuiteGaps gaps) {
+        SuiteGaps gaps,
+        Optional<PlatformEffect> platform) {
+
+    /** The same suite after a comparison across platforms. */
+    public JudgedSuite with(PlatformEffect effect) {
+        return new JudgedSuite(
+                cost, baseline, differences, tests, unmeasured, causes, notices, gaps, Optional.of(effect));
+    }
 
     /** The same suite after its growth has been explained, which may have waived some of its tests' limits. */
     public JudgedSuite explained(List<JudgedTest> withWaivers, List<GrowthCause> found, List<GrowthCause> noticed) {
-        return new JudgedSuite(cost, baseline, differences, withWaivers, unmeasured, found, noticed, gaps);
+        return new JudgedSuite(cost, baseline, differences, withWaivers, unmeasured, found, noticed, gaps, platform);
     }
 
     /** The same suite with other checks, which have yet to be explained. */
@@ -48,7 +56,7 @@ public record JudgedSuite(
                 .toList();
     }
 
-    /** Whether there is a baseline with the same conditions. */
+    /** Whether there is a comparable baseline. */
     public boolean isCompared() {
         return baseline.isPresent() && differences.isEmpty();
     }
@@ -88,7 +96,8 @@ public record JudgedSuite(
                 : saving || !checks.isEmpty();
         boolean nothingCompared = baseline.isPresent()
                 && checks.stream().allMatch(check -> check.before().isEmpty());
-        return incomplete || nothingCompared || !missingInBaseline().isEmpty() || !unmeasured.isEmpty()
+        boolean unclear = platform.filter(effect -> !effect.unclear().isEmpty()).isPresent();
+        return incomplete || unclear || nothingCompared || !missingInBaseline().isEmpty() || !unmeasured.isEmpty()
                 ? ExitCode.NOT_COMPARABLE
                 : ExitCode.WITHIN_LIMITS;
     }

@@ -86,6 +86,12 @@ public record JudgedTest(
         return with(limits.stream().map(this::check).toList());
     }
 
+    /** The same test with the same limits, checked against other entries. */
+    public JudgedTest against(Optional<SavedSuite.Entry> first, Optional<SavedSuite.Entry> later) {
+        return new JudgedTest(cost, first, later, List.of())
+                .checked(checks.stream().map(LimitCheck::limit).toList());
+    }
+
     LimitCheck check(Limit limit) {
         Measure measure = limit.measure();
         RunCosts runs = cost.onOwnThread().runs(measure.phase());

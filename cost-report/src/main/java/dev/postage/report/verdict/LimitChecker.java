@@ -28,8 +28,9 @@ final class LimitChecker {
 
     private LimitChecker() {}
 
-    /** @param build the baseline's JDK build, if it differs from the current one */
-    static LimitCheck check(Limit limit, Cost cost, Optional<Recorded> comparable, Optional<OtherBuild> build) {
+    /** @param platform its share in the cost, if the baseline comes from another */
+    static LimitCheck check(
+            Limit limit, Cost cost, Optional<Recorded> comparable, Optional<ScenarioOnPlatform.Share> platform) {
         if (limit.complexity().isPresent()) {
             return ComplexityLimits.check(limit, cost, comparable);
         }
@@ -68,11 +69,10 @@ final class LimitChecker {
         } else {
             outcome = growthOutcome(allowed, cost, comparable.get(), limit);
         }
-        boolean conclusive = build.isEmpty()
+        boolean conclusive = platform.isEmpty()
                 || outcome == Outcome.UNCHECKED
                 || (outcome == Outcome.HELD && DefaultLimits.isLenient(limit))
-                || (measure.phase() == Phase.STEADY
-                        && isIndependentOfJdk(outcome, allowed, cost, measure, build.get()));
+                || (measure.phase() == Phase.STEADY && isBeyondDoubt(outcome, allowed, cost, measure, platform.get()));
         LimitCheck check = conclusive
                 ? new LimitCheck(limit, actual, before, Optional.of(allowed), outcome)
                 : new LimitCheck(limit, actual, before, Optional.empty(), Outcome.UNCHECKED);
@@ -101,18 +101,16 @@ final class LimitChecker {
                 Outcome.UNCHECKED);
     }
 
-    /** Whether the outcome would be the same if the JDK's classes cost what they did in the baseline. */
-    private static boolean isIndependentOfJdk(
-            Outcome outcome, Allowance allowed, Cost cost, Measure measure, OtherBuild build) {
+    /** Whether the outcome is the same for any share that the platform can have. */
+    private static boolean isBeyondDoubt(
+            Outcome outcome, Allowance allowed, Cost cost, Measure measure, ScenarioOnPlatform.Share platform) {
         MetricId metric = measure.id();
-        // I/O and waits are always counted in the JDK's methods, but it is the program that asks for them
-        if (build.same(metric)
-                || (metric.type().isBuiltIn() && metric.type().defaultLimit().isPresent())) {
+        if (metric.of(outcome == Outcome.HELD ? platform.less() : platform.more()) == 0) {
             return true;
         }
         return outcome == Outcome.HELD
-                ? allowed.permits(plus(cost.highest(measure), metric.of(build.less())))
-                : !allowed.permits(plus(cost.lowest(measure), -metric.of(build.more())));
+                ? allowed.permits(plus(cost.highest(measure), metric.of(platform.less())))
+                : !allowed.permits(plus(cost.lowest(measure), -metric.of(platform.more())));
     }
 
     private static Amount plus(Amount amount, long offset) {

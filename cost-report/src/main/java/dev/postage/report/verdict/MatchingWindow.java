@@ -16,6 +16,7 @@ final class MatchingWindow {
                 .filter(other ->
                         other.figures().messages() == baseline.figures().messages())
                 .filter(other -> moved(cost, baseline) && isRecordedOver(other, cost, baseline))
+                .map(other -> other.withLines(cost.lines()))
                 .orElse(cost);
     }
 

@@ -9,13 +9,14 @@ import dev.postage.report.cost.MetricId;
 import dev.postage.report.cost.Phase;
 import dev.postage.report.cost.SuiteCost;
 import dev.postage.report.runs.Fingerprint;
+import dev.postage.report.runs.PlatformChange;
 import java.util.List;
 import java.util.Optional;
 
 /**
  * Judges the tests and listeners of a suite by limits and a baseline.
  *
- * @param baseline empty when none was asked for; it is comparable only if every condition is the same
+ * @param baseline empty when none was asked for; it is comparable only if every condition but the platform is the same
  * @param commandLine limits given on the command line
  */
 public record SuiteJudge(Optional<SavedSuite> baseline, List<ScopedLimit> commandLine) {
@@ -37,7 +38,8 @@ public record SuiteJudge(Optional<SavedSuite> baseline, List<ScopedLimit> comman
                 unmeasured(suite),
                 List.of(),
                 List.of(),
-                comparable.map(saved -> SuiteGaps.of(suite, tests, saved)).orElse(SuiteGaps.NONE));
+                comparable.map(saved -> SuiteGaps.of(suite, tests, saved)).orElse(SuiteGaps.NONE),
+                Optional.empty());
     }
 
     private List<Fingerprint.Difference> differences(SuiteCost suite) {
@@ -45,7 +47,8 @@ public record SuiteJudge(Optional<SavedSuite> baseline, List<ScopedLimit> comman
                 .flatMap(saved -> saved.file().scenarios().values().stream())
                 .map(Recorded::fingerprint)
                 .distinct()
-                .flatMap(conditions -> conditions.differencesTo(suite.fingerprint()).stream())
+                .flatMap(conditions ->
+                        PlatformChange.obstaclesAmong(conditions.differencesTo(suite.fingerprint())).stream())
                 .distinct()
                 .toList();
     }

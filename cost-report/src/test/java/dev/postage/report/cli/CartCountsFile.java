@@ -69,8 +69,16 @@ final class CartCountsFile {
     }
 
     static RawCounts file(List<PointCounts> points, CodeCounts code) {
+        return file(points, code, Map.of());
+    }
+
+    /** @param platform replaces or adds entries of the fingerprint */
+    static RawCounts file(List<PointCounts> points, CodeCounts code, Map<String, String> platform) {
+        TreeMap<String, String> conditions =
+                new TreeMap<>(Map.of("java.runtime.version", "17.0.15+6", "unit.counted", "outside-intrinsics"));
+        conditions.putAll(platform);
         return new RawCounts(
-                new TreeMap<>(Map.of("java.runtime.version", "17.0.15+6", "unit.counted", "outside-intrinsics")),
+                conditions,
                 0,
                 new Coverage(1, 1, 0, 0, List.of(), List.of()),
                 List.of(),

@@ -55,10 +55,15 @@ final class OtherBuildTest {
 
     @Test
     void doesNotBlameTheProgramForACostlierJdk() throws Exception {
-        assertThat(verdict(update(100, 5_000))).isInstanceOf(Verdict.NotComparable.class);
-        assertThat(verdict(update(100, 5_000), "instructions<=50000")).isEqualTo(new Verdict.Pass());
+        assertThat(verdict(update(100, 5_000))).isEqualTo(new Verdict.Pass());
         assertThat(verdict(update(100, 5_000), "instructions<=40000")).isInstanceOf(Verdict.Breach.class);
-        assertThat(verdict(update(100, 5_000), "blocks<=200")).isInstanceOf(Verdict.NotComparable.class);
+    }
+
+    @Test
+    void cannotTellWithoutLinesIfBothTheProgramAndTheJdkCostMore() throws Exception {
+        assertThat(verdict(update(1_600, 2_000))).isInstanceOf(Verdict.NotComparable.class);
+        assertThat(verdict(update(1_600, 2_000), "instructions<=50000")).isEqualTo(new Verdict.Pass());
+        assertThat(verdict(update(1_600, 2_000), "blocks<=200")).isInstanceOf(Verdict.NotComparable.class);
     }
 
     @Test

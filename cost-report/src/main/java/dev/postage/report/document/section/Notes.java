@@ -10,6 +10,7 @@ import dev.postage.report.document.text.ClockNotes;
 import dev.postage.report.document.text.ExactnessFormatter;
 import dev.postage.report.document.text.HandoverNotes;
 import dev.postage.report.document.text.LimitFormatter;
+import dev.postage.report.document.text.PlatformNotes;
 import dev.postage.report.document.text.SpreadFormatter;
 import dev.postage.report.document.text.ThreadNotes;
 import dev.postage.report.document.text.TimeNotes;
@@ -47,7 +48,7 @@ final class Notes {
                 .items(Tone.WARNING, report.suites().isEmpty() ? UpgradeSections.warnings(report) : List.of())
                 .items(Tone.WARNING, UnitNotes.notes(report))
                 .items(Tone.WARNING, ofEachProgram(report, BaselineNotes::otherEnvironment))
-                .items(Tone.WARNING, ofEachProgram(report, BaselineNotes::otherJavaBuild))
+                .items(Tone.WARNING, PlatformNotes.notes(report))
                 .items(Tone.WARNING, UncheckedLimits.others(report))
                 .items(Tone.WARNING, ofEach(report, Notes::loosenedLimits))
                 .items(Tone.WARNING, ofEachProgram(report, PeerSections::changedOptions))

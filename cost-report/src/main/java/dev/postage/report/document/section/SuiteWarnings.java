@@ -7,6 +7,7 @@ import dev.postage.report.document.TestSuite.Test;
 import dev.postage.report.document.text.CauseFormatter;
 import dev.postage.report.document.text.MetricWords;
 import dev.postage.report.document.text.PlainText;
+import dev.postage.report.document.text.PlatformNotes;
 import dev.postage.report.document.text.UncountedMetrics;
 import dev.postage.report.verdict.LimitCheck.Outcome;
 import java.util.ArrayList;
@@ -176,6 +177,8 @@ record SuiteWarnings(TestSuite suite, boolean upgrade) {
                     + (upgrade ? "." : ". Save it again."));
         }
         List<String> notes = new ArrayList<>();
+        baseline.otherPlatform()
+                .ifPresent(effect -> notes.addAll(PlatformNotes.notes(effect, "Baseline " + baseline.name())));
         addList(
                 notes,
                 "The baseline does not have %s, so its growth was not checked. Save the baseline again.",

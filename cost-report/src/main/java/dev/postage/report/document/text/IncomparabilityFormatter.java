@@ -4,6 +4,7 @@ import dev.postage.report.cost.Amount;
 import dev.postage.report.cost.BackgroundCost;
 import dev.postage.report.cost.MetricId;
 import dev.postage.report.runs.Fingerprint;
+import dev.postage.report.runs.PlatformChange;
 import dev.postage.report.runs.Unit;
 import dev.postage.report.verdict.ComplexityLimits;
 import dev.postage.report.verdict.Verdict.Obstacle;
@@ -39,7 +40,13 @@ public final class IncomparabilityFormatter {
     /** Explains one obstacle to the comparison with the named baseline. */
     public static List<Reason> reasons(Obstacle obstacle, String baseline) {
         if (obstacle instanceof Obstacle.OtherFingerprint other) {
-            return conditions(other.differences(), baseline);
+            return PlatformChange.obstaclesAmong(other.differences()).isEmpty()
+                    ? List.of(
+                            reason(
+                                    "A limit on growth cannot be checked, because either your change or the platform may have moved the cost."),
+                            reason("Check the change on the platform of baseline " + baseline
+                                    + " and save it there, or keep a baseline for each platform."))
+                    : conditions(other.differences(), baseline);
         }
         if (obstacle instanceof Obstacle.FailedClasses failed) {
             return List.of(new Reason(

@@ -48,7 +48,7 @@ public final class UncheckedLimits {
                     : " Save one with --save-baseline NAME and pass --baseline NAME.";
             return Optional.of(limits + " on growth, because there is no baseline to compare with." + advice);
         }
-        // for another Java build or another date, BaselineNotes or ClockNotes gives the reason
+        // for another platform or another date, PlatformNotes or ClockNotes gives the reason
         Earlier baseline = measured.judgement().baseline().get();
         boolean lacksSpread =
                 (baseline.otherBuild().isEmpty() && !baseline.dateCorrected()) || nothingChecked(measured);

@@ -13,6 +13,7 @@ import dev.postage.report.verdict.ExitCode;
 import dev.postage.report.verdict.Judge;
 import dev.postage.report.verdict.Judged;
 import dev.postage.report.verdict.Limit;
+import dev.postage.report.verdict.ScenarioOnPlatform;
 import dev.postage.report.verdict.ScenarioResult;
 import dev.postage.report.verdict.Verdict;
 import java.io.IOException;
@@ -74,7 +75,9 @@ public record BaselinePolicy(AnnotatedTest test, TestMode mode, TestBaselines ba
                 .among(baselines.entries(obsolete));
         Judged compared = old.isPresent() ? judge(asNew.cost(), old) : asNew;
         // the meter finds source lines only if it saves, or sees the breach itself
-        boolean lacksLines = !saves(own) && !Culprits.mayExplain(asNew) && Culprits.mayExplain(compared);
+        boolean lacksLines = !saves(own)
+                && !Culprits.mayExplain(asNew)
+                && (Culprits.mayExplain(compared) || ScenarioOnPlatform.needsLines(compared));
         if (lacksLines || !settings(old).equals(settings(own))) {
             return outcome(meter.measure(settings(old), cost -> judge(cost, old), saves(own)), old, meter);
         }

@@ -120,6 +120,7 @@ public final class TestMeter implements TestCheck.Meter, Listener {
         Stream<String> counted = Stream.of(
                         System.getProperty("java.vendor"),
                         Runtime.version(),
+                        System.getProperty("os.name"),
                         System.getProperty("os.arch"),
                         plan.inheritedOptions(),
                         plan.inside(),

@@ -3,6 +3,7 @@ package dev.postage.report.measure.suite;
 import dev.postage.agent.counts.Coverage;
 import dev.postage.agent.counts.RawCounts;
 import dev.postage.report.runs.Fingerprint;
+import dev.postage.report.runs.PlatformChange;
 import dev.postage.report.runs.Unit;
 import java.util.Arrays;
 import java.util.List;
@@ -10,18 +11,11 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** Selects the conditions that must match before the counts of two JVMs that users started can be added or compared. */
+/** Selects the conditions that decide whether the counts of two JVMs that users started can be added or compared. */
 final class SuiteFingerprint {
-    /** The agent's entries that are compared unchanged. */
-    private static final List<String> RELEVANT = List.of(
-            "array.header",
-            Fingerprint.JAVA_VERSION,
-            "java.vendor",
-            "java.vm.name",
-            "object.alignment",
-            "os.arch",
-            "pinned",
-            "reference.size");
+    /** The agent's entries that are taken over unchanged, besides those of the platform. */
+    private static final List<String> RELEVANT =
+            List.of("array.header", "object.alignment", "pinned", "reference.size");
 
     /** Marks agents such as Mockito's, which are ignored because they attach only in JVMs whose tests need them. */
     private static final String ATTACHED = " (attached)";
@@ -34,7 +28,7 @@ final class SuiteFingerprint {
     static Fingerprint of(RawCounts counts) {
         Map<String, String> entries = counts.fingerprint();
         TreeMap<String, String> relevant = new TreeMap<>(entries);
-        relevant.keySet().retainAll(RELEVANT);
+        relevant.keySet().removeIf(name -> !RELEVANT.contains(name) && !PlatformChange.ENTRIES.contains(name));
         Unit unit =
                 "instructions".equals(entries.get(Fingerprint.COUNTED)) ? Unit.INSTRUCTIONS : Unit.OUTSIDE_INTRINSICS;
         relevant.put(Fingerprint.UNIT, unit.label());

@@ -112,7 +112,8 @@ public record SuiteGate(
                     judged.unmeasured(),
                     judged.causes(),
                     judged.notices(),
-                    judged.gaps());
+                    judged.gaps(),
+                    judged.platform());
         }
         return judged;
     }

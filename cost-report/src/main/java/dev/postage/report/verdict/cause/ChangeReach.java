@@ -132,17 +132,23 @@ final class ChangeReach {
         return indirect;
     }
 
-    /** The changed declarations of the classes that a test ran, or that its methods name. */
+    /** The changed declarations of the {@linkplain #classesUsedBy classes that a test uses}. */
     List<CodeChange> declarationsUsedBy(OwnGrowth test) {
+        Set<String> classes = classesUsedBy(test);
+        return indirect.stream()
+                .filter(change ->
+                        isDeclarative(change) && classes.contains(change.key().className()))
+                .toList();
+    }
+
+    /** The project's classes that a test ran, and all that their methods name. */
+    Set<String> classesUsedBy(OwnGrowth test) {
         Set<String> classes = new HashSet<>();
         test.code().filter(methods::containsKey).forEach(method -> {
             classes.add(method.className());
             classes.addAll(methods.get(method).classesUsed());
         });
-        return indirect.stream()
-                .filter(change ->
-                        isDeclarative(change) && classes.contains(change.key().className()))
-                .toList();
+        return classes;
     }
 
     /** The changes through which an earlier test may have left other values in the static fields that this one reads. */

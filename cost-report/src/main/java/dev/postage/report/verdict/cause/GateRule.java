@@ -25,6 +25,12 @@ public record GateRule(SavedSuite baseline, boolean strict, Rerun rerun) {
 
     /** The verdict on a suite that was checked against its strict limits. */
     public JudgedSuite apply(JudgedSuite checked) {
+        return SuiteOnPlatform.of(checked, baseline)
+                .map(moved -> moved.judge(this::judge))
+                .orElseGet(() -> judge(checked));
+    }
+
+    private JudgedSuite judge(JudgedSuite checked) {
         JudgedSuite small = CauseFinder.explain(checked.map(rerun::clear), baseline, CauseFinder.Growth.SMALL);
         if (strict && baseline.released()) {
             return small;

@@ -1,0 +1,101 @@
+package dev.postage.report.verdict.cause;
+
+import dev.postage.report.baseline.DefaultLimit;
+import dev.postage.report.baseline.Recorded;
+import dev.postage.report.baseline.SavedSuite;
+import dev.postage.report.baseline.SuiteLimits;
+import dev.postage.report.cost.MetricId;
+import dev.postage.report.cost.Phase;
+import dev.postage.report.cost.SuiteCost;
+import dev.postage.report.cost.code.CodeDiff;
+import dev.postage.report.runs.Fingerprint;
+import dev.postage.report.runs.PlatformChange;
+import dev.postage.report.verdict.JudgedSuite;
+import dev.postage.report.verdict.JudgedTest;
+import dev.postage.report.verdict.PlatformEffect;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * Judges a suite against a baseline from another platform twice: with the highest and with the lowest share that the
+ * platform can have in each row. If the two verdicts on a row differ, there is none.
+ */
+final class SuiteOnPlatform {
+    private final JudgedSuite checked;
+    private final Map<Fingerprint, PlatformChange> platforms;
+    private final ChangeReach reach;
+
+    private SuiteOnPlatform(JudgedSuite checked, SavedSuite baseline, Map<Fingerprint, PlatformChange> platforms) {
+        SuiteCost suite = checked.cost();
+        this.checked = checked;
+        this.platforms = platforms;
+        this.reach =
+                new ChangeReach(CodeDiff.between(baseline.code(), suite.code()), suite.code(), suite.methodCosts());
+    }
+
+    /** Empty unless a row is compared with an entry from another platform. */
+    static Optional<SuiteOnPlatform> of(JudgedSuite checked, SavedSuite baseline) {
+        Map<Fingerprint, PlatformChange> platforms = new LinkedHashMap<>();
+        entries(checked)
+                .map(Recorded::fingerprint)
+                .distinct()
+                .flatMap(conditions ->
+                        PlatformChange.between(conditions, checked.cost().fingerprint()).stream())
+                .forEach(change -> platforms.put(change.before(), change));
+        return platforms.isEmpty() ? Optional.empty() : Optional.of(new SuiteOnPlatform(checked, baseline, platforms));
+    }
+
+    private static Stream<Recorded> entries(JudgedSuite suite) {
+        return suite.tests().stream()
+                .flatMap(row -> row.entry(Phase.STEADY).stream())
+                .map(SavedSuite.Entry::costs);
+    }
+
+    JudgedSuite judge(UnaryOperator<JudgedSuite> gate) {
+        JudgedSuite lenient = adjusted(EntryOnPlatform::highest);
+        JudgedSuite verdict = gate.apply(lenient);
+        List<String> unclear = growOnlyIn(gate.apply(adjusted(EntryOnPlatform::lowest)), verdict);
+        List<String> excused = growOnlyIn(checked, lenient).stream()
+                .filter(row -> !unclear.contains(row))
+                .toList();
+        String origin = platforms.values().iterator().next().origin();
+        return verdict.with(new PlatformEffect(origin, missingMetrics(), Optional.empty(), excused, unclear));
+    }
+
+    private JudgedSuite adjusted(Function<EntryOnPlatform, SavedSuite.Entry> bound) {
+        return checked.map(row -> row.against(
+                onPlatform(row, Phase.COLD).map(bound).or(row::firstBefore),
+                onPlatform(row, Phase.STEADY).map(bound).or(row::laterBefore)));
+    }
+
+    private Optional<EntryOnPlatform> onPlatform(JudgedTest row, Phase phase) {
+        return row.entry(phase)
+                .filter(entry -> row.compared().available(phase) == phase
+                        && platforms.containsKey(entry.costs().fingerprint()))
+                .map(entry -> new EntryOnPlatform(
+                        entry, row, phase, platforms.get(entry.costs().fingerprint()), reach));
+    }
+
+    private static List<String> growOnlyIn(JudgedSuite one, JudgedSuite other) {
+        return IntStream.range(0, one.tests().size())
+                .filter(row -> !one.tests().get(row).grown().isEmpty()
+                        && other.tests().get(row).grown().isEmpty())
+                .mapToObj(row -> one.tests().get(row).cost().names().get(0))
+                .distinct()
+                .toList();
+    }
+
+    private List<MetricId> missingMetrics() {
+        return SuiteLimits.failing(checked.cost().metrics()).stream()
+                .map(DefaultLimit::metric)
+                .filter(metric -> entries(checked)
+                        .anyMatch(entry -> !entry.figures().metrics().contains(metric)))
+                .toList();
+    }
+}
