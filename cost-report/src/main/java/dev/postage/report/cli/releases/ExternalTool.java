@@ -3,6 +3,7 @@ package dev.postage.report.cli.releases;
 import dev.postage.report.launch.Cleanup;
 import dev.postage.report.launch.LaunchException;
 import dev.postage.report.launch.Secrets;
+import dev.postage.report.launch.process.WindowsArguments;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -66,8 +67,9 @@ public record ExternalTool(Path directory, Map<String, String> variables, String
     }
 
     private Process started(List<String> command) throws LaunchException {
-        ProcessBuilder builder =
-                new ProcessBuilder(command).directory(directory.toFile()).redirectErrorStream(true);
+        ProcessBuilder builder = new ProcessBuilder(WindowsArguments.quotedIfNeeded(command))
+                .directory(directory.toFile())
+                .redirectErrorStream(true);
         // in a Git hook, these would make a build or a test that runs Git work on the user's repository
         builder.environment().keySet().removeIf(Git.LOCAL_VARIABLE.asMatchPredicate());
         builder.environment().putAll(variables);
