@@ -72,7 +72,7 @@ public record PlatformChange(Fingerprint before, Fingerprint now) {
     /** The baseline's platform, such as {@code Linux, amd64, Debian, 17.0.15+6}. */
     public String origin() {
         return Stream.of(SYSTEM, "os.arch", "java.vendor", Fingerprint.JAVA_VERSION)
-                .map(before.entries()::get)
+                .map(name -> before.entries().get(name))
                 .filter(Objects::nonNull)
                 .collect(Collectors.joining(", "));
     }

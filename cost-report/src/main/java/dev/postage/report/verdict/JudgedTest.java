@@ -169,7 +169,8 @@ public record JudgedTest(
         return checks.stream()
                 .filter(check -> check.outcome() == LimitCheck.Outcome.UNCHECKED)
                 .map(check -> check.limit().measure())
-                .filter(measure -> before(measure.phase()).isPresent())
+                .filter(measure -> before(measure.phase()).isPresent()
+                        && meanBefore(measure).isEmpty())
                 .map(Measure::id);
     }
 }

@@ -47,7 +47,8 @@ final class ReadPlatformTest extends ReadCommandFixture {
         count("adds", platform, value, own, jdk);
         assertThat(read(exitCode, COUNTS, "--baseline", "main").out())
                 .as(change)
-                .containsIgnoringWhitespaces(text);
+                .containsIgnoringWhitespaces(text)
+                .doesNotContain("Not in the baseline", "does not have");
     }
 
     @Test

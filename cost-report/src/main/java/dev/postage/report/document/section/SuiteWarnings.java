@@ -190,6 +190,9 @@ record SuiteWarnings(TestSuite suite, boolean upgrade) {
                         .filter(check -> !baseline.missingMetrics()
                                 .contains(check.measure().id()))
                         .map(TestSuite.Check::name)
+                        .filter(name -> baseline.otherPlatform()
+                                .filter(effect -> effect.unclear().contains(name))
+                                .isEmpty())
                         .distinct()
                         .toList());
         return notes;

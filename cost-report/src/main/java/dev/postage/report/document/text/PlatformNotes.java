@@ -29,10 +29,7 @@ public final class PlatformNotes {
                                 .stream()));
         return Stream.concat(
                         general.distinct(),
-                        listed(
-                                "The JDK's classes cost more or less here for unchanged lines, so that part was not checked, and limits start from the baseline plus: ",
-                                adjusted,
-                                "."))
+                        listed("Put down to the platform, and added to the baseline unchecked: ", adjusted, "."))
                 .toList();
     }
 
@@ -51,7 +48,7 @@ public final class PlatformNotes {
                 ? Stream.empty()
                 : Stream.of(MetricFormatter.list(
                                 moved, metric -> Numbers.signed(new Amount(metric.of(added), measured.messages())))
-                        + " (" + measured.name() + ")");
+                        + " inside the JDK (" + measured.name() + ")");
     }
 
     /**
@@ -72,7 +69,7 @@ public final class PlatformNotes {
                                         + PlainText.enumerated(missing) + ".")
                                 .filter(note -> !missing.isEmpty()),
                         listed(
-                                "Grew only inside the JDK's classes, which is put down to the platform: ",
+                                "Growth inside the JDK was put down to the platform, and added to the baseline unchecked: ",
                                 effect.excused(),
                                 "."))
                 .flatMap(notes -> notes)

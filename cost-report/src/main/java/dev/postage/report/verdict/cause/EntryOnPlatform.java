@@ -49,7 +49,12 @@ final class EntryOnPlatform {
                         .anyMatch(metric -> metric.startsWith("file.") || metric.startsWith("socket."));
     }
 
-    /** The most that the entry's code can cost on this platform. */
+    /** What the entry's code costs on this platform, as far as that is known. */
+    SavedSuite.Entry likely() {
+        return entry.adjusted(explained(), Counts.ZERO);
+    }
+
+    /** The most that it can cost. */
     SavedSuite.Entry highest() {
         Counts oneTime = entry.details()
                 .flatMap(before -> row.cost()

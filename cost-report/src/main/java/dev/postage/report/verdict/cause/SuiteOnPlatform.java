@@ -7,8 +7,10 @@ import dev.postage.report.baseline.SuiteLimits;
 import dev.postage.report.cost.MetricId;
 import dev.postage.report.cost.Phase;
 import dev.postage.report.cost.SuiteCost;
+import dev.postage.report.cost.TestCost;
 import dev.postage.report.cost.code.CodeDiff;
 import dev.postage.report.runs.Fingerprint;
+import dev.postage.report.runs.MethodKey;
 import dev.postage.report.runs.PlatformChange;
 import dev.postage.report.verdict.JudgedSuite;
 import dev.postage.report.verdict.JudgedTest;
@@ -17,14 +19,16 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Judges a suite against a baseline from another platform twice: with the highest and with the lowest share that the
- * platform can have in each row. If the two verdicts on a row differ, there is none.
+ * Judges a suite against a baseline from another platform. A row gets a verdict only if that is the same with the highest
+ * and with the lowest share that the platform can have in its cost.
  */
 final class SuiteOnPlatform {
     private final JudgedSuite checked;
@@ -58,20 +62,35 @@ final class SuiteOnPlatform {
     }
 
     JudgedSuite judge(UnaryOperator<JudgedSuite> gate) {
-        JudgedSuite lenient = adjusted(EntryOnPlatform::highest);
-        JudgedSuite verdict = gate.apply(lenient);
-        List<String> unclear = growOnlyIn(gate.apply(adjusted(EntryOnPlatform::lowest)), verdict);
-        List<String> excused = growOnlyIn(checked, lenient).stream()
-                .filter(row -> !unclear.contains(row))
+        Set<MethodKey> unclear = growOnlyIn(
+                gate.apply(checked.map(row -> adjusted(row, EntryOnPlatform::lowest))),
+                gate.apply(checked.map(row -> adjusted(row, EntryOnPlatform::highest))));
+        JudgedSuite likely = checked.map(row -> adjusted(row, EntryOnPlatform::likely));
+        // without its entries, a row cannot grow
+        JudgedSuite verdict = gate.apply(likely.map(
+                row -> unclear.contains(row.cost().method()) ? row.against(Optional.empty(), Optional.empty()) : row));
+        List<JudgedTest> rows = IntStream.range(0, likely.tests().size())
+                .mapToObj(row ->
+                        withEntriesOf(likely.tests().get(row), verdict.tests().get(row)))
                 .toList();
         String origin = platforms.values().iterator().next().origin();
-        return verdict.with(new PlatformEffect(origin, missingMetrics(), Optional.empty(), excused, unclear));
+        return verdict.explained(rows, verdict.causes(), verdict.notices())
+                .with(new PlatformEffect(
+                        origin,
+                        missingMetrics(),
+                        Optional.empty(),
+                        names(growOnlyIn(checked, likely)),
+                        names(unclear)));
     }
 
-    private JudgedSuite adjusted(Function<EntryOnPlatform, SavedSuite.Entry> bound) {
-        return checked.map(row -> row.against(
+    private JudgedTest adjusted(JudgedTest row, Function<EntryOnPlatform, SavedSuite.Entry> bound) {
+        return row.against(
                 onPlatform(row, Phase.COLD).map(bound).or(row::firstBefore),
-                onPlatform(row, Phase.STEADY).map(bound).or(row::laterBefore)));
+                onPlatform(row, Phase.STEADY).map(bound).or(row::laterBefore));
+    }
+
+    private static JudgedTest withEntriesOf(JudgedTest compared, JudgedTest judged) {
+        return new JudgedTest(judged.cost(), compared.firstBefore(), compared.laterBefore(), judged.checks());
     }
 
     private Optional<EntryOnPlatform> onPlatform(JudgedTest row, Phase phase) {
@@ -82,13 +101,16 @@ final class SuiteOnPlatform {
                         entry, row, phase, platforms.get(entry.costs().fingerprint()), reach));
     }
 
-    private static List<String> growOnlyIn(JudgedSuite one, JudgedSuite other) {
+    private static Set<MethodKey> growOnlyIn(JudgedSuite one, JudgedSuite other) {
         return IntStream.range(0, one.tests().size())
                 .filter(row -> !one.tests().get(row).grown().isEmpty()
                         && other.tests().get(row).grown().isEmpty())
-                .mapToObj(row -> one.tests().get(row).cost().names().get(0))
-                .distinct()
-                .toList();
+                .mapToObj(row -> one.tests().get(row).cost().method())
+                .collect(Collectors.toSet());
+    }
+
+    private static List<String> names(Set<MethodKey> rows) {
+        return rows.stream().map(TestCost::nameOf).distinct().sorted().toList();
     }
 
     private List<MetricId> missingMetrics() {
