@@ -274,6 +274,11 @@
             <forkCount>${test.forks}</forkCount>
             <argLine>${test.jvm}</argLine>
             <excludedGroups>${excluded.tags}</excludedGroups>
+            <excludes>
+              <!-- a process test whose name starts with Test would run twice -->
+              <exclude>**/*IT.java</exclude>
+              <exclude>**/*$*</exclude>
+            </excludes>
             <skipTests>${skip.unit.tests}</skipTests>
             <systemPropertyVariables>
               <!-- each JVM writes its own at its end -->
