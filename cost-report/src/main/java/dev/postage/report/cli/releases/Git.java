@@ -10,13 +10,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Runs Git in a folder.
  *
  * @param variables added to its environment, which inherits no {@link #LOCAL_VARIABLE}
+ * @param settings each as {@code NAME=VALUE}
  */
-record Git(Path directory, Map<String, String> variables, Cleanup cleanup) {
+record Git(Path directory, Map<String, String> variables, List<String> settings, Cleanup cleanup) {
     /** No hooks, an author for temporary commits, and no side effects on the user's submodules. */
     private static final List<String> SETTINGS = List.of(
             "core.hooksPath=/dev/null", "user.name=Postage", "user.email=postage@localhost", "submodule.recurse=false");
@@ -31,13 +33,21 @@ record Git(Path directory, Map<String, String> variables, Cleanup cleanup) {
     private static final Pattern GITLINK = Pattern.compile("(?:^|\0)160000 ([0-9a-f]+) \\d\t([^\0]+)");
 
     Git(Path directory, Cleanup cleanup) {
-        this(directory, Map.of(), cleanup);
+        this(directory, Map.of(), SETTINGS, cleanup);
     }
 
     Git with(String variable, String value) {
         Map<String, String> all = new HashMap<>(variables);
         all.put(variable, value);
-        return new Git(directory, all, cleanup);
+        return new Git(directory, all, settings, cleanup);
+    }
+
+    Git configured(List<String> more) {
+        return new Git(
+                directory,
+                variables,
+                Stream.concat(settings.stream(), more.stream()).toList(),
+                cleanup);
     }
 
     /** A copy that has this process's value of a variable, if it is set. */
@@ -93,11 +103,11 @@ record Git(Path directory, Map<String, String> variables, Cleanup cleanup) {
 
     ExternalTool.Result run(String... words) throws LaunchException, InterruptedException {
         List<String> command = new ArrayList<>(List.of("git"));
-        SETTINGS.forEach(setting -> command.addAll(List.of("-c", setting)));
+        settings.forEach(setting -> command.addAll(List.of("-c", setting)));
         command.addAll(List.of(words));
         // build servers pass safe.directory and credentials this way
-        Git configured = inheriting("GIT_CONFIG_COUNT").inheriting("GIT_CONFIG_PARAMETERS");
-        return new ExternalTool(directory, configured.variables, "git cannot be started: put it on the PATH")
+        Git complete = inheriting("GIT_CONFIG_COUNT").inheriting("GIT_CONFIG_PARAMETERS");
+        return new ExternalTool(directory, complete.variables, "git cannot be started: put it on the PATH")
                 .run(command, cleanup);
     }
 }

@@ -7,12 +7,13 @@ import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * A repository that reads the objects and settings of the user's, and keeps whatever Git, a filter or a build writes.
+ * A repository that reads the objects and settings of the user's, and keeps whatever Git, Git LFS or a build writes.
  *
  * <p>It is laid out as gitrepository-layout(5) describes. {@code git clone --shared} would rename the refs and the
  * remote that builds ask for, and cannot share the objects of a shallow clone.
@@ -31,6 +32,8 @@ record PrivateClone(SourceRepository source, Path folder) {
             auto = 0
             [maintenance]
             auto = false
+            [lfs]
+            storage = lfs
             [core]
             bare = false
             worktree = %s
@@ -65,13 +68,21 @@ record PrivateClone(SourceRepository source, Path folder) {
         }
         write("HEAD", Stream.of(head));
         write("config", configuration(head).lines());
-        write("packed-refs", source.refs().stream());
+        writeRefs(source.refs());
         write(
                 "objects/info/alternates",
                 Stream.concat(Stream.of(source.common()), others.stream().map(PrivateClone::directory))
                         .map(lender -> withSlashes(lender.resolve("objects"))));
         copy(source.common(), "shallow", "info/attributes", "info/exclude");
         copy(source.directory(), "info/sparse-checkout");
+    }
+
+    private void writeRefs(List<List<String>> refs) throws IOException {
+        write("packed-refs", refs.stream().filter(ref -> ref.size() == 2).map(ref -> String.join(" ", ref)));
+        for (List<String> symbolic : refs.stream().filter(ref -> ref.size() > 2).toList()) {
+            Files.createDirectories(directory().resolve(symbolic.get(1)).getParent());
+            write(symbolic.get(1), Stream.of("ref: " + symbolic.get(2)));
+        }
     }
 
     private String configuration(String head) {
@@ -112,22 +123,64 @@ record PrivateClone(SourceRepository source, Path folder) {
      * @return whether it had the content of all Git LFS files; the others stay pointers
      */
     boolean checkOut() throws LaunchException, InterruptedException {
-        Git git = git().with("GIT_LFS_SKIP_SMUDGE", "1");
+        Git git = converting(folder).with("GIT_LFS_SKIP_SMUDGE", "1");
         git.required("read-tree", "--reset", "-u", "HEAD");
         if (git.required("ls-files", ":(attr:filter=lfs)").isEmpty()) {
             return true;
         }
+        for (String storage : source.settings("^lfs[.]storage$").values()) {
+            copyLfsObjects(source.common().resolve(storage));
+        }
         // this downloads nothing, and fails if Git LFS is not installed
-        return git().run("lfs", "checkout").exitCode() == 0
-                && git.run("lfs", "ls-files").text().lines().noneMatch(line -> line.matches("[0-9a-f]+ - .*"));
+        return converting(folder).run("lfs", "checkout").exitCode() == 0
+                && lfsPointers().isEmpty();
+    }
+
+    /** Git LFS finds the user's objects by itself only if they are in the usual place. */
+    private void copyLfsObjects(Path storage) throws LaunchException, InterruptedException {
+        for (String id : lfsPointers()) {
+            Path object = Path.of("objects", id.substring(0, 2), id.substring(2, 4), id);
+            Path target = directory().resolve("lfs").resolve(object);
+            try {
+                if (Files.exists(storage.resolve(object)) && Files.notExists(target)) {
+                    FileTree.copy(storage.resolve(object), target);
+                }
+            } catch (IOException e) {
+                throw new LaunchException("a Git LFS file cannot be copied from " + storage + ": " + e.getMessage());
+            }
+        }
+    }
+
+    /** The object IDs of the files that lack their content. */
+    private List<String> lfsPointers() throws LaunchException, InterruptedException {
+        return git().run("lfs", "ls-files", "--long")
+                .text()
+                .lines()
+                .filter(line -> line.matches("[0-9a-f]{64} - .*"))
+                .map(line -> line.substring(0, line.indexOf(' ')))
+                .toList();
+    }
+
+    /**
+     * Git with this repository and the files of any folder, which it converts as the user's does. The settings for that
+     * may depend on where a repository is, and a filter that decrypts files keeps its key there.
+     */
+    Git converting(Path files) throws LaunchException, InterruptedException {
+        List<String> settings = new ArrayList<>();
+        source.settings("^(filter[.].*|core[.](autocrlf|eol|attributesfile))$").forEach((name, value) -> {
+            boolean command = name.matches("filter[.](?!lfs[.]).*[.](clean|smudge|process)") && !value.isEmpty();
+            settings.add(name + "=" + (command ? "GIT_DIR=$POSTAGE_SOURCE; " : "") + value);
+        });
+        return gitIn(files)
+                .configured(settings)
+                .with("POSTAGE_SOURCE", source.directory().toString());
     }
 
     Git git() {
         return gitIn(folder);
     }
 
-    /** Git with this repository, and with the files of any folder. */
-    Git gitIn(Path files) {
+    private Git gitIn(Path files) {
         return new Git(files, source.cleanup())
                 .with("GIT_DIR", directory().toString())
                 .with("GIT_WORK_TREE", files.toString());

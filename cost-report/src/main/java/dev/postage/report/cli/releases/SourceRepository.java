@@ -6,7 +6,9 @@ import dev.postage.report.launch.LaunchException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -45,13 +47,29 @@ record SourceRepository(Path directory, Path common, Cleanup cleanup) {
         return reader(directory, cleanup).commit(revision);
     }
 
-    /** Its branches, tags and other refs, as the lines of a {@code packed-refs} file. */
-    List<String> refs() throws LaunchException, InterruptedException {
+    /** Its branches, tags and other refs: each as its hash, its name, and the ref that it points to if it is symbolic. */
+    List<List<String>> refs() throws LaunchException, InterruptedException {
         return reader(directory, cleanup)
-                .required("for-each-ref", "--format=%(objectname) %(refname)")
+                .required("for-each-ref", "--format=%(objectname) %(refname) %(symref)")
                 .lines()
                 .filter(line -> line.matches("[0-9a-f]+ refs/.+"))
+                .map(line -> List.of(line.strip().split(" ", -1)))
                 .toList();
+    }
+
+    /** The settings that apply to it and whose names match a regular expression. */
+    Map<String, String> settings(String names) throws LaunchException, InterruptedException {
+        Map<String, String> settings = new LinkedHashMap<>();
+        for (String entry : reader(directory, cleanup)
+                .run("config", "-z", "--get-regexp", names)
+                .text()
+                .split("\0", -1)) {
+            String[] parts = entry.split("\n", 2);
+            if (parts.length == 2 && parts[0].matches(names)) {
+                settings.put(parts[0], parts[1]);
+            }
+        }
+        return settings;
     }
 
     boolean isShallow() {

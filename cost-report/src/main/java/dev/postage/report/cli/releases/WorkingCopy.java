@@ -116,7 +116,7 @@ public final class WorkingCopy {
     }
 
     private String snapshot(SourceRepository source, Path files) throws LaunchException, InterruptedException {
-        Git git = store(source).gitIn(files);
+        Git git = store(source).converting(files);
         List<String> add = new ArrayList<>(List.of("add", "--update", "--"));
         for (String path : git.submodules().keySet()) {
             Optional<SourceRepository> submodule = repositoryIn(files.resolve(path));

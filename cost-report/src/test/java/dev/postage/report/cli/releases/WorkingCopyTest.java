@@ -85,7 +85,8 @@ final class WorkingCopyTest {
     @Test
     void showsABuildTheUsersTagsBranchesAndRemotes() throws Exception {
         sh(".", "git clone -q app user && cd user && git tag -am v1 v1 && git branch mine");
-        String questions = "git describe --dirty && git rev-parse origin/HEAD mine && git config remote.origin.url";
+        String questions =
+                "git describe --dirty && git rev-parse mine --abbrev-ref origin/HEAD && git config remote.origin.url";
         WorkingCopy user = copy("user");
         Path now = checkOut(user, user.snapshot());
         assertThat(now.resolve(".git")).isDirectory();
@@ -104,14 +105,27 @@ final class WorkingCopyTest {
     }
 
     @Test
+    void runsAFilterThatKeepsItsKeyInTheRepository() throws Exception {
+        sh("lib", """
+                echo 'tr a-z n-za-m' > .git/key && echo 'b filter=crypt' > .gitattributes
+                for way in clean smudge; do git config filter.crypt.$way 'sh "$(git rev-parse --git-dir)/key"'; done
+                echo old > b && git add . && git commit -qm b && echo new > b
+                """);
+        WorkingCopy lib = copy("lib");
+        assertThat(checkOut(lib, "HEAD").resolve("b")).hasContent("old");
+        assertThat(checkOut(lib, lib.snapshot()).resolve("b")).hasContent("new");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"true", "git config lfs.storage large", "git config lfs.storage \"$PWD/.git/large\""})
     @Tag("ci")
-    void usesTheLfsFilesThatArePresentAndDownloadsNone() throws Exception {
+    void usesTheLfsFilesThatArePresentAndDownloadsNone(String setup) throws Exception {
         sh(
                 "lib",
                 "git lfs install --local && git lfs track '*.png' && for name in here absent edited; do"
                         + " echo $name > $name.png; done && git add . && git commit -qm b");
         sh(".", "GIT_LFS_SKIP_SMUDGE=1 git clone -q \"file://$PWD/lib\" user");
-        sh("user", "git lfs install --local && git lfs pull -I here.png && echo new > edited.png");
+        sh("user", setup + " && git lfs install --local && git lfs pull -I here.png && echo new > edited.png");
         String before = usersFiles();
         WorkingCopy user = copy("user");
         Path now = checkOut(user, user.snapshot());
