@@ -6,6 +6,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -20,6 +21,11 @@ public final class CommandSecrets {
     private static final Pattern SETTING = Pattern.compile(
             "(?<![\\w./-])(-[\\w.-]++(?=\\s)|[\\w.-]++(?=[\\\\'\"]*\\s*[=:]))(?=[\\\\'\"]*[\\s=:]+[\\\\'\"]*(?i:(?:bearer|basic|token|apikey) )?"
                     + VALUE + ")");
+
+    /** An XML element, or a nested field of a form such as {@code user[password]}. */
+    private static final Pattern ELEMENT = Pattern.compile("[<\\[]([\\w:.-]+)(?:(?: [^<>]*)?>|]=)([^<&'\"\\s]+)");
+
+    private static final Pattern PASSWORD = Pattern.compile("(?i)passw|secret");
 
     private static final Pattern CREDENTIALS =
             Pattern.compile("-[uUab]|--(proxy-)?user|(?i:.*(authorization|cookie|bearer|session(id)?|sig(nature)?))");
@@ -41,26 +47,36 @@ public final class CommandSecrets {
 
     /** Whether any is written out in the text, even one that is too short to be hidden in other text. */
     public static boolean areIn(String text) {
+        String literal = withoutVariables(text);
         return !in(text).isEmpty()
-                || CredentialOptions.in(withoutVariables(text)).anyMatch(value -> !value.endsWith("\0"));
+                || Stream.concat(CredentialOptions.in(literal), named(literal, PASSWORD.asPredicate()))
+                        .anyMatch(CommandSecrets::isWrittenOut);
     }
 
     /** Those that are written out in the text. */
     public static Set<String> in(String text) {
         String literal = withoutVariables(text);
-        Stream<String> named = SETTING.matcher(literal)
-                .results()
-                .filter(setting -> Redaction.suggestsSecret(setting.group(1))
-                        || CREDENTIALS.matcher(setting.group(1)).matches())
-                .map(setting -> setting.group(2));
+        Stream<String> named = named(literal, CREDENTIALS.asMatchPredicate().or(Redaction::suggestsSecret));
         Stream<String> users = USER.matcher(literal).results().map(user -> user.group(1));
         Stream<String> values = Stream.of(named, users, CredentialOptions.in(literal))
                 .flatMap(found -> found)
-                .filter(value -> value.length() > MAX_SHOWN_LENGTH && !value.endsWith("\0"))
+                .filter(CommandSecrets::isWrittenOut)
                 .flatMap(value -> Stream.of(value, value.replaceFirst("^[^:=]*[:=](?=[^=])", "")))
                 .filter(value -> value.length() > MAX_SHOWN_LENGTH);
         return Stream.concat(values, RANDOM.matcher(literal).results().map(MatchResult::group))
                 .collect(Collectors.toSet());
+    }
+
+    private static Stream<String> named(String text, Predicate<String> names) {
+        return Stream.of(SETTING, ELEMENT)
+                .flatMap(form -> form.matcher(text).results())
+                .filter(setting -> names.test(setting.group(1)))
+                .map(setting -> setting.group(2));
+    }
+
+    /** An API key often takes the place of the user, and the password stays empty. */
+    private static boolean isWrittenOut(String value) {
+        return !value.endsWith("\0") && !value.endsWith("\0:") && !value.equals("$");
     }
 
     /** The text with a NUL character in place of each variable. */

@@ -30,14 +30,17 @@ final class CredentialOptions {
             "ldap.*", "-[xLZ]*w");
 
     /** To other tools too, these letters often mean a password, unless the value looks like a port, a file or a setting. */
-    private static final Pattern PASSWORD = Pattern.compile("-[pP] (?![-{]|[\\d:]+$)([^./=]+)");
+    private static final Pattern PASSWORD = Pattern.compile("-[pP] (?![-{$]|[\\d:]+$)([^./=]+)");
 
-    /** The tools whose arguments have those forms for other reasons. */
-    private static final Pattern WITHOUT_PASSWORD = Pattern.compile("ab|cp|mkdir|mvnw?|gradlew?|time");
+    /** {@code user:password} after an option or in a variable, but no header, format, address or URL. */
+    private static final Pattern USER = Pattern.compile("(?!-\\w*[Hw]|--?header|--write-out)(?:-[\\w-]+[ =]|\\w+=)"
+            + "([\\w./@\\\\\\x00-]+:(?![\\s/\\\\:\\x00]|(\\d{1,5}|\\{port})([,:/?]|$)).+)");
 
-    /** {@code user:password} after an option, but no header, address or URL. */
-    private static final Pattern USER = Pattern.compile(
-            "(?!-\\w*H|--?header)-[\\w-]+[ =]([\\w.@\\\\\\x00-]+:(?![\\s/\\\\]|(\\d{1,5}|\\{port})([,:/]|$)).+)");
+    /** The tools whose arguments have those two forms for other reasons. */
+    private static final Pattern WITHOUT_PASSWORD = Pattern.compile("ab|cp|docker(-compose)?|gradlew?|mkdir|mvnw?|npm");
+
+    /** curl accepts a URL without its scheme. */
+    private static final Pattern URL = Pattern.compile("(\\w[\\w.-]*:[^\\s/]+)@[^\\s@]+");
 
     private static final Pattern HEADER =
             Pattern.compile("(?i)[\\w=-]*(?:cookies?[:= ]|authorization: *(?:[a-z]+ )?) *(.+)");
@@ -80,9 +83,9 @@ final class CredentialOptions {
     private static List<Pattern> patternsFor(List<String> words) {
         List<String> names = words.stream()
                 .filter(word -> !word.contains("://"))
-                .map(word -> word.replaceAll(".*/|\\.exe$", ""))
+                .map(word -> word.replaceAll(".*/|\\.(exe|cmd|bat)$", ""))
                 .toList();
-        List<Pattern> patterns = new ArrayList<>(List.of(HEADER));
+        List<Pattern> patterns = new ArrayList<>(List.of(HEADER, URL));
         OF_TOOLS.forEach((tool, option) -> {
             if (names.stream().anyMatch(name -> name.matches(tool))) {
                 patterns.add(Pattern.compile(option + "[ =]?(.+)"));

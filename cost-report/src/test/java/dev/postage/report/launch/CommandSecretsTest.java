@@ -41,6 +41,12 @@ final class CommandSecretsTest {
                 "ldapsearch -xw opal",
                 "./load --login ann:opal",
                 "mkdir -p out && ./load -p opal",
+                "curl ann:opal@localhost:{port}/a",
+                "curl --cert ./client.p12:opal x",
+                "curl -d 'user[password]=opal'",
+                "curl -d '<password>opal</password>'",
+                "WHO=ann:opal; curl -u $WHO x",
+                "time ./load -p opal",
                 "k6 run -e API_KEY=opal"
             })
     void findsAValueByItsName(String command) {
@@ -65,6 +71,12 @@ final class CommandSecretsTest {
                 "redis-benchmark -p 6379 -n {n}",
                 "mysql -p\"$PASSWORD\" -P3306 shop",
                 "./load -p {port} --server localhost:9092",
+                "curl -s \"localhost:{port}?n=[1-{n}]\"",
+                "curl -s localhost:$PORT/orders -w status:%{http_code} -u \"$API_KEY:\"",
+                "seq {n} | xargs -P $(nproc) ./send",
+                "npm run --silent test:load",
+                "docker compose -p shop run --rm redis:alpine",
+                "pytest -q test_load.py::test_orders",
                 "{env:APP_LOAD}"
             })
     void leavesOrdinaryCommandsAlone(String command) {
@@ -76,6 +88,7 @@ final class CommandSecretsTest {
     @ValueSource(
             strings = {
                 "mysql -pabc",
+                "PGPASSWORD=pg pgbench",
                 "curl -su a:b x",
                 "curl -u 'ann:pa$word' x",
                 "curl -u ann:pa\\$word x",
