@@ -7,6 +7,7 @@ import dev.postage.report.runs.Fingerprint;
 import dev.postage.report.runs.MethodKey;
 import dev.postage.report.runs.Observations;
 import dev.postage.report.runs.OwnCode;
+import dev.postage.report.runs.PlatformChange;
 import dev.postage.report.runs.SourceNames;
 import dev.postage.report.runs.TimeEstimate;
 import java.util.List;
@@ -41,6 +42,7 @@ final class PackageSummary {
     private static final Set<String> STABLE = Set.of(
             Fingerprint.PACKAGES,
             Fingerprint.EXPECT,
+            PlatformChange.PROGRAM_DIGEST,
             Observations.DATE,
             Observations.SOCKET_OPTIONS,
             Observations.TEST_INPUTS,

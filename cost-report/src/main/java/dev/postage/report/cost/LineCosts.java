@@ -22,6 +22,7 @@ import java.util.Optional;
  * @param problem why the run failed
  * @param leaks what holds the retained memory; empty unless a limit on it is broken
  * @param smallerSizes the lines at each size but the largest, over the messages of its sample; empty unless they explain a curve
+ * @param system the {@link SystemWork} in the steady cost
  */
 public record LineCosts(
         List<MeasuredLine> lines,
@@ -29,7 +30,8 @@ public record LineCosts(
         List<MeasuredLine> cold,
         Optional<String> problem,
         Optional<Leaks> leaks,
-        Map<Long, List<MeasuredLine>> smallerSizes) {
+        Map<Long, List<MeasuredLine>> smallerSizes,
+        Counts system) {
     /** The run was not made. */
     public static final LineCosts NONE = new LineCosts(List.of(), Map.of(), List.of(), Optional.empty());
 
@@ -42,27 +44,34 @@ public record LineCosts(
     /** Lines without the holders of a leak. */
     public LineCosts(
             List<MeasuredLine> lines, Map<String, Counts> owners, List<MeasuredLine> cold, Optional<String> problem) {
-        this(lines, owners, cold, problem, Optional.empty(), Map.of());
+        this(lines, owners, cold, problem, Optional.empty(), Map.of(), Counts.ZERO);
     }
 
     /** The lines of a steady cost that was counted with the agent's option {@code lines}. */
     public static LineCosts of(CallTree tree, Owners owners) {
-        return new LineCosts(LineCollector.linesOf(tree), owners.split(byCaller(tree)), List.of(), Optional.empty());
+        return new LineCosts(
+                LineCollector.linesOf(tree),
+                owners.split(byCaller(tree)),
+                List.of(),
+                Optional.empty(),
+                Optional.empty(),
+                Map.of(),
+                SystemWork.in(tree));
     }
 
     /** These lines, and those of a cold start that was counted in the same way. */
     public LineCosts withCold(CallTree tree) {
-        return new LineCosts(lines, owners, LineCollector.linesOf(tree), problem, leaks, smallerSizes);
+        return new LineCosts(lines, owners, LineCollector.linesOf(tree), problem, leaks, smallerSizes, system);
     }
 
     /** These lines, and the holders of the retained memory. */
     public LineCosts withLeaks(Leaks found) {
-        return new LineCosts(lines, owners, cold, problem, Optional.of(found), smallerSizes);
+        return new LineCosts(lines, owners, cold, problem, Optional.of(found), smallerSizes, system);
     }
 
     /** These lines, and those at the smaller sizes. */
     public LineCosts withSmallerSizes(Map<Long, List<MeasuredLine>> bySize) {
-        return new LineCosts(lines, owners, cold, problem, leaks, bySize);
+        return new LineCosts(lines, owners, cold, problem, leaks, bySize, system);
     }
 
     /** The run failed for this reason. */

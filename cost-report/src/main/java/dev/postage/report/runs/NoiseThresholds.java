@@ -234,8 +234,14 @@ public final class NoiseThresholds {
     /** How much it may add if other code was edited, which can pass more data to the unchanged code. Observed: a request to the JDK's HTTP server costs 10 % more in 17.0.18 than in 17.0.15. */
     public static final int EDITED_PLATFORM_PERCENT = 25;
 
-    /** The same on another operating system, for code that uses it. Observed: building a path differs by 121 % between Linux and Windows. */
+    /** How much more another operating system may add then. Observed: building a path differs by 121 % between Linux and Windows. */
     public static final int OTHER_SYSTEM_PERCENT = 300;
+
+    /** The proportions of work that allocates freely. */
+    public static final Counts USUAL_COST = new Counts(100, 1, 32);
+
+    /** Without a call tree, how many instructions the JDK is taken to execute for each one in the operating system's classes. */
+    public static final int SYSTEM_CALLEE_FACTOR = 20;
 
     /** The share of a cost by which the same libraries may differ, because hash codes and the lengths of paths do. */
     public static final int PLATFORM_LIBRARY_PERCENT = 2;

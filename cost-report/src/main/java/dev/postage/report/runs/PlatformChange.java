@@ -18,6 +18,9 @@ public record PlatformChange(Fingerprint before, Fingerprint now) {
     /** Name of the entry for the operating system, which older files lack. */
     public static final String SYSTEM = "os.name";
 
+    /** Name of the entry for a digest of the class path. A resource may hold a password, so it is too short to confirm a guess. */
+    public static final String PROGRAM_DIGEST = Fingerprint.PROGRAM + "digest";
+
     /** The names of the entries that identify a platform. */
     public static final List<String> ENTRIES =
             List.of(SYSTEM, "os.arch", "java.vendor", "java.vm.name", Fingerprint.JAVA_VERSION);
@@ -60,13 +63,25 @@ public record PlatformChange(Fingerprint before, Fingerprint now) {
                 part.matcher(difference.now().orElse("")).replaceFirst(""));
     }
 
-    /** Whether the operating system is another, or is unknown. All versions of Windows count as one. */
+    /** Whether both had the same classes, resources and libraries. */
+    public boolean hasSameProgram() {
+        return before.entries().containsKey(PROGRAM_DIGEST) && hasSame(PROGRAM_DIGEST);
+    }
+
+    /**
+     * Whether the operating system is probably another. All versions of Windows count as one. A baseline that names none
+     * is taken to come from Linux, unless its processor differs, as that of any Mac does.
+     */
     public boolean mayBeOtherSystem() {
-        return family(before).isEmpty() || !family(before).equals(family(now));
+        return !family(before).equals(family(now)) || (!before.entries().containsKey(SYSTEM) && !hasSame("os.arch"));
+    }
+
+    private boolean hasSame(String name) {
+        return Objects.equals(before.entries().get(name), now.entries().get(name));
     }
 
     private static String family(Fingerprint conditions) {
-        return conditions.entries().getOrDefault(SYSTEM, "").replaceFirst(" .*", "");
+        return conditions.entries().getOrDefault(SYSTEM, "Linux").replaceFirst(" .*", "");
     }
 
     /** The baseline's platform, such as {@code Linux, amd64, Debian, 17.0.15+6}. */

@@ -1,5 +1,8 @@
 package dev.postage.report.verdict;
 
+import dev.postage.report.baseline.DefaultLimit;
+import dev.postage.report.baseline.Recorded;
+import dev.postage.report.baseline.SuiteLimits;
 import dev.postage.report.cost.MetricId;
 import dev.postage.report.cost.Phase;
 import dev.postage.report.cost.SuiteCost;
@@ -8,6 +11,7 @@ import dev.postage.report.runs.Fingerprint;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /**
  * The tests and listeners of a suite with their checked limits.
@@ -68,10 +72,18 @@ public record JudgedSuite(
     public List<Verdict.Obstacle.UnmeasuredMetric> skippedDefaults() {
         return tests.stream()
                 .flatMap(test -> test.before(Phase.STEADY).stream())
-                .flatMap(recorded -> recorded.limitedBeyond(cost.metrics()).stream())
+                .flatMap(recorded ->
+                        Stream.concat(recorded.limitedBeyond(cost.metrics()).stream(), lostByPlatform(recorded)))
                 .distinct()
                 .map(metric -> Verdict.Obstacle.UnmeasuredMetric.of(metric, cost.uncountedMetrics()))
                 .toList();
+    }
+
+    private Stream<MetricId> lostByPlatform(Recorded entry) {
+        return platform.stream()
+                .flatMap(any -> SuiteLimits.failing(entry.figures().metrics()).stream())
+                .map(DefaultLimit::metric)
+                .filter(metric -> !cost.metrics().contains(metric));
     }
 
     /** The metrics whose growth is limited but which the baseline did not measure. */

@@ -13,26 +13,12 @@ import java.util.Set;
  * program does the same work, the change is the platform's, and the baseline is adjusted by it. Other data can have the
  * same effect, so there is a ceiling.
  *
- * @param otherSystem whether the code uses the operating system, and that may be another
- * @param edited whether any code that ran has changed
+ * @param system what the calls into the operating system cost now, if it is another; otherwise zero
+ * @param edited whether the program may have changed
  * @param metrics those that both sides measured
  */
-public record PlatformRule(boolean otherSystem, boolean edited, List<MetricId> metrics) {
-    /** The classes that each operating system implements in its own way, and the usual ways to reach them. */
-    private static final List<String> SYSTEM_CLASSES = List.of(
-            "java.io.File",
-            "java.io.RandomAccessFile",
-            "java.lang.Process",
-            "java.net.",
-            "java.nio.channels.",
-            "java.nio.file.",
-            "java.security.SecureRandom",
-            "java.util.UUID",
-            "sun.nio.ch.",
-            "sun.nio.fs.",
-            "io.netty.channel.");
-
-    /** It is the program that asks for the others, such as writes and waits, so an update leaves them alone. */
+public record PlatformRule(Counts system, boolean edited, List<MetricId> metrics) {
+    /** It is the program that asks for the others, such as writes and waits, so only another system can move them. */
     private static final Set<MetricType> UP_TO_THE_JDK = Set.of(
             MetricType.TIME,
             MetricType.LOCKS,
@@ -43,9 +29,9 @@ public record PlatformRule(boolean otherSystem, boolean edited, List<MetricId> m
             MetricType.NATIVE_CALLS,
             MetricType.BYTES_COPIED);
 
-    /** Whether the cost of using this class depends on the operating system. */
-    public static boolean isSystemClass(String className) {
-        return SYSTEM_CLASSES.stream().anyMatch(className::startsWith);
+    /** Whether the code uses the operating system, and that is another. */
+    public boolean otherSystem() {
+        return system.instructions() > 0;
     }
 
     /**
@@ -53,19 +39,21 @@ public record PlatformRule(boolean otherSystem, boolean edited, List<MetricId> m
      * beyond the ceiling. All counts are totals of the messages.
      */
     public Counts explained(Counts jdkChange, Counts costBefore, long messages) {
-        if (otherSystem && !edited) {
-            return affected(jdkChange);
-        }
-        long floor = edited ? 0 : NoiseThresholds.PLATFORM_FLOOR * messages;
-        Counts ceiling = ceiling(
-                costBefore, edited ? NoiseThresholds.EDITED_PLATFORM_PERCENT : NoiseThresholds.PLATFORM_PERCENT);
-        return affected(jdkChange).combine(ceiling, (change, most) -> change <= Math.max(most, floor) ? change : 0);
+        Counts floor = jdkChange.map(change -> change > 0 ? NoiseThresholds.PLATFORM_FLOOR * messages : 0);
+        Counts ceiling = edited
+                ? percentOf(costBefore, NoiseThresholds.EDITED_PLATFORM_PERCENT).plus(bySystem(costBefore))
+                : percentOf(costBefore, NoiseThresholds.PLATFORM_PERCENT)
+                        .combine(floor, Math::max)
+                        .plus(system);
+        return affected(jdkChange).combine(ceiling.positivePart(), (change, most) -> change <= most ? change : 0);
     }
 
     /** The most that the platform can have added to work that has changed too, and that had this cost before. */
     public Counts mayHaveAdded(Counts jdkChange, Counts costBefore) {
         return affected(jdkChange)
-                .combine(ceiling(costBefore, NoiseThresholds.PLATFORM_PERCENT), Math::min)
+                .combine(
+                        otherSystem() ? bySystem(costBefore) : percentOf(costBefore, NoiseThresholds.PLATFORM_PERCENT),
+                        Math::min)
                 .positivePart();
     }
 
@@ -77,15 +65,22 @@ public record PlatformRule(boolean otherSystem, boolean edited, List<MetricId> m
                 .positivePart();
     }
 
-    private Counts ceiling(Counts cost, int percentOnSameSystem) {
-        int percent = otherSystem ? NoiseThresholds.OTHER_SYSTEM_PERCENT : percentOnSameSystem;
+    /** One system may allocate for a call where the other only computes. */
+    private Counts bySystem(Counts costBefore) {
+        Counts allocation = NoiseThresholds.USUAL_COST.map(
+                value -> value * costBefore.instructions() / NoiseThresholds.USUAL_COST.instructions());
+        return percentOf(costBefore.combine(allocation, Math::max), NoiseThresholds.OTHER_SYSTEM_PERCENT)
+                .combine(system, Math::min);
+    }
+
+    private static Counts percentOf(Counts cost, int percent) {
         return cost.map(value -> value * percent / 100);
     }
 
     private Counts affected(Counts counts) {
         List<String> labels = metrics.stream()
                 .filter(metric -> metric.type().isBuiltIn() && !SuiteLimits.isOperation(metric))
-                .filter(metric -> otherSystem || UP_TO_THE_JDK.contains(metric.type()))
+                .filter(metric -> (otherSystem() && !edited) || UP_TO_THE_JDK.contains(metric.type()))
                 .map(MetricId::label)
                 .toList();
         return counts.filter(labels::contains);

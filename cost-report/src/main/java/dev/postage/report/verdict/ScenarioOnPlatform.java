@@ -6,6 +6,7 @@ import dev.postage.report.cost.Cost;
 import dev.postage.report.cost.Metric;
 import dev.postage.report.cost.MetricId;
 import dev.postage.report.cost.MetricType;
+import dev.postage.report.cost.SystemWork;
 import dev.postage.report.cost.lines.RepricedLines;
 import dev.postage.report.lines.RecordedLine;
 import dev.postage.report.runs.Counts;
@@ -58,7 +59,6 @@ public final class ScenarioOnPlatform {
     /** Whether the verdict may change if the scenario is judged again with its source lines. */
     public static boolean needsLines(Judged judged) {
         return of(judged)
-                .filter(moved -> !moved.before.lines().isEmpty())
                 .filter(moved -> moved.jdkMovedBeyondSpread()
                         || judged.checks().stream().anyMatch(check -> check.outcome() != LimitCheck.Outcome.HELD))
                 .isPresent();
@@ -80,7 +80,7 @@ public final class ScenarioOnPlatform {
     }
 
     private Share byLines(RepricedLines lines) {
-        PlatformRule rule = rule(lines.edited());
+        PlatformRule rule = rule(lines.edited() || mayBeEdited());
         Counts jdk = change.jdk().change();
         Counts rest = cost.figures().steady().minus(before.figures().steady()).minus(lines.growth());
         // a line's cost includes libraries, so the JDK's own change bounds what it did for the unchanged ones
@@ -91,7 +91,8 @@ public final class ScenarioOnPlatform {
         boolean whole = MetricId.standard().stream().allMatch(metric -> metric.of(explained) == metric.of(unchanged));
         return new Share(
                 explained,
-                rule.mayHaveAdded(jdk.minus(unchanged), doubtful),
+                rule.mayHaveAdded(jdk.minus(unchanged), doubtful)
+                        .plus(lines.edited() && !rule.otherSystem() ? Counts.ZERO : onlyIfUnedited(unchanged)),
                 rule.mayHaveSaved(jdk.minus(unchanged), doubtful),
                 whole && explained.instructions() != 0 ? lines.lines() : before.lines());
     }
@@ -102,19 +103,30 @@ public final class ScenarioOnPlatform {
     }
 
     private Share byMethods() {
-        PlatformRule rule = rule(false);
+        PlatformRule rule = rule(mayBeEdited());
         ChangeByOwner.Part jdk = change.jdk();
         long total = Math.max(1, before.figures().steady().instructions());
         long ownSpread = Math.round(
                 (double) spread(Metric.INSTRUCTIONS) * change.own().before().instructions() / total);
         if (!change.own().movedBeyond(ownSpread) && !librariesMovedBeyond(0)) {
-            return new Share(explained(rule, jdk.change()), Counts.ZERO, Counts.ZERO, before.lines());
+            return new Share(explained(rule, jdk.change()), onlyIfUnedited(jdk.change()), Counts.ZERO, before.lines());
         }
         return new Share(
                 Counts.ZERO,
                 rule.mayHaveAdded(jdk.more(), jdk.before()),
                 rule.mayHaveSaved(Counts.ZERO.minus(jdk.less()), jdk.before()),
                 before.lines());
+    }
+
+    /** What the platform explains too, if the edits have not changed the data. That is likely, but cannot be seen. */
+    private Counts onlyIfUnedited(Counts jdkChange) {
+        return explained(rule(false), jdkChange)
+                .minus(explained(rule(mayBeEdited()), jdkChange))
+                .positivePart();
+    }
+
+    private boolean mayBeEdited() {
+        return !platform.hasSameProgram();
     }
 
     private Counts explained(PlatformRule rule, Counts jdkChange) {
@@ -131,13 +143,26 @@ public final class ScenarioOnPlatform {
         return before.spread().width(metric) + cost.spread().width(metric);
     }
 
-    private PlatformRule rule(boolean editedLines) {
+    private PlatformRule rule(boolean edited) {
         return new PlatformRule(
-                platform.mayBeOtherSystem()
-                        && cost.methods().keySet().stream()
-                                .anyMatch(method -> PlatformRule.isSystemClass(method.className())),
-                editedLines || change.libraries().movedBeyond(spread(Metric.INSTRUCTIONS)),
+                platform.mayBeOtherSystem() ? systemWork() : Counts.ZERO,
+                edited,
                 cost.figures().metricsSharedWith(before.figures()));
+    }
+
+    /** Without a call tree, it is all of the JDK's work if the system's classes do enough to explain its growth. */
+    private Counts systemWork() {
+        if (!cost.lines().owners().isEmpty()) {
+            return cost.lines().system();
+        }
+        long own = cost.methods().entrySet().stream()
+                .filter(method -> SystemWork.isDoneBy(method.getKey().className()))
+                .mapToLong(method -> method.getValue().instructions())
+                .sum();
+        Counts growth = change.jdk().change();
+        return NoiseThresholds.SYSTEM_CALLEE_FACTOR * own > Math.max(0, growth.instructions())
+                ? change.jdk().before().plus(growth)
+                : Counts.ZERO;
     }
 
     Share share() {

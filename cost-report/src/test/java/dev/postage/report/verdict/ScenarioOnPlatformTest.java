@@ -14,6 +14,7 @@ import dev.postage.report.runs.CallTree;
 import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.Fingerprint;
 import dev.postage.report.runs.MethodKey;
+import dev.postage.report.runs.PlatformChange;
 import dev.postage.report.sample.SampleProgram;
 import dev.postage.report.sample.Samples;
 import java.util.ArrayList;
@@ -52,6 +53,21 @@ final class ScenarioOnPlatformTest {
                 .isEqualTo(exitCode);
     }
 
+    @ParameterizedTest
+    @CsvSource({"1200, 0", "1870, 4", "9000, 3"})
+    void excusesLessAfterAnEditOfCodeThatNoMessageRuns(int thousands, int exitCode) throws Exception {
+        SampleProgram edited = moved("Windows")
+                .fingerprint(PlatformChange.PROGRAM_DIGEST, "other")
+                // a little use of the system is no excuse for the rest
+                .method(PATHS, "of", "()V", counts(0, 0, 0), counts(10, 0, 0));
+        Cost now = cost(edited, "java.util.List", "a 1 " + thousands);
+        for (Cost cost : List.of(now, now.withLines(LineCosts.NONE))) {
+            assertThat(ExitCode.of(List.of(judged("java.util.List", cost)), false)
+                            .code())
+                    .isEqualTo(exitCode);
+        }
+    }
+
     @Test
     void blamesOnlyTheNewLine() throws Exception {
         Culprits culprits = Culprits.of(judged(PATHS, cost(moved("Windows"), PATHS, "a 1 2210, b 1 200")));
@@ -88,7 +104,10 @@ final class ScenarioOnPlatformTest {
     }
 
     private static SampleProgram on(String system, String version) {
-        return Samples.consumer(1, 1, 16).fingerprint("os.name", system).fingerprint(Fingerprint.JAVA_VERSION, version);
+        return Samples.consumer(1, 1, 16)
+                .fingerprint(PlatformChange.PROGRAM_DIGEST, "same")
+                .fingerprint("os.name", system)
+                .fingerprint(Fingerprint.JAVA_VERSION, version);
     }
 
     private static Cost cost(SampleProgram program, String callee, String lines) throws Exception {

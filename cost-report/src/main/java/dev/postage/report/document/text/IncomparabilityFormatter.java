@@ -45,7 +45,7 @@ public final class IncomparabilityFormatter {
                             reason(
                                     "A limit on growth cannot be checked, because either your change or the platform may have moved the cost."),
                             reason("Check the change on the platform of baseline " + baseline
-                                    + " and save it there, or keep a baseline for each platform."))
+                                    + ", and then renew it here, or keep a baseline for each platform."))
                     : conditions(other.differences(), baseline);
         }
         if (obstacle instanceof Obstacle.FailedClasses failed) {

@@ -29,7 +29,7 @@ public final class PlatformNotes {
                                 .stream()));
         return Stream.concat(
                         general.distinct(),
-                        listed("Put down to the platform, and added to the baseline unchecked: ", adjusted, "."))
+                        listed("Put down to the platform, and left out of the check: ", adjusted, "."))
                 .toList();
     }
 
@@ -69,7 +69,7 @@ public final class PlatformNotes {
                                         + PlainText.enumerated(missing) + ".")
                                 .filter(note -> !missing.isEmpty()),
                         listed(
-                                "Growth inside the JDK was put down to the platform, and added to the baseline unchecked: ",
+                                "Growth inside the JDK was put down to the platform, and left out of the check: ",
                                 effect.excused(),
                                 "."))
                 .flatMap(notes -> notes)

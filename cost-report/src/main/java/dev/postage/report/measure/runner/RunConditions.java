@@ -7,6 +7,7 @@ import dev.postage.report.launch.Program;
 import dev.postage.report.launch.ScenarioPlan;
 import dev.postage.report.runs.Fingerprint;
 import dev.postage.report.runs.Glob;
+import dev.postage.report.runs.PlatformChange;
 import dev.postage.report.runs.Redaction;
 import dev.postage.report.runs.Run;
 import java.io.IOException;
@@ -31,6 +32,8 @@ final class RunConditions {
     private static final Pattern INTRINSICS = Pattern.compile("(-XX:DisableIntrinsic=)(\\S{80,})");
 
     private static final String OWN_BASE = Fingerprint.REAL_CLOCK + "because the program replaces classes of java.base";
+
+    private static final int SHORT_DIGEST_DIGITS = 4;
 
     private RunConditions() {}
 
@@ -62,6 +65,7 @@ final class RunConditions {
                             + " on the command line, not in a file");
         }
         entries.put(Fingerprint.PROGRAM + "classPath", classPathDigest);
+        entries.put(PlatformChange.PROGRAM_DIGEST, classPathDigest.substring(0, SHORT_DIGEST_DIGITS));
         entries.put(Fingerprint.PACKAGES, ownPackages);
         entries.putAll(InputConditions.of(plan.program()));
         if (plan.isService() && !plan.sizes().isEmpty()) {

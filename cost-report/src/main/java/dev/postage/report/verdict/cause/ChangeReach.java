@@ -1,5 +1,6 @@
 package dev.postage.report.verdict.cause;
 
+import dev.postage.report.cost.SystemWork;
 import dev.postage.report.cost.TestCost;
 import dev.postage.report.cost.TestDetails;
 import dev.postage.report.cost.code.CodeChange;
@@ -123,6 +124,17 @@ final class ChangeReach {
                 .anyMatch(method -> method.className().equals(change.key().className()) || calls(change, method));
     }
 
+    /** Whether any of the project's methods that the test ran asks for {@link SystemWork}. */
+    boolean callsSystem(OwnGrowth test) {
+        return test.code()
+                .filter(methods::containsKey)
+                .map(methods::get)
+                .anyMatch(method -> method.classesUsed().stream().anyMatch(SystemWork::isDoneBy)
+                        || SystemWork.ENTRY_METHODS.stream()
+                                .anyMatch(entry ->
+                                        method.classesUsed().contains(entry.className()) && method.calls(entry)));
+    }
+
     boolean calls(CodeChange caller, MethodKey callee) {
         return methods.containsKey(caller.key()) && methods.get(caller.key()).calls(callee);
     }
@@ -132,23 +144,17 @@ final class ChangeReach {
         return indirect;
     }
 
-    /** The changed declarations of the {@linkplain #classesUsedBy classes that a test uses}. */
+    /** The changed declarations of the classes that a test ran, or that its methods name. */
     List<CodeChange> declarationsUsedBy(OwnGrowth test) {
-        Set<String> classes = classesUsedBy(test);
-        return indirect.stream()
-                .filter(change ->
-                        isDeclarative(change) && classes.contains(change.key().className()))
-                .toList();
-    }
-
-    /** The project's classes that a test ran, and all that their methods name. */
-    Set<String> classesUsedBy(OwnGrowth test) {
         Set<String> classes = new HashSet<>();
         test.code().filter(methods::containsKey).forEach(method -> {
             classes.add(method.className());
             classes.addAll(methods.get(method).classesUsed());
         });
-        return classes;
+        return indirect.stream()
+                .filter(change ->
+                        isDeclarative(change) && classes.contains(change.key().className()))
+                .toList();
     }
 
     /** The changes through which an earlier test may have left other values in the static fields that this one reads. */

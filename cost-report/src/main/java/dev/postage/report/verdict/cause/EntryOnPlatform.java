@@ -33,7 +33,7 @@ final class EntryOnPlatform {
         this.knownCode = row.comparesOwnCost() && OwnGrowth.of(row).dependsOnCodeAlone();
         this.changes = knownCode ? reach.of(row.cost()).keySet() : Set.of();
         this.rule = new PlatformRule(
-                platform.mayBeOtherSystem() && (!knownCode || usesSystem(reach)),
+                platform.mayBeOtherSystem() && (!knownCode || usesSystem(reach)) ? now() : Counts.ZERO,
                 !changes.isEmpty() || !reach.indirect().isEmpty(),
                 entry.costs().figures().metrics());
         this.programNow = knownCode ? scaled(row.cost().outsideJdk(phase)) : Counts.ZERO;
@@ -44,7 +44,7 @@ final class EntryOnPlatform {
     }
 
     private boolean usesSystem(ChangeReach reach) {
-        return reach.classesUsedBy(OwnGrowth.of(row)).stream().anyMatch(PlatformRule::isSystemClass)
+        return reach.callsSystem(OwnGrowth.of(row))
                 || now().extra().keySet().stream()
                         .anyMatch(metric -> metric.startsWith("file.") || metric.startsWith("socket."));
     }
