@@ -151,6 +151,8 @@ final class ProjectUpgradeIT {
                 .containsPattern("per message +HEAD +now");
         assertThat(folder.resolve("comparison.md")).content().contains("**`snakeyaml 2.2 -> 2.3`**");
         assertThat(folder.resolve("comparison.html")).content().contains("Jars that differ");
+        // CommandLineRun asks for this file
+        Files.delete(project.resolve("summary.md"));
         assertThat(FileTree.digest(project)).isEqualTo(before);
     }
 
