@@ -22,12 +22,23 @@ import java.util.stream.Stream;
  * @param firstBefore the entry for its first runs in a comparable baseline
  * @param laterBefore the entry for its later runs in a comparable baseline
  * @param checks the limits of the command line that match it, then the default limits
+ * @param edited whether it ran test code or read test data that has changed since the baseline, even if it did not grow
  */
 public record JudgedTest(
         TestCost cost,
         Optional<SavedSuite.Entry> firstBefore,
         Optional<SavedSuite.Entry> laterBefore,
-        List<LimitCheck> checks) {
+        List<LimitCheck> checks,
+        boolean edited) {
+
+    /** A test that is not known to have been edited. */
+    public JudgedTest(
+            TestCost cost,
+            Optional<SavedSuite.Entry> firstBefore,
+            Optional<SavedSuite.Entry> laterBefore,
+            List<LimitCheck> checks) {
+        this(cost, firstBefore, laterBefore, checks, false);
+    }
 
     /** Looks the test up in the baseline, without checking anything yet. */
     static JudgedTest unchecked(TestCost cost, Optional<SavedSuite> comparable) {
@@ -160,8 +171,22 @@ public record JudgedTest(
                 .toList());
     }
 
+    /** Why the gate lets it exceed default limits; empty if it exceeds none, or fails them all. */
+    public List<Waiver> waivers() {
+        List<String> reasons =
+                checks.stream().flatMap(check -> check.waiver().stream()).toList();
+        return Stream.of(Waiver.values())
+                .filter(waiver -> reasons.contains(waiver.reason()))
+                .toList();
+    }
+
+    /** The same test, marked as edited. */
+    public JudgedTest asEdited() {
+        return new JudgedTest(cost, firstBefore, laterBefore, checks, true);
+    }
+
     JudgedTest with(List<LimitCheck> others) {
-        return new JudgedTest(cost, firstBefore, laterBefore, others);
+        return new JudgedTest(cost, firstBefore, laterBefore, others, edited);
     }
 
     /** The metrics whose growth is limited but which the test's entry in the baseline did not measure. */

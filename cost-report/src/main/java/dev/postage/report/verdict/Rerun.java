@@ -12,8 +12,6 @@ import java.util.Optional;
 
 /** A second run of the same code. A regression shows in every run, so a row that keeps a default limit in either run passes it. */
 public final class Rerun {
-    private static final String WAIVER = "it kept its limit when it ran again";
-
     private final Map<MethodKey, TestCost> rows = new HashMap<>();
     private final List<MetricId> metrics;
 
@@ -34,7 +32,9 @@ public final class Rerun {
         }
         JudgedTest second = new JudgedTest(again, test.firstBefore(), test.laterBefore(), List.of());
         return test.with(test.checks().stream()
-                .map(check -> check.breaksDefault() && keeps(second, check) ? check.waived(WAIVER) : check)
+                .map(check -> check.breaksDefault() && keeps(second, check)
+                        ? check.waived(Waiver.PASSED_RERUN.reason())
+                        : check)
                 .toList());
     }
 

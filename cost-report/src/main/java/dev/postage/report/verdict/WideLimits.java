@@ -44,8 +44,7 @@ public final class WideLimits {
                 .filter(check -> check.before().isPresent()
                         && (check.actual().difference() > 0
                                 || check.limit().measure().id() instanceof Metric))
-                .map(check ->
-                        buysSpeed(strict, check) ? check.waived("it trades memory for fewer instructions") : check)
+                .map(check -> buysSpeed(strict, check) ? check.waived(Waiver.BUYS_SPEED.reason()) : check)
                 .forEach(checks::add);
         return strict.with(List.copyOf(checks));
     }

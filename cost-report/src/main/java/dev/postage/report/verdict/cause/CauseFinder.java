@@ -17,6 +17,7 @@ import dev.postage.report.verdict.GrowthCause;
 import dev.postage.report.verdict.JudgedSuite;
 import dev.postage.report.verdict.JudgedTest;
 import dev.postage.report.verdict.Origin;
+import dev.postage.report.verdict.Waiver;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;

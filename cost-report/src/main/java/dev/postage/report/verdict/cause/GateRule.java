@@ -1,12 +1,15 @@
 package dev.postage.report.verdict.cause;
 
 import dev.postage.report.baseline.SavedSuite;
+import dev.postage.report.cost.SuiteCost;
 import dev.postage.report.cost.code.CodeChange;
+import dev.postage.report.cost.code.CodeDiff;
 import dev.postage.report.runs.MethodKey;
 import dev.postage.report.verdict.GrowthCause;
 import dev.postage.report.verdict.JudgedSuite;
 import dev.postage.report.verdict.JudgedTest;
 import dev.postage.report.verdict.Rerun;
+import dev.postage.report.verdict.Waiver;
 import dev.postage.report.verdict.WideLimits;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -25,9 +28,19 @@ public record GateRule(SavedSuite baseline, boolean strict, Rerun rerun) {
 
     /** The verdict on a suite that was checked against its strict limits. */
     public JudgedSuite apply(JudgedSuite checked) {
-        return SuiteOnPlatform.of(checked, baseline)
+        JudgedSuite judged = SuiteOnPlatform.of(checked, baseline)
                 .map(moved -> moved.judge(this::judge))
                 .orElseGet(() -> judge(checked));
+        SuiteCost suite = checked.cost();
+        ChangeReach reach =
+                new ChangeReach(CodeDiff.between(baseline.code(), suite.code()), suite.code(), suite.methodCosts());
+        List<JudgedTest> rows = judged.tests().stream()
+                .map(row -> row.comparesOwnCost()
+                                && reach.of(row.cost()).keySet().stream().anyMatch(CodeChange::ofTests)
+                        ? row.asEdited()
+                        : row)
+                .toList();
+        return judged.explained(rows, judged.causes(), judged.notices());
     }
 
     private JudgedSuite judge(JudgedSuite checked) {

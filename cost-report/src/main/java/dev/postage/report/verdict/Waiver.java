@@ -1,13 +1,16 @@
-package dev.postage.report.verdict.cause;
+package dev.postage.report.verdict;
 
 /** Why a test's growth does not break its default limits. */
-enum Waiver {
+public enum Waiver {
     SMALL("only a strict gate fails on such growth"),
+    PASSED_RERUN("it kept its limit when it ran again"),
+    BUYS_SPEED("it trades memory for fewer instructions"),
     SAME_CODE("none of the code that it ran has changed"),
     UNKNOWN_CODE("it ran code that the baseline does not list, which may or may not be new"),
     OTHER_REQUESTS("its requests may not be the same as in the baseline"),
     POLLING("it had to wait longer for a server or another thread"),
     OTHER_TEST("the test itself has changed"),
+    OTHER_DATA("its test data has changed"),
     UNEXPLAINED("the changed code that it ran allocates nothing and calls nothing"),
     UNCONFIRMED("it ran changed code, but its growth is within the noise of this run");
 
@@ -18,7 +21,7 @@ enum Waiver {
     }
 
     /** As a clause. */
-    String reason() {
+    public String reason() {
         return reason;
     }
 }
