@@ -158,6 +158,19 @@ public record SavedSuite(
                         .isPresent();
     }
 
+    /** Whether a test of this suite ran with other data than in the baseline, so that its cost says nothing about the code. */
+    public boolean hasOtherData(TestCost test, SuiteCost suite) {
+        return !released() && test.row().kind() == RowKind.TEST && hasOtherRuns(test);
+    }
+
+    /** The same runs may be spread over more JVMs, or be repeated in each. */
+    private boolean hasOtherRuns(TestCost test) {
+        long jvms = findAsWritten(test, Phase.COLD).map(Entry::runs).orElse(0L);
+        long before = jvms + findAsWritten(test, Phase.STEADY).map(Entry::runs).orElse(0L);
+        long now = test.allRuns().runs();
+        return now != before && now * jvms != before * test.first().runs();
+    }
+
     /** Whether a suite has nine in ten of these entries. The rest may be tests that were disabled or deleted. */
     public boolean isMostlyIn(SuiteCost suite) {
         return 10 * absentFrom(suite).size() <= file.scenarios().size();
