@@ -1,10 +1,12 @@
 package dev.postage.report.baseline;
 
 import dev.postage.report.baseline.syntax.Line;
+import dev.postage.report.cost.LimitProfile;
 import dev.postage.report.cost.MetricId;
 import java.math.BigDecimal;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -27,8 +29,23 @@ public record DefaultLimit(MetricId metric, BigDecimal percent, BigDecimal floor
 
     /** The limits that this release saves for a result with these metrics. */
     public static List<DefaultLimit> current(List<MetricId> metrics) {
+        return of(LimitProfile.PROGRAM, metrics);
+    }
+
+    /** The limits that a profile sets on these metrics, in their order. */
+    public static List<DefaultLimit> of(LimitProfile profile, List<MetricId> metrics) {
+        return of(metric -> profile, metrics);
+    }
+
+    /** The same if the profile depends on the metric. */
+    static List<DefaultLimit> of(Function<MetricId, LimitProfile> profile, List<MetricId> metrics) {
         return parseAll(metrics.stream()
-                .flatMap(metric -> metric.type().defaultLimit().map(growth -> metric.label() + "<=" + growth).stream())
+                .flatMap(metric ->
+                        profile
+                                .apply(metric)
+                                .growth(metric.type())
+                                .map(growth -> metric.label() + "<=" + growth)
+                                .stream())
                 .toList());
     }
 

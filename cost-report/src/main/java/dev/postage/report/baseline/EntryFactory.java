@@ -3,6 +3,7 @@ package dev.postage.report.baseline;
 import dev.postage.report.cost.Cost;
 import dev.postage.report.cost.Expectation;
 import dev.postage.report.cost.Figures;
+import dev.postage.report.cost.LimitProfile;
 import dev.postage.report.cost.Spread;
 import dev.postage.report.runs.Fingerprint;
 import dev.postage.report.runs.TimeEstimate;
@@ -27,7 +28,7 @@ final class EntryFactory {
                 cost.serviceRow()
                         .map(row -> ServiceDefaults.of(row, cost))
                         .orElseGet(() -> conditions.countsRequests()
-                                ? ServiceDefaults.ofTest(cost.metrics())
+                                ? DefaultLimit.of(LimitProfile.ENDPOINT, cost.metrics())
                                 : DefaultLimit.current(cost.metrics())),
                 TimeEstimate.pricesId(),
                 cost.lines().recorded(),

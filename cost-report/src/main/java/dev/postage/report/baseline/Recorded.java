@@ -1,9 +1,9 @@
 package dev.postage.report.baseline;
 
-import dev.postage.report.baseline.legacy.LegacyBaselines;
 import dev.postage.report.cost.Amount;
 import dev.postage.report.cost.Cost;
 import dev.postage.report.cost.Figures;
+import dev.postage.report.cost.LimitProfile;
 import dev.postage.report.cost.Measure;
 import dev.postage.report.cost.MetricId;
 import dev.postage.report.cost.MetricType;
@@ -65,7 +65,7 @@ public record Recorded(
      */
     public static final int CLEAR_TIME_PERCENT = NoiseThresholds.CLEAR_TIME_PERCENT;
 
-    private static final List<DefaultLimit> UNSTATED_LIMITS = DefaultLimit.parseAll(LegacyBaselines.DEFAULT_LIMITS);
+    private static final List<DefaultLimit> UNSTATED_LIMITS = DefaultLimit.parseAll(LimitProfile.LEGACY.limits());
 
     public Recorded {
         OwnCode own = OwnCode.of(fingerprint);

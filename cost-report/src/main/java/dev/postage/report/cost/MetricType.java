@@ -4,96 +4,94 @@ import java.util.Optional;
 
 /**
  * The registry of everything that Postage can count. A new entry here is all that limits, baselines, JSON, reports and flame
- * graphs need to know about a new metric.
+ * graphs need to know about a new metric. Its default limits, if it has any, belong in {@link LimitProfile}.
  */
 public enum MetricType {
     /** Bytecode instructions executed. */
-    INSTRUCTIONS("instructions", "instructions", Argument.NONE, "+5%"),
+    INSTRUCTIONS("instructions", "instructions", Argument.NONE),
     /** Objects and arrays allocated. Files and JSON call them blocks. */
-    OBJECTS("blocks", "objects", Argument.NONE, "+0%"),
+    OBJECTS("blocks", "objects", Argument.NONE),
     /** The size of the allocated objects. */
-    BYTES("bytes", "bytes", Argument.NONE, "+10%+256"),
+    BYTES("bytes", "bytes", Argument.NONE),
     /** The estimated processor time on the reference machine, in nanoseconds. It has a steady value only. */
-    TIME("time", "ns of estimated time", Argument.NONE, "+25%+5"),
+    TIME("time", "ns of estimated time", Argument.NONE),
     /** Memory allocated outside the heap, whether or not it is freed again. */
-    BYTES_DIRECT("bytes.direct", "bytes allocated off the heap", Argument.NONE, "+10%+256"),
+    BYTES_DIRECT("bytes.direct", "bytes allocated off the heap", Argument.NONE),
     /** Objects that are still reachable after the message, by type. */
-    RETAINED_OBJECTS("retained.objects", "objects retained", Argument.NONE, "+10%+0.5"),
+    RETAINED_OBJECTS("retained.objects", "objects retained", Argument.NONE),
     /** The size of those objects, by type. */
-    RETAINED_BYTES("retained.bytes", "bytes retained", Argument.NONE, "+10%+32"),
+    RETAINED_BYTES("retained.bytes", "bytes retained", Argument.NONE),
     /** Memory outside the heap that is still allocated after the message. */
-    RETAINED_DIRECT("retained.direct", "bytes of direct memory retained", Argument.NONE, "+10%+64"),
+    RETAINED_DIRECT("retained.direct", "bytes of direct memory retained", Argument.NONE),
     /** System calls that write to a socket. */
-    SOCKET_WRITES("socket.writes", "socket writes", Argument.NONE, "+5%+0.2"),
+    SOCKET_WRITES("socket.writes", "socket writes", Argument.NONE),
     /** Bytes written to sockets. */
-    SOCKET_BYTES_WRITTEN("socket.bytes.written", "bytes sent", Argument.NONE, "+10%+64"),
+    SOCKET_BYTES_WRITTEN("socket.bytes.written", "bytes sent", Argument.NONE),
     /** Bytes read from sockets. */
-    SOCKET_BYTES_READ("socket.bytes.read", "bytes received", Argument.NONE, ""),
+    SOCKET_BYTES_READ("socket.bytes.read", "bytes received", Argument.NONE),
     /** Connections opened. */
-    SOCKET_CONNECTIONS("socket.connections", "connections opened", Argument.NONE, "+5%+0.1"),
+    SOCKET_CONNECTIONS("socket.connections", "connections opened", Argument.NONE),
     /** Writes to a peer that are followed by a wait for its answer. */
-    SOCKET_ROUND_TRIPS("socket.roundtrips", "round trips", Argument.NONE, "+5%+0.2"),
+    SOCKET_ROUND_TRIPS("socket.roundtrips", "round trips", Argument.NONE),
     /** Writes that Nagle's algorithm can hold back, because {@code TCP_NODELAY} is off. */
-    SOCKET_WRITES_DELAYED("socket.writes.delayed", "writes that TCP may delay", Argument.NONE, "+5%+0.2"),
+    SOCKET_WRITES_DELAYED("socket.writes.delayed", "writes that TCP may delay", Argument.NONE),
     /** The real time spent waiting for answers, by peer. */
-    SOCKET_MICROS("socket.micros", "microseconds blocked on peers", Argument.NONE, ""),
+    SOCKET_MICROS("socket.micros", "microseconds blocked on peers", Argument.NONE),
     /** System calls that write to a file. */
-    FILE_WRITES("file.writes", "file writes", Argument.NONE, "+5%+0.2"),
+    FILE_WRITES("file.writes", "file writes", Argument.NONE),
     /** Bytes written to files. */
-    FILE_BYTES_WRITTEN("file.bytes.written", "bytes written to files", Argument.NONE, "+10%+64"),
+    FILE_BYTES_WRITTEN("file.bytes.written", "bytes written to files", Argument.NONE),
     /** System calls that read from a file. */
-    FILE_READS("file.reads", "file reads", Argument.NONE, ""),
+    FILE_READS("file.reads", "file reads", Argument.NONE),
     /** Bytes read from files. */
-    FILE_BYTES_READ("file.bytes.read", "bytes read from files", Argument.NONE, ""),
+    FILE_BYTES_READ("file.bytes.read", "bytes read from files", Argument.NONE),
     /** System calls that force a file to the disk. */
-    FILE_SYNCS("file.syncs", "file syncs", Argument.NONE, "+5%+0.1"),
+    FILE_SYNCS("file.syncs", "file syncs", Argument.NONE),
     /** Other calls to the file system, such as open, stat and rename. */
-    FILE_OPERATIONS("file.operations", "other file operations", Argument.NONE, "+5%+0.2"),
+    FILE_OPERATIONS("file.operations", "other file operations", Argument.NONE),
     /** SQL statements executed through JDBC, by their text without literals. */
-    SQL_STATEMENTS("sql.statements", "SQL statements", Argument.NONE, "+0%+0.2"),
+    SQL_STATEMENTS("sql.statements", "SQL statements", Argument.NONE),
     /** Transactions committed through JDBC. */
-    SQL_COMMITS("sql.commits", "SQL commits", Argument.NONE, "+0%+0.2"),
+    SQL_COMMITS("sql.commits", "SQL commits", Argument.NONE),
     /** The real time that statements took, by their text. */
-    SQL_MICROS("sql.micros", "microseconds blocked on SQL", Argument.NONE, ""),
+    SQL_MICROS("sql.micros", "microseconds blocked on SQL", Argument.NONE),
     /** Outgoing HTTP and gRPC calls. */
-    HTTP_CALLS("http.calls", "HTTP calls", Argument.NONE, "+0%+0.2"),
+    HTTP_CALLS("http.calls", "HTTP calls", Argument.NONE),
     /** Sleeps, and waits that ran into their timeout. */
-    WAITS("waits", "waits", Argument.NONE, "+50%+0.4"),
+    WAITS("waits", "waits", Argument.NONE),
     /** The time that those waits asked for. */
-    WAIT_MICROS("waits.micros", "microseconds of waiting", Argument.NONE, "+50%+500"),
+    WAIT_MICROS("waits.micros", "microseconds of waiting", Argument.NONE),
     /** Tasks handed to another thread. */
-    HANDOFFS("handoffs", "task handoffs", Argument.NONE, "+10%+0.5"),
+    HANDOFFS("handoffs", "task handoffs", Argument.NONE),
     /** Threads started. */
-    THREADS_STARTED("threads.started", "threads started", Argument.NONE, "+10%+0.2"),
+    THREADS_STARTED("threads.started", "threads started", Argument.NONE),
     /** An estimate of the instructions on the program's threads that are not counted. It has a steady value only. */
-    BACKGROUND("background.instructions", "instructions on other threads", Argument.NONE, "+200%+10000"),
+    BACKGROUND("background.instructions", "instructions on other threads", Argument.NONE),
     /** Monitors entered and {@code java.util.concurrent} locks acquired, by kind. */
-    LOCKS("locks", "locks taken", Argument.NONE, ""),
+    LOCKS("locks", "locks taken", Argument.NONE),
     /** The different locks that a message takes and that earlier messages took too, by lock. */
-    LOCKS_SHARED("locks.shared", "shared locks", Argument.NONE, "+5%+0.5"),
+    LOCKS_SHARED("locks.shared", "shared locks", Argument.NONE),
     /** Instructions executed while holding such a lock. */
-    LOCKS_INSTRUCTIONS("locks.instructions", "instructions under shared locks", Argument.NONE, "+100%+500"),
+    LOCKS_INSTRUCTIONS("locks.instructions", "instructions under shared locks", Argument.NONE),
     /** Exceptions created. */
-    EXCEPTIONS("exceptions", "exceptions", Argument.NONE, ""),
+    EXCEPTIONS("exceptions", "exceptions", Argument.NONE),
     /** The frames in the stack traces of those exceptions. */
-    EXCEPTION_FRAMES("exceptions.frames", "stack frames captured", Argument.NONE, ""),
+    EXCEPTION_FRAMES("exceptions.frames", "stack frames captured", Argument.NONE),
     /** Calls of native methods, by method. */
-    NATIVE_CALLS("native.calls", "native calls", Argument.NONE, ""),
+    NATIVE_CALLS("native.calls", "native calls", Argument.NONE),
     /** Bytes copied by {@code System.arraycopy} and similar native methods. */
-    BYTES_COPIED("bytes.copied", "bytes copied", Argument.NONE, ""),
+    BYTES_COPIED("bytes.copied", "bytes copied", Argument.NONE),
     /** Calls of one method, or of any implementation of it. */
-    CALLS("calls", "calls", Argument.METHOD, "");
+    CALLS("calls", "calls", Argument.METHOD);
 
     private final String key;
     private final String plural;
     private final Argument argument;
-    private final String defaultLimit;
 
-    MetricType(String key, String plural, Argument argument, String defaultLimit) {
+    MetricType(String key, String plural, Argument argument) {
         this.key = key;
         this.plural = plural;
         this.argument = argument;
-        this.defaultLimit = defaultLimit;
     }
 
     /** What a label holds in parentheses.  */
@@ -124,7 +122,7 @@ public enum MetricType {
 
     /** The growth that a newly saved baseline allows unless the user sets a limit, such as {@code +5%}, or {@code +5%+0.2} with a floor per message; empty for any growth. */
     public Optional<String> defaultLimit() {
-        return Optional.of(defaultLimit).filter(limit -> !limit.isEmpty());
+        return LimitProfile.PROGRAM.growth(this);
     }
 
     /** Whether the agent only counts it on request. */

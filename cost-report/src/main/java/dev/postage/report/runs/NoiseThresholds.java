@@ -208,9 +208,6 @@ public final class NoiseThresholds {
 
     // Requests in test suites
 
-    /** How many more objects a request may allocate, because pools and per-thread caches fill at different moments. Observed: the mean of ten requests to Spring MVC varies by 0.3 %, and the cheapest by 2 %. */
-    public static final int REQUEST_PERCENT = 5;
-
     /** With fewer later requests than this, even the cheapest one may still have been filling caches. */
     public static final int MIN_WARM_REQUESTS = 3;
 

@@ -1,15 +1,15 @@
 package dev.postage.report.verdict;
 
 import dev.postage.report.baseline.BaselineFile;
+import dev.postage.report.baseline.DefaultLimit;
 import dev.postage.report.cost.Amount;
 import dev.postage.report.cost.BlockedTime;
 import dev.postage.report.cost.Cost;
-import dev.postage.report.cost.Measure;
+import dev.postage.report.cost.LimitProfile;
 import dev.postage.report.cost.MetricId;
 import dev.postage.report.cost.MetricType;
 import dev.postage.report.cost.Phase;
 import dev.postage.report.runs.Items;
-import java.math.BigDecimal;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -23,10 +23,8 @@ import java.util.stream.Stream;
  * @param repeats how often both sides have been measured again
  */
 public record BlockedTimeCheck(List<Limit> limits, BlockedTime before, BlockedTime now, int repeats) {
-    private static final Limit DEFAULT = new Limit(
-            Measure.steady(BlockedTime.ON_PEERS),
-            new Bound.Growth(BigDecimal.valueOf(100), BigDecimal.valueOf(1_000)),
-            new Origin.BuiltIn());
+    private static final Limit DEFAULT = Limit.of(DefaultLimit.of(LimitProfile.UPGRADE, List.of(BlockedTime.ON_PEERS)))
+            .get(0);
 
     /** Waiting for a processor rarely adds this many microseconds to every message, so one repeat confirms such growth. */
     private static final long BEYOND_SCHEDULING_MICROS = 25_000;

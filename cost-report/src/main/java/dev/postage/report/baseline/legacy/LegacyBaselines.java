@@ -1,6 +1,7 @@
 package dev.postage.report.baseline.legacy;
 
 import dev.postage.report.baseline.syntax.Line;
+import dev.postage.report.cost.LimitProfile;
 import dev.postage.report.runs.Fingerprint;
 import java.util.ArrayList;
 import java.util.List;
@@ -11,9 +12,6 @@ import java.util.List;
  * and its default limits.
  */
 public final class LegacyBaselines {
-    /** The default limits of all releases that did not record them. Changing these would change old verdicts. */
-    public static final List<String> DEFAULT_LIMITS = List.of("instructions<=+5%", "objects<=+0%");
-
     static final String COLUMNS = "columns instructions blocks bytes";
 
     /** The version that the earliest agents reported. They counted their own classes among the excluded ones. */
@@ -58,7 +56,7 @@ public final class LegacyBaselines {
                 version.with("baseline-version 4"),
                 version.with(COLUMNS),
                 version.with("all scenarios"),
-                version.with("  limits " + String.join(" ", DEFAULT_LIMITS)),
+                version.with("  limits " + String.join(" ", LimitProfile.LEGACY.limits())),
                 version.with("  condition program.savedBy an earlier release")));
         lines.addAll(body);
         return lines;

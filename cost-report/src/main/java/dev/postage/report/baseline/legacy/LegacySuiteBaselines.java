@@ -2,6 +2,7 @@ package dev.postage.report.baseline.legacy;
 
 import dev.postage.report.baseline.syntax.Escapes;
 import dev.postage.report.baseline.syntax.Line;
+import dev.postage.report.cost.LimitProfile;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -24,9 +25,6 @@ import java.util.stream.Stream;
  */
 final class LegacySuiteBaselines {
     static final String VERSION = "postage tests 1";
-
-    /** The default limits that the releases with this format had for first runs. Changing them would change old verdicts. */
-    private static final List<String> FIRST_RUN_LIMITS = List.of("instructions<=+5%", "objects<=+5%");
 
     private static final String NUMBER = " ([0-9]{1,18})";
     private static final Pattern RUNS =
@@ -67,7 +65,8 @@ final class LegacySuiteBaselines {
 
     private static Stream<String> entry(String name, Matcher runs) {
         String perRun = "/" + runs.group(2);
-        List<String> limits = runs.group(1).equals("first") ? FIRST_RUN_LIMITS : LegacyBaselines.DEFAULT_LIMITS;
+        List<String> limits =
+                (runs.group(1).equals("first") ? LimitProfile.LEGACY_FIRST_RUN : LimitProfile.LEGACY).limits();
         return Stream.of(
                 "scenario " + name,
                 "  messages " + runs.group(2),
