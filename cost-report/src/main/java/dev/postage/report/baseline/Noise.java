@@ -10,6 +10,7 @@ import static dev.postage.report.runs.NoiseThresholds.SLOWER_MACHINE_FACTOR;
 
 import dev.postage.report.cost.Amount;
 import dev.postage.report.cost.Measure;
+import dev.postage.report.cost.Metric;
 import dev.postage.report.cost.MetricId;
 import dev.postage.report.cost.MetricType;
 import dev.postage.report.runs.NoiseThresholds;
@@ -89,7 +90,11 @@ final class Noise {
         }
         long base = lower.highest(measure).difference();
         long gap = higher.lowest(measure).difference() - base;
-        return 100 * gap <= NoiseThresholds.ENDPOINT_NOISE_PERCENT * base
+        boolean ofTimers = measure.id() instanceof Metric
+                && base + gap <= SLOWER_MACHINE_FACTOR * base
+                && !ServiceRow.of(lower.fingerprint()).orElseThrow().isEndpoint();
+        return ofTimers
+                || 100 * gap <= NoiseThresholds.ENDPOINT_NOISE_PERCENT * base
                 || lower.defaultLimits().stream()
                         .noneMatch(limit -> limit.metric().equals(measure.id()));
     }

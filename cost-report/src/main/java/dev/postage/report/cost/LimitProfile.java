@@ -59,8 +59,11 @@ public enum LimitProfile {
             socket.bytes.written     +50%+64
             """),
 
-    /** A worker that takes requests from its own queue makes these calls in the background. */
+    /** A consumer that Postage does not recognise works in the background, next to timers and selectors. */
     SERVICE_BACKGROUND("a service's background", """
+            instructions             +200%+10000
+            objects                  +200%+100
+            bytes                    +200%+100000
             sql.statements           +0%+0.2
             http.calls               +0%+0.2
             """),
@@ -150,6 +153,35 @@ public enum LimitProfile {
      */
     STRICT_REQUEST(STRICT, "an endpoint, or a listener whose messages differ", """
             objects                  +5%
+            """),
+
+    /** These are totals. A baseline does not list them. */
+    SUITE_REMAINDER("a suite's background threads", """
+            instructions             +200%+1000000
+            objects                  +200%+10000
+            bytes                    +200%+20000000
+            """),
+
+    /** These are totals. The floors leave room for loading a few more classes. */
+    STARTUP("startup; such growth is a notice", """
+            instructions             +25%+5000000
+            objects                  +25%+50000
+            bytes                    +25%+2000000
+            """),
+
+    /** Keeps growth from going unmentioned, as in an old baseline or a metric without a default limit. */
+    NOTICE(PROGRAM, "a count that has tripled without breaking a limit; such growth is a notice", """
+            instructions             +200%+10000
+            objects                  +200%+100
+            bytes                    +200%+100000
+            socket.bytes.read        +200%+10000
+            file.reads               +200%+10
+            file.bytes.read          +200%+10000
+            locks                    +200%+100
+            exceptions               +200%+0.5
+            exceptions.frames        +200%+100
+            native.calls             +200%+100
+            bytes.copied             +200%+10000
             """),
 
     /** Changing these would change old verdicts. */

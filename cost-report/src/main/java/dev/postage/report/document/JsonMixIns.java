@@ -40,6 +40,7 @@ import dev.postage.report.runs.ThreadTotals;
 import dev.postage.report.runs.Unit;
 import dev.postage.report.verdict.Allowance;
 import dev.postage.report.verdict.Bound;
+import dev.postage.report.verdict.LargeGrowth;
 import dev.postage.report.verdict.Limit;
 import dev.postage.report.verdict.LimitCheck;
 import dev.postage.report.verdict.MethodGrowth;
@@ -94,6 +95,8 @@ final class JsonMixIns {
             Map.entry(Unit.class, Labelled.class),
             Map.entry(Complexity.class, Keyed.class),
             Map.entry(Cause.class, Labelled.class),
+            Map.entry(LargeGrowth.Site.class, SiteShape.class),
+            Map.entry(LargeGrowth.Part.class, KebabCase.class),
             Map.entry(Loop.class, KebabCase.class),
             Map.entry(Leaks.Kind.class, KebabCase.class),
             Map.entry(RowKind.class, KebabCase.class),
@@ -200,6 +203,12 @@ final class JsonMixIns {
             List<Coverage.Uncounted> failed) {}
 
     private record UncountedShape(@JsonProperty("class") String className, String reason) {}
+
+    private record SiteShape(
+            @JsonProperty("class") String className,
+            Optional<String> method,
+            Optional<String> file,
+            Optional<Integer> line) {}
 
     private record LimitShape(
             Measure measure,

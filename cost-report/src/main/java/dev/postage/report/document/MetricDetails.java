@@ -5,10 +5,12 @@ import dev.postage.report.cost.Figures;
 import dev.postage.report.cost.MetricId;
 import dev.postage.report.verdict.ItemGrowth;
 import dev.postage.report.verdict.Judged;
+import dev.postage.report.verdict.LargeGrowth;
 import dev.postage.report.verdict.Movement;
 import dev.postage.report.verdict.PlatformEffect;
 import dev.postage.report.verdict.ScenarioOnPlatform;
 import dev.postage.report.verdict.Verdict;
+import dev.postage.report.verdict.account.ScenarioBooks;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -26,6 +28,7 @@ import java.util.Optional;
  * @param time what the estimate of time consists of; empty if there is none
  * @param otherThreads where {@code background.instructions} ran; empty if no uncounted thread is busy
  * @param otherPlatform present if the baseline comes from another platform
+ * @param notices large growth that breaks no limit
  */
 public record MetricDetails(
         Optional<PeerDetails> peers,
@@ -37,7 +40,8 @@ public record MetricDetails(
         @OmittedIfEmpty List<MetricId> skippedDefaults,
         @JsonProperty("estimatedTime") Optional<TimeDetails> time,
         Optional<OtherThreads> otherThreads,
-        Optional<PlatformEffect> otherPlatform) {
+        Optional<PlatformEffect> otherPlatform,
+        @OmittedIfEmpty List<LargeGrowth> notices) {
 
     static final MetricDetails NONE = new MetricDetails(
             Optional.empty(),
@@ -49,7 +53,8 @@ public record MetricDetails(
             List.of(),
             Optional.empty(),
             Optional.empty(),
-            Optional.empty());
+            Optional.empty(),
+            List.of());
 
     static MetricDetails of(Judged judged) {
         Figures figures = judged.cost().figures();
@@ -63,7 +68,8 @@ public record MetricDetails(
                 metrics(judged.skippedDefaults()),
                 TimeDetails.of(judged),
                 OtherThreads.of(judged.cost()),
-                ScenarioOnPlatform.of(judged).map(ScenarioOnPlatform::effect));
+                ScenarioOnPlatform.of(judged).map(ScenarioOnPlatform::effect),
+                ScenarioBooks.notices(judged));
     }
 
     static List<MetricId> metrics(List<Verdict.Obstacle.UnmeasuredMetric> unmeasured) {

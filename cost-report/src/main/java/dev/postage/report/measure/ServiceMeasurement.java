@@ -117,8 +117,7 @@ record ServiceMeasurement(RunnerFactory runners, Cleanup call, ScenarioPlan plan
     /** One further JVM gives the lines of all rows. If it fails, the verdicts stand without them. */
     private List<Judged> withLines(List<Judged> rows, Request request, Function<Cost, Judged> judge)
             throws InterruptedException {
-        Predicate<Judged> wanted = judged -> request.series().lines().isFor(judged)
-                && !judged.cost().serviceRow().orElseThrow().name().equals(ServiceRow.BACKGROUND);
+        Predicate<Judged> wanted = request.series().lines()::isFor;
         if (rows.stream().noneMatch(wanted)) {
             return rows;
         }
@@ -150,10 +149,13 @@ record ServiceMeasurement(RunnerFactory runners, Cleanup call, ScenarioPlan plan
         if (row.isEndpoint() && !round.rows().contains(row.name())) {
             return LineCosts.failed("the load did not reach this endpoint again");
         }
-        CallTree tree = row.isEndpoint() ? round.tree(row.name()) : round.tree();
+        CallTree tree = row.isEndpoint() ? round.tree(row.name()) : row.isTotal() ? round.tree() : round.background();
         CallTree withPaths = tree.without(CallPaths.LIMIT_REACHED);
         if (2 * withPaths.total().instructions() < tree.total().instructions()) {
-            return LineCosts.failed("the requests had too many call paths. Send fewer kinds of request in one load");
+            // timers and selectors may have used up the paths, and the methods still explain a failure
+            return row.name().equals(ServiceRow.BACKGROUND)
+                    ? LineCosts.NONE
+                    : LineCosts.failed("the requests had too many call paths. Send fewer kinds of request in one load");
         }
         return LineCosts.of(LineMeasurement.priced(round.after().process(), withPaths), owners);
     }

@@ -56,6 +56,11 @@ public record LoadRound(ServiceSnapshot before, ServiceSnapshot after) {
         return builder.build();
     }
 
+    /** The call paths of the work that belongs to no request. */
+    public CallTree background() {
+        return difference(ServiceRow.BACKGROUND);
+    }
+
     private CallTree difference(String row) {
         return after.tree(row).minus(before.tree(row));
     }

@@ -1,7 +1,6 @@
 package dev.postage.report.runs;
 
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
@@ -13,6 +12,16 @@ import java.util.TreeMap;
  * @param rounds the runs of the load that follow the warm-up, at least one, all of the same size
  */
 public record ServiceRuns(ServiceSnapshot cold, List<LoadRound> rounds) {
+
+    /** Stands for a thread in the largest run of the background. */
+    private static final String TIMERS = "(timers in the last round)";
+
+    /** The part of the background's steady cost that is due to scheduled jobs and periodic tasks. */
+    public static Counts timers(RunSet background) {
+        return Optional.ofNullable(background.upper().threads().get(TIMERS))
+                .map(ThreadTotals::counts)
+                .orElse(Counts.ZERO);
+    }
 
     /** The endpoints and listeners that any round reached. */
     public List<String> rows() {
@@ -42,14 +51,24 @@ public record ServiceRuns(ServiceSnapshot cold, List<LoadRound> rounds) {
                         .minus(round.before().waited(row.name()))
                         .map(round.scale(row.name()))
                 : Counts.ZERO;
+        Counts timers = row.name().equals(ServiceRow.BACKGROUND)
+                ? round.after().timers().minus(round.before().timers()).positivePart()
+                : Counts.ZERO;
         List<Run> runs = List.of(
-                run(row, cold.process().n(), coldTally(row, round), Counts.ZERO, cold.process()),
-                run(row, warm.process().n(), warmUp, Counts.ZERO, round.before().process()),
+                run(row, cold.process().n(), coldTally(row, round), Counts.ZERO, Counts.ZERO, cold.process()),
+                run(
+                        row,
+                        warm.process().n(),
+                        warmUp,
+                        Counts.ZERO,
+                        Counts.ZERO,
+                        round.before().process()),
                 run(
                         row,
                         warm.process().n() + round.n(),
                         warmUp.plus(steady),
                         waited,
+                        timers,
                         round.after().process()));
         return new RunSet(runs, Optional.empty(), List.of());
     }
@@ -72,9 +91,13 @@ public record ServiceRuns(ServiceSnapshot cold, List<LoadRound> rounds) {
         return rest;
     }
 
-    private static Run run(ServiceRow row, long n, Tally tally, Counts waited, Run process) {
-        ThreadTotals totals = new ThreadTotals(
-                Items.removedFrom(TimeEstimate.withoutWork(tally.total())), OptionalLong.empty(), true);
+    private static Run run(ServiceRow row, long n, Tally tally, Counts waited, Counts timers, Run process) {
+        Counts all = Items.removedFrom(TimeEstimate.withoutWork(tally.total()));
+        TreeMap<String, ThreadTotals> threads = new TreeMap<>();
+        threads.put(row.name(), new ThreadTotals(all.minus(timers), OptionalLong.empty(), true));
+        if (!timers.equals(Counts.ZERO)) {
+            threads.put(TIMERS, new ThreadTotals(timers, OptionalLong.empty(), true));
+        }
         return new Run(
                 n,
                 n,
@@ -83,7 +106,7 @@ public record ServiceRuns(ServiceSnapshot cold, List<LoadRound> rounds) {
                 new TreeMap<>(),
                 Optional.empty(),
                 Optional.empty(),
-                new TreeMap<>(Map.of(row.name(), totals)),
+                threads,
                 process.paths(),
                 process.coverage(),
                 process.fingerprint().with(row.entries()),

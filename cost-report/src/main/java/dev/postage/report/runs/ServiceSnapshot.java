@@ -8,6 +8,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * What a running service has counted since it started.
@@ -16,12 +18,14 @@ import java.util.TreeMap;
  * @param handled its endpoints and listeners, by name
  * @param tallies their work, by the same names
  * @param waits the items of their {@link Peers}, by the same names
+ * @param timers the work of scheduled jobs and of the threads that run periodic tasks, in the standard metrics
  */
 public record ServiceSnapshot(
         Run process,
         SortedMap<String, HandledRequests> handled,
         Map<String, Tally> tallies,
-        Map<String, Counts> waits) {
+        Map<String, Counts> waits,
+        Counts timers) {
 
     /**
      * Reads a snapshot of an agent with {@code requests=threads}.
@@ -43,7 +47,24 @@ public record ServiceSnapshot(
             tallies.put(row, sums.tally(new Snapshot(all.mark(), own)));
             waits.put(row, Peers.items(counts, own));
         }
-        return new ServiceSnapshot(process, handled, tallies, waits);
+        return new ServiceSnapshot(process, handled, tallies, waits, timers(counts, all));
+    }
+
+    private static Counts timers(RawCounts counts, Snapshot all) {
+        List<ServiceCounts.Row> rows = counts.service().map(ServiceCounts::rows).orElse(List.of());
+        Stream<Counts> jobs = IntStream.range(0, rows.size())
+                .filter(row -> rows.get(row).kind() == ServiceCounts.Kind.JOB)
+                .mapToObj(counts.points()::get)
+                .flatMap(job -> Stream.of(job.first(), job.later()))
+                .map(cost -> new Counts(cost.instructions(), cost.blocks(), cost.bytes()));
+        Stream<Counts> threads = all.threads().stream()
+                .filter(thread -> !isRequest(thread.name()) && UncountedMethods.isPeriodic(counts, thread))
+                .map(thread -> new Counts(thread.instructions(), thread.blocks(), thread.bytes()));
+        return Stream.concat(jobs, threads).reduce(Counts.ZERO, Counts::plus);
+    }
+
+    private static boolean isRequest(String thread) {
+        return thread.startsWith(ServiceCounts.THREAD_PREFIX);
     }
 
     HandledRequests handled(String row) {
@@ -59,6 +80,11 @@ public record ServiceSnapshot(
     }
 
     CallTree tree(String row) {
-        return process.paths().ofThread(ServiceCounts.THREAD_PREFIX + row);
+        return process.paths()
+                .ofThreads(
+                        row.equals(ServiceRow.BACKGROUND)
+                                ? thread -> !isRequest(thread)
+                                        || !handled.containsKey(thread.substring(ServiceCounts.THREAD_PREFIX.length()))
+                                : (ServiceCounts.THREAD_PREFIX + row)::equals);
     }
 }

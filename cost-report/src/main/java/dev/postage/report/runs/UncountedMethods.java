@@ -47,6 +47,13 @@ public record UncountedMethods(Map<String, Map<MethodKey, Long>> byPool) {
                 .toList();
     }
 
+    /** Whether this thread of a file ran such a task. */
+    public static boolean isPeriodic(RawCounts counts, ThreadCounts thread) {
+        return thread.methods().stream()
+                .map(method -> counts.methods().get(method.method()))
+                .anyMatch(name -> TIMERS.contains(new MethodKey(name.className(), name.name(), name.descriptor())));
+    }
+
     /** The methods of a pool whose instructions differ from those of another run, the largest difference first. */
     public List<MethodKey> differingFrom(UncountedMethods other, String pool) {
         Map<MethodKey, Long> theirs = other.byPool.getOrDefault(pool, Map.of());

@@ -74,7 +74,7 @@ final class UpgradeIT {
                 .contains("Per message: -2.0 instructions, +0 objects, +0 bytes.")
                 .contains("org.yaml.snakeyaml.representer.BaseRepresenter.representScalar")
                 .containsPattern("\n    instructions +[0-9,.]+ +[0-9,.]+ +-2\\.0 ")
-                .contains("No count has grown.");
+                .contains("No count per message has grown.");
         assertThat(folder.resolve("comparison.md")).content().contains("\n- **`snakeyaml 2.1 -> 2.2`**\n");
         assertThat(ReportDocument.read(Files.readString(folder.resolve("comparison.json")))
                         .upgrade()

@@ -12,6 +12,7 @@ import dev.postage.report.verdict.Judged;
 import dev.postage.report.verdict.Report;
 import dev.postage.report.verdict.ScopedLimit;
 import dev.postage.report.verdict.Verdict;
+import dev.postage.report.verdict.account.ScenarioBooks;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -60,7 +61,9 @@ record ReleaseComparison(MeasuredRelease before, MeasuredRelease after, ReportDo
         variants(new Version(releases.version(before)), new Version(releases.version(after)))
                 .ifPresent(notes::add);
         notes.addAll(GeneratedCode.notes(releases.program()));
-        notes.addAll(new UpgradeWarnings(old, present).sentences(judged.verdict() instanceof Verdict.Breach));
+        notes.addAll(new UpgradeWarnings(old, present)
+                .sentences(judged.verdict() instanceof Verdict.Breach
+                        || !ScenarioBooks.notices(judged).isEmpty()));
         // the library comes first on the class path, under its new name if it was relocated
         List<String> named =
                 List.of(old.jars().get(0).artifact(), present.jars().get(0).artifact());

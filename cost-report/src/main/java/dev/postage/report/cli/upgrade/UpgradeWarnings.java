@@ -26,9 +26,9 @@ final class UpgradeWarnings {
     /**
      * One sentence for each warning.
      *
-     * @param breached whether the new release has broken a limit
+     * @param reported whether the new release has broken a limit or has a notice
      */
-    List<String> sentences(boolean breached) {
+    List<String> sentences(boolean reported) {
         List<String> all = new ArrayList<>();
         List<String> more = without(after.printed(), before.printed());
         List<String> less = without(before.printed(), after.printed());
@@ -41,9 +41,9 @@ final class UpgradeWarnings {
         }
         exceptionsOnlyWith(after, before).ifPresent(all::add);
         exceptionsOnlyWith(before, after).ifPresent(all::add);
-        if (!breached && !grew(before.cost(), after.cost())) {
+        if (!reported && !grew(before.cost(), after.cost())) {
             all.add(
-                    "No count has grown. If the new release is slower anyway, check it with --timed or a sampling profiler.");
+                    "No count per message has grown. If the new release is slower anyway, check it with --timed or a sampling profiler.");
         }
         return all;
     }

@@ -30,7 +30,8 @@ public final class ReportSections {
 
     private static Page page(
             ReportDocument report, Function<String, List<Text>> flameLinks, Verbosity verbosity, boolean withRest) {
-        List<Section> sections = new ArrayList<>(notices(report, verbosity));
+        List<Section> sections = new ArrayList<>(List.of(GrowthSections.notices(report)));
+        sections.addAll(notices(report, verbosity));
         Overview overview = new Overview(report, comparesCommits(report) && !verbosity.verbose());
         sections.addAll(overview.notes(Notes.warnings(report)));
         if (!report.hasOnlySuites()) {

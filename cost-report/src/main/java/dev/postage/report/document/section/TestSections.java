@@ -38,6 +38,7 @@ public final class TestSections {
     public static List<Section> of(ReportDocument report, boolean verbose) {
         Content content = new Content();
         report.measured().forEach(measured -> content.add(result(report, measured, verbose)));
+        report.measured().forEach(measured -> content.indented(GrowthSections.notices(measured)));
         content.indented(OtherMetrics.repeatedStatements(report)
                 .items(Tone.WARNING, ServerTestNotes.notes(report))
                 .add(Notes.warnings(report)));

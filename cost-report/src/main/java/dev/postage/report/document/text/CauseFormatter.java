@@ -4,6 +4,7 @@ import dev.postage.report.cost.RowKind;
 import dev.postage.report.cost.code.CodeChange;
 import dev.postage.report.document.ChangedCode;
 import dev.postage.report.document.TestSuite;
+import dev.postage.report.verdict.LargeGrowth;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -17,10 +18,7 @@ public final class CauseFormatter {
 
     /** As in a stack trace, which IDEs and terminals turn into a link. */
     public static String name(ChangedCode code) {
-        String line = code.line().map(number -> ":" + number).orElse("");
-        return code.className()
-                + code.method().map(method -> "." + method).orElse("")
-                + code.file().map(file -> "(" + file + line + ")").orElse("");
+        return GrowthFormatter.name(new LargeGrowth.Site(code.className(), code.method(), code.file(), code.line()));
     }
 
     /**

@@ -1,0 +1,48 @@
+package dev.postage.report.document.section;
+
+import dev.postage.report.document.Measured;
+import dev.postage.report.document.ReportDocument;
+import dev.postage.report.document.layout.Content;
+import dev.postage.report.document.layout.Prominence;
+import dev.postage.report.document.layout.Section;
+import dev.postage.report.document.layout.Text;
+import dev.postage.report.document.layout.Tone;
+import dev.postage.report.document.text.GrowthFormatter;
+import dev.postage.report.verdict.LargeGrowth;
+import java.util.List;
+
+/** The large growth that the limits of no row have caught: in startup, in the remainder, or in a metric without a limit. */
+final class GrowthSections {
+    private GrowthSections() {}
+
+    /** The notices open a report that passes, and follow the failures of any other. */
+    static Section notices(ReportDocument report) {
+        Content content = new Content();
+        report.measured().forEach(measured -> content.add(notices(measured)));
+        return content.toSection(
+                        "Large growth",
+                        Tone.WARNING,
+                        ReportSections.failures(report) == 0 ? Prominence.LEAD : Prominence.FINDING)
+                .withRemark("which does not fail the build");
+    }
+
+    static Content notices(Measured measured) {
+        return items(measured.name() + ": ", measured.metricDetails().notices());
+    }
+
+    private static Content items(String label, List<LargeGrowth> all) {
+        return new Content()
+                .items(GrowthFormatter.byPart(all).stream()
+                        .map(grown ->
+                                Text.of(label + GrowthFormatter.sentence(grown)).then(site(grown.get(0))))
+                        .toList());
+    }
+
+    private static Text site(LargeGrowth growth) {
+        return growth.site()
+                .map(site -> Text.of(" The likely cause is ")
+                        .then(Text.code(GrowthFormatter.name(site)))
+                        .then("."))
+                .orElse(Text.EMPTY);
+    }
+}

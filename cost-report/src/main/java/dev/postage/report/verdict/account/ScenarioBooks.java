@@ -1,0 +1,151 @@
+package dev.postage.report.verdict.account;
+
+import dev.postage.report.baseline.Recorded;
+import dev.postage.report.cost.Amount;
+import dev.postage.report.cost.Cost;
+import dev.postage.report.cost.LimitProfile;
+import dev.postage.report.cost.Measure;
+import dev.postage.report.cost.MetricId;
+import dev.postage.report.cost.Phase;
+import dev.postage.report.runs.MethodKey;
+import dev.postage.report.runs.NoiseThresholds;
+import dev.postage.report.runs.Observations;
+import dev.postage.report.runs.ServiceRow;
+import dev.postage.report.verdict.Culprits;
+import dev.postage.report.verdict.Judged;
+import dev.postage.report.verdict.LargeGrowth;
+import dev.postage.report.verdict.LargeGrowth.Part;
+import dev.postage.report.verdict.LimitCheck;
+import dev.postage.report.verdict.MethodGrowth;
+import dev.postage.report.verdict.Origin;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Finds the large growth in a program, cost test or service that no limit has caught. Their remainder has limits of its own: it
+ * is the metric {@code background.instructions} of a program, and the background row of a service.
+ */
+public final class ScenarioBooks {
+    private static final int LARGE_FACTOR = 3;
+
+    private final Judged judged;
+    private final Recorded before;
+    private final Cost cost;
+
+    private ScenarioBooks(Judged judged, Recorded before) {
+        this.judged = judged;
+        this.before = before;
+        this.cost = judged.cost();
+    }
+
+    /** The notices of a result; empty without a comparable baseline. */
+    public static List<LargeGrowth> notices(Judged judged) {
+        return judged.comparable().stream()
+                .map(before -> new ScenarioBooks(judged, before))
+                .flatMap(books -> Stream.concat(books.perMessage(), books.oneTime().stream()))
+                .toList();
+    }
+
+    /** The metrics in which its startup has a notice. */
+    public static List<MetricId> grownAtStartup(Judged judged) {
+        return notices(judged).stream()
+                .filter(growth -> growth.part() == Part.STARTUP)
+                .map(LargeGrowth::metric)
+                .toList();
+    }
+
+    private Stream<LargeGrowth> perMessage() {
+        // a failure lists what grew, and a service's total only repeats its other rows
+        if (Culprits.mayExplain(judged)
+                || cost.serviceRow().filter(ServiceRow::isTotal).isPresent()) {
+            return Stream.empty();
+        }
+        return cost.figures().metricsSharedWith(before.figures()).stream()
+                .filter(metric -> metric.type().coversWholeRuns()
+                        && !(isBackground() && metric.type().isWaiting()))
+                .filter(metric -> !isLeftToLimit(Measure.steady(metric)) && isLarge(Measure.steady(metric)))
+                .map(metric -> new LargeGrowth(
+                        Part.MESSAGE, metric, before.figures().steady(metric), cost.steady(metric), false, site()));
+    }
+
+    private boolean isBackground() {
+        return cost.serviceRow().filter(row -> !row.isEndpoint()).isPresent();
+    }
+
+    private boolean isLarge(Measure measure) {
+        Amount most = before.highestExpected(measure);
+        Amount least = cost.lowest(measure);
+        return least.difference() / LARGE_FACTOR > most.difference()
+                && (measure.id().type().onRequest()
+                        || LargeGrowth.exceeds(LimitProfile.NOTICE, measure.id(), most, least));
+    }
+
+    /** Whether it breaks a limit, or the user has said how much it may grow. */
+    private boolean isLeftToLimit(Measure measure) {
+        return judged.checks().stream()
+                .filter(check -> check.limit().measure().equals(measure))
+                .anyMatch(check -> check.outcome() == LimitCheck.Outcome.BROKEN
+                        || (check.outcome() == LimitCheck.Outcome.HELD
+                                && check.limit().needsBaseline()
+                                && !(check.limit().origin() instanceof Origin.BuiltIn)));
+    }
+
+    /** The program's own method that grew most, because most of the growth is usually in what that calls. */
+    private Optional<LargeGrowth.Site> site() {
+        List<MethodKey> grown = judged.changed(Integer.MAX_VALUE).stream()
+                .filter(MethodGrowth::grew)
+                .map(MethodGrowth::method)
+                .toList();
+        return Stream.concat(grown.stream().filter(before::isOwn), grown.stream())
+                .findFirst()
+                .map(LargeGrowth.Site::of);
+    }
+
+    private List<LargeGrowth> oneTime() {
+        boolean partOfService = cost.serviceRow().filter(row -> !row.isTotal()).isPresent();
+        if (partOfService
+                || Observations.dateWasCorrected(
+                        before.fingerprint(), cost.runs().fingerprint())
+                || MetricId.standard().stream().anyMatch(metric -> isLeftToLimit(new Measure(Phase.COLD, metric)))) {
+            return List.of();
+        }
+        List<LargeGrowth> startup =
+                oneTime(Part.STARTUP, Phase.COLD, cost.runs().cold().n());
+        return startup.isEmpty()
+                ? oneTime(Part.WHOLE_RUN, Phase.RUN, cost.runs().upper().n())
+                : startup;
+    }
+
+    /** @param messages how many the run handled */
+    private List<LargeGrowth> oneTime(Part part, Phase phase, long messages) {
+        List<LargeGrowth> found = new ArrayList<>();
+        for (MetricId metric : MetricId.standard()) {
+            Measure measure = new Measure(phase, metric);
+            Amount then = before.figures().amount(measure);
+            Amount now = cost.figures().amount(measure);
+            if (!isLeftToLimit(measure)
+                    && LargeGrowth.exceeds(LimitProfile.STARTUP, metric, expected(measure, messages), now)) {
+                found.add(new LargeGrowth(part, metric, then, now, false, Optional.empty()));
+            }
+        }
+        return found;
+    }
+
+    /** What the run would cost if only its messages, or the platform, had changed. */
+    private Amount expected(Measure measure, long messages) {
+        Measure steady = Measure.steady(measure.id());
+        // the baseline does not say how many messages its runs had
+        long oneTime = Math.max(
+                measure.id().of(before.figures().cold()) - total(before.lowest(steady), 1),
+                before.figures().amount(measure).difference() - total(before.lowest(steady), messages));
+        long platform = judged.build().isPresent() ? oneTime / 100 * NoiseThresholds.PLATFORM_PERCENT : 0;
+        long expected = oneTime + platform + total(cost.highest(steady), messages);
+        return new Amount(Math.max(expected, before.figures().amount(measure).difference()), 1);
+    }
+
+    private static long total(Amount perMessage, long messages) {
+        return Math.round((double) perMessage.difference() * messages / perMessage.messages());
+    }
+}
