@@ -1,9 +1,7 @@
 package dev.postage.report.verdict.cause;
 
 import dev.postage.report.baseline.SavedSuite;
-import dev.postage.report.cost.SuiteCost;
 import dev.postage.report.cost.code.CodeChange;
-import dev.postage.report.cost.code.CodeDiff;
 import dev.postage.report.runs.MethodKey;
 import dev.postage.report.verdict.GrowthCause;
 import dev.postage.report.verdict.JudgedSuite;
@@ -15,12 +13,14 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BinaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Decides which growth fails a suite, and which only gets a notice.
+ * Decides which growth fails a suite, and which only gets a notice. Each row has strict and wide limits, and
+ * {@link TestRules} or {@link RequestRules} say whether growth beyond each of them counts.
  *
  * @param strict whether all growth that changed code explains fails
  */
@@ -28,49 +28,55 @@ public record GateRule(SavedSuite baseline, boolean strict, Rerun rerun) {
 
     /** The verdict on a suite that was checked against its strict limits. */
     public JudgedSuite apply(JudgedSuite checked) {
-        JudgedSuite judged = SuiteOnPlatform.of(checked, baseline)
+        return SuiteOnPlatform.of(checked, baseline)
                 .map(moved -> moved.judge(this::judge))
                 .orElseGet(() -> judge(checked));
-        SuiteCost suite = checked.cost();
-        ChangeReach reach =
-                new ChangeReach(CodeDiff.between(baseline.code(), suite.code()), suite.code(), suite.methodCosts());
-        List<JudgedTest> rows = judged.tests().stream()
-                .map(row -> row.comparesOwnCost()
-                                && reach.of(row.cost()).keySet().stream().anyMatch(CodeChange::ofTests)
-                        ? row.asEdited()
-                        : row)
-                .toList();
-        return judged.explained(rows, judged.causes(), judged.notices());
     }
 
     private JudgedSuite judge(JudgedSuite checked) {
-        JudgedSuite small = CauseFinder.explain(checked.map(rerun::clear), baseline, CauseFinder.Growth.SMALL);
+        Evidence evidence = new Evidence(baseline, checked);
+        JudgedSuite marked = checked.map(
+                row -> row.comparesOwnCost() && evidence.isEdited(OwnGrowth.of(row)) ? row.asEdited() : row);
+        JudgedSuite small = CauseFinder.explain(marked.map(rerun::clear), evidence, GrowthSize.SMALL);
         if (strict && baseline.released()) {
+            // such a baseline is older than the wide limits
             return small;
         }
-        JudgedSuite large = CauseFinder.explain(
-                checked.map(test ->
-                        rerun.clear(WideLimits.check(test, checked.cost().metrics()))),
-                baseline,
-                CauseFinder.Growth.LARGE);
-        List<JudgedTest> tests = IntStream.range(0, checked.tests().size())
-                .mapToObj(row -> combined(large.tests().get(row), small.tests().get(row)))
-                .toList();
-        List<GrowthCause> further = without(
-                small.causes(),
-                strict
-                        ? large.causes().stream().flatMap(cause -> cause.tests().stream())
-                        : large.tests().stream().filter(test -> !test.grown().isEmpty()));
-        return strict
-                ? large.explained(tests, merged(large.causes(), further), List.of())
-                : large.explained(tests, large.causes(), further);
+        JudgedSuite widened =
+                marked.map(row -> WideLimits.check(row, checked.cost().metrics()));
+        JudgedSuite large = CauseFinder.explain(widened.map(rerun::clear), evidence, GrowthSize.LARGE);
+        return strict ? failOnBoth(large, small) : failOnLarge(large, small);
     }
 
-    private JudgedTest combined(JudgedTest large, JudgedTest small) {
-        if (large.grown().isEmpty()) {
-            return strict ? small : WideLimits.withSmallGrowth(large, small.waived(Waiver.SMALL.reason()));
-        }
-        return strict && !small.grown().isEmpty() ? small : large;
+    /** The default gate: large growth fails, and small growth in any other row is a notice. */
+    private static JudgedSuite failOnLarge(JudgedSuite large, JudgedSuite small) {
+        List<JudgedTest> rows = rowByRow(
+                large,
+                small,
+                (wide, narrow) ->
+                        fails(wide) ? wide : WideLimits.withSmallGrowth(wide, narrow.waived(Waiver.SMALL.reason())));
+        List<GrowthCause> notices =
+                without(small.causes(), large.tests().stream().filter(GateRule::fails));
+        return large.explained(rows, large.causes(), notices);
+    }
+
+    /** The strict gate: both fail, and the causes of large growth come first. */
+    private static JudgedSuite failOnBoth(JudgedSuite large, JudgedSuite small) {
+        List<JudgedTest> rows = rowByRow(large, small, (wide, narrow) -> fails(wide) && !fails(narrow) ? wide : narrow);
+        List<GrowthCause> further =
+                without(small.causes(), large.causes().stream().flatMap(cause -> cause.tests().stream()));
+        return large.explained(rows, merged(large.causes(), further), List.of());
+    }
+
+    private static boolean fails(JudgedTest row) {
+        return !row.grown().isEmpty();
+    }
+
+    private static List<JudgedTest> rowByRow(JudgedSuite large, JudgedSuite small, BinaryOperator<JudgedTest> choice) {
+        return IntStream.range(0, large.tests().size())
+                .mapToObj(row ->
+                        choice.apply(large.tests().get(row), small.tests().get(row)))
+                .toList();
     }
 
     private static List<GrowthCause> without(List<GrowthCause> causes, Stream<JudgedTest> tests) {

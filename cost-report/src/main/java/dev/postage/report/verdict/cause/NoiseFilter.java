@@ -22,9 +22,6 @@ record NoiseFilter(List<OwnGrowth> unaffected, boolean wholeSuite) {
         List<OwnGrowth> tests = suspect.tests();
         List<OwnGrowth> grown = suspect.grown();
         boolean heavier = suspect.isHeavier(grown);
-        if (suspect.isEvident()) {
-            return true;
-        }
         double minRate = !wholeSuite && grown.stream().allMatch(OwnGrowth::hasMoreOneTimeWork)
                 ? PARTIAL_SUITE_NOISE_PERCENT / 100.0
                 : 0;

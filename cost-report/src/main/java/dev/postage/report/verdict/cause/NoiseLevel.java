@@ -34,10 +34,7 @@ final class NoiseLevel {
 
     NoiseLevel(SavedSuite baseline, List<JudgedTest> tests) {
         code = baseline.code();
-        compared = tests.stream()
-                .filter(JudgedTest::comparesOwnCost)
-                .map(OwnGrowth::of)
-                .toList();
+        compared = OwnGrowth.ofCompared(tests);
         baseline.details()
                 .forEach((name, details) -> absent.put(
                         name,

@@ -4,6 +4,7 @@ import dev.postage.report.baseline.SavedSuite;
 import dev.postage.report.baseline.SuiteLimits;
 import dev.postage.report.cost.Amount;
 import dev.postage.report.cost.Measure;
+import dev.postage.report.cost.Metric;
 import dev.postage.report.cost.MetricId;
 import dev.postage.report.cost.MetricType;
 import dev.postage.report.cost.Phase;
@@ -14,6 +15,7 @@ import dev.postage.report.runs.NoiseThresholds;
 import dev.postage.report.verdict.Allowance;
 import dev.postage.report.verdict.JudgedTest;
 import dev.postage.report.verdict.LimitCheck;
+import dev.postage.report.verdict.Origin;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -32,11 +34,19 @@ record OwnGrowth(JudgedTest test, List<LimitCheck> grown) {
         return new OwnGrowth(test, test.grown());
     }
 
+    /** Leaves out the rows whose own cost the baseline lacks. */
+    static List<OwnGrowth> ofCompared(List<JudgedTest> rows) {
+        return rows.stream()
+                .filter(JudgedTest::comparesOwnCost)
+                .map(OwnGrowth::of)
+                .toList();
+    }
+
     MethodKey method() {
         return test.cost().method();
     }
 
-    /** Whether it is judged by the {@link RequestRule}. */
+    /** Whether it is judged by the {@link RequestRules}. */
     boolean isRequest() {
         return test.cost().row().isRequest() && !test.predatesHandedOver();
     }
@@ -93,6 +103,16 @@ record OwnGrowth(JudgedTest test, List<LimitCheck> grown) {
         return grown.stream()
                 .map(check -> check.limit().measure().id())
                 .anyMatch(metric -> !metric.type().isBuiltIn() || SuiteLimits.isOperation(metric));
+    }
+
+    /** Whether it breaks a limit on allocation, and only default limits on standard metrics, none of which has doubled. */
+    boolean allocatesSlightlyMore() {
+        return (breaks(Metric.BLOCKS) || breaks(Metric.BYTES))
+                && grown.stream()
+                        .map(LimitCheck::limit)
+                        .allMatch(limit -> limit.origin() instanceof Origin.BuiltIn
+                                && limit.measure().id() instanceof Metric)
+                && largestGrowth() < 2;
     }
 
     boolean grewAtAll() {

@@ -90,7 +90,8 @@ final class SuiteOnPlatform {
     }
 
     private static JudgedTest withEntriesOf(JudgedTest compared, JudgedTest judged) {
-        return new JudgedTest(judged.cost(), compared.firstBefore(), compared.laterBefore(), judged.checks());
+        return new JudgedTest(
+                judged.cost(), compared.firstBefore(), compared.laterBefore(), judged.checks(), judged.edited());
     }
 
     private Optional<EntryOnPlatform> onPlatform(JudgedTest row, Phase phase) {

@@ -14,9 +14,9 @@ import dev.postage.report.cost.MetricId;
 import dev.postage.report.cost.MetricType;
 import dev.postage.report.cost.Phase;
 import dev.postage.report.cost.RowKind;
-import dev.postage.report.cost.code.CodeChange;
 import dev.postage.report.verdict.Allowance;
 import dev.postage.report.verdict.Bound;
+import dev.postage.report.verdict.JudgedSuite;
 import dev.postage.report.verdict.JudgedTest;
 import dev.postage.report.verdict.LimitCheck;
 import dev.postage.report.verdict.Origin;
@@ -28,20 +28,21 @@ import java.util.stream.Stream;
  * send. So a broken limit counts only if two of these hold: the requests are the same, the growth is clear, and the changed code
  * visibly does more.
  */
-final class RequestRule {
+final class RequestNoise {
     private static final String WAITS = MetricType.WAITS.key();
 
     private final List<JudgedTest> rows;
     private final List<JudgedTest> newOrEditedTests;
     private final boolean allTestsRan;
 
-    RequestRule(List<JudgedTest> rows, ChangeReach reach, boolean allTestsRan) {
-        this.rows = rows;
-        this.allTestsRan = allTestsRan;
+    RequestNoise(Evidence evidence, JudgedSuite suite) {
+        SavedSuite baseline = evidence.baseline();
+        this.rows = suite.tests();
+        this.allTestsRan =
+                baseline.absentFrom(suite.cost()).stream().noneMatch(entry -> baseline.kind(entry) == RowKind.TEST);
         this.newOrEditedTests = rows.stream()
                 .filter(test -> test.cost().row().kind() == RowKind.TEST)
-                .filter(test -> !test.comparesOwnCost()
-                        || reach.of(test.cost()).keySet().stream().anyMatch(CodeChange::ofTests))
+                .filter(test -> !test.comparesOwnCost() || evidence.isEdited(OwnGrowth.of(test)))
                 .toList();
     }
 

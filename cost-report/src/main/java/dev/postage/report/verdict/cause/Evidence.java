@@ -1,0 +1,109 @@
+package dev.postage.report.verdict.cause;
+
+import dev.postage.report.baseline.SavedSuite;
+import dev.postage.report.cost.SuiteCost;
+import dev.postage.report.cost.TestCost;
+import dev.postage.report.cost.code.CodeChange;
+import dev.postage.report.cost.code.CodeDiff;
+import dev.postage.report.runs.Counts;
+import dev.postage.report.verdict.JudgedSuite;
+import dev.postage.report.verdict.JudgedTest;
+import dev.postage.report.verdict.Waiver;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** What is known about a run, whichever limits apply: which code has changed, which rows ran it, and how noisy the run was. */
+final class Evidence {
+    private final SavedSuite baseline;
+    private final ChangeReach reach;
+    private final NoiseLevel noise;
+    private final boolean wholeSuite;
+
+    /** What each change costs in all compared rows, without its callees. */
+    private final Map<CodeChange, Counts> selfCosts;
+
+    Evidence(SavedSuite baseline, JudgedSuite suite) {
+        List<JudgedTest> rows = suite.tests();
+        this.baseline = baseline;
+        this.reach = new ChangeReach(
+                CodeDiff.between(baseline.code(), suite.cost().code()),
+                suite.cost().code(),
+                SuiteCost.methodCosts(withoutNewEndpoints(rows)));
+        this.noise = new NoiseLevel(baseline, rows);
+        this.wholeSuite = baseline.tests()
+                == rows.stream().filter(row -> row.firstBefore().isPresent()).count();
+        this.selfCosts = OwnGrowth.ofCompared(rows).stream()
+                .filter(this::hasKnownCode)
+                .flatMap(row -> reach.of(row.test().cost()).entrySet().stream())
+                .collect(Collectors.toUnmodifiableMap(Map.Entry::getKey, Map.Entry::getValue, Counts::plus));
+    }
+
+    /** The code of an endpoint that the baseline lacks still counts as having run outside the tests. */
+    private static List<TestCost> withoutNewEndpoints(List<JudgedTest> rows) {
+        return rows.stream()
+                .filter(row ->
+                        row.runsBefore() > 0 || !row.cost().method().className().isEmpty())
+                .map(JudgedTest::cost)
+                .toList();
+    }
+
+    SavedSuite baseline() {
+        return baseline;
+    }
+
+    ChangeReach reach() {
+        return reach;
+    }
+
+    NoiseLevel noise() {
+        return noise;
+    }
+
+    /** Whether every row of the baseline ran. */
+    boolean isWholeSuite() {
+        return wholeSuite;
+    }
+
+    /** Whether the row's code can be compared with the baseline's, and its arguments are the same. */
+    boolean hasKnownCode(OwnGrowth row) {
+        return !baseline.code().classes().isEmpty() && row.dependsOnCodeAlone();
+    }
+
+    /** The changes that the row ran, or that prepare a class which it uses. */
+    Set<CodeChange> changesReaching(OwnGrowth row) {
+        return reach.of(row.test().cost()).keySet();
+    }
+
+    /** Whether any of those changes has a new call or allocation. */
+    boolean callsMore(OwnGrowth row) {
+        return changesReaching(row).stream().anyMatch(CodeChange::callsMore);
+    }
+
+    /** Whether any of them is in the test code. */
+    boolean isEdited(OwnGrowth row) {
+        return changesReaching(row).stream().anyMatch(CodeChange::ofTests);
+    }
+
+    /** Why the row's growth says nothing about the changed code; empty if it is unedited and ran such code. */
+    Optional<Waiver> excuse(OwnGrowth row) {
+        if (changesReaching(row).isEmpty()) {
+            return Optional.of(reach.ranUnknownCode(row, baseline.code()) ? Waiver.UNKNOWN_CODE : Waiver.SAME_CODE);
+        }
+        return isEdited(row) ? Optional.of(Waiver.OTHER_TEST) : Optional.empty();
+    }
+
+    /** What speaks against a change, judging by those of these rows that it reaches. */
+    Suspect suspect(CodeChange change, List<OwnGrowth> rows) {
+        Counts now = selfCosts.getOrDefault(change, Counts.ZERO);
+        return new Suspect(
+                change,
+                rows.stream()
+                        .filter(row -> changesReaching(row).contains(change))
+                        .toList(),
+                now.instructions() > 0,
+                change.costBefore().filter(before -> wholeSuite).map(now::minus));
+    }
+}
