@@ -28,7 +28,7 @@ import java.util.stream.Stream;
  * @param details by the names of the entries; those that an earlier release or agent measured have none
  * @param code the code that the tests ran
  * @param strict whether small growth fails its gate too
- * @param released whether the file has version 4 or an earlier one, whose verdicts must not change
+ * @param version that of the file, which keeps the verdicts of its version; 4 stands for the earlier ones too
  * @param duplicates the names of the entries that a merge has left twice
  */
 public record SavedSuite(
@@ -37,7 +37,7 @@ public record SavedSuite(
         SavedCode code,
         Drift drift,
         boolean strict,
-        boolean released,
+        int version,
         Set<String> duplicates) {
 
     /** The key of an entry's only sum of methods. */
@@ -53,11 +53,21 @@ public record SavedSuite(
      * @param request empty for a test, and for a listener that was counted without the work that it hands over
      * @param ownThread whether it is a test that was counted without the work that it hands over
      * @param accepted if it has drifted past a gate that is not strict, its own cost per run before that or now, whichever is lower. Small steps add up from there
+     * @param data the digest of its test data; empty if it has none, or if that is unknown
      */
     public record Details(
-            Counts oneTime, int arguments, Optional<Request> request, boolean ownThread, Optional<Counts> accepted) {
+            Counts oneTime,
+            int arguments,
+            Optional<Request> request,
+            boolean ownThread,
+            Optional<Counts> accepted,
+            Optional<String> data) {
         Details(Counts oneTime, int arguments, Optional<Request> request, boolean ownThread) {
-            this(oneTime, arguments, request, ownThread, Optional.empty());
+            this(oneTime, arguments, request, ownThread, Optional.empty(), Optional.empty());
+        }
+
+        Details withData(Optional<String> digest) {
+            return new Details(oneTime, arguments, request, ownThread, accepted, digest);
         }
     }
 
@@ -104,7 +114,8 @@ public record SavedSuite(
                                             each.kind(),
                                             each.cheapest().plus(perRun).positivePart())),
                             known.ownThread(),
-                            known.accepted().map(perRun::plus))));
+                            known.accepted().map(perRun::plus),
+                            known.data())));
         }
 
         private Entry moved(Counts drift, boolean strict) {
@@ -126,8 +137,24 @@ public record SavedSuite(
                             known.arguments(),
                             known.request(),
                             known.ownThread(),
-                            strict ? Optional.empty() : Optional.of(accepted))));
+                            strict ? Optional.empty() : Optional.of(accepted),
+                            known.data())));
         }
+    }
+
+    /** Whether the file has version 4 or an earlier one. */
+    public boolean released() {
+        return version <= 4;
+    }
+
+    /** Whether its verdicts take renames and test data into account. */
+    private boolean followsTests() {
+        return version >= 6;
+    }
+
+    /** This baseline with the names that its classes, methods and tests have in a suite. */
+    public SavedSuite renamedFor(SuiteCost suite) {
+        return followsTests() ? SuiteRenamer.rename(this, suite) : this;
     }
 
     /** The entry for a test's first runs ({@link Phase#COLD}) or later runs, under either of its names and with its drift. */
@@ -152,7 +179,7 @@ public record SavedSuite(
     }
 
     private boolean hasOwnThreadOnly(TestCost test) {
-        return released
+        return released()
                 || findAsWritten(test, Phase.COLD)
                         .filter(entry -> entry.details().map(Details::ownThread).orElse(true))
                         .isPresent();
@@ -160,7 +187,17 @@ public record SavedSuite(
 
     /** Whether a test of this suite ran with other data than in the baseline, so that its cost says nothing about the code. */
     public boolean hasOtherData(TestCost test, SuiteCost suite) {
-        return !released() && test.row().kind() == RowKind.TEST && hasOtherRuns(test);
+        return followsTests()
+                && test.row().kind() == RowKind.TEST
+                && (hasOtherRuns(test) || hasOtherDigest(test, suite));
+    }
+
+    private boolean hasOtherDigest(TestCost test, SuiteCost suite) {
+        return findAsWritten(test, Phase.COLD)
+                .flatMap(Entry::details)
+                .flatMap(Details::data)
+                .filter(saved -> !saved.equals(suite.code().files().data().getOrDefault(test.method(), saved)))
+                .isPresent();
     }
 
     /** The same runs may be spread over more JVMs, or be repeated in each. */

@@ -74,8 +74,15 @@ public final class SuiteBaseline {
     public void save(SuiteCost suite, Renewal renewal) throws IOException {
         Optional<SavedSuite> earlier = read();
         SavedSuite empty = new SavedSuite(
-                BaselineFile.missing(name), Map.of(), SavedCode.NONE, Drift.NONE, false, false, Set.of());
-        SavedSuite renewed = new SuiteUpdate(earlier.orElse(empty), suite, renewal).result();
+                BaselineFile.missing(name),
+                Map.of(),
+                SavedCode.NONE,
+                Drift.NONE,
+                false,
+                SuiteFileWriter.VERSION,
+                Set.of());
+        SavedSuite renewed =
+                new SuiteUpdate(earlier.map(saved -> saved.renamedFor(suite)).orElse(empty), suite, renewal).result();
         String text = SuiteFileWriter.text(renewed);
         if (earlier.filter(saved -> !saved.released() && saved.duplicates().isEmpty())
                 .map(SuiteFileWriter::text)

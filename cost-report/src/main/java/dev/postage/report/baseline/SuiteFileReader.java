@@ -19,7 +19,8 @@ final class SuiteFileReader {
     private final List<Line> drift = new ArrayList<>();
     private final Map<String, List<Line>> entries = new LinkedHashMap<>();
     private final Set<String> duplicates = new HashSet<>();
-    private boolean released = true;
+    private int version = 4;
+    private boolean complete;
     private boolean strict = true;
 
     /** The same file in version 4, without what has been read here. A file of an earlier version stays as it is. */
@@ -28,8 +29,8 @@ final class SuiteFileReader {
         if (!lines.isEmpty() && lines.get(0).text().matches("baseline-version [1-4]|postage tests 1")) {
             return file;
         }
-        Header.read(lines, SuiteFileWriter.VERSION);
-        released = false;
+        version = !lines.isEmpty() && lines.get(0).text().equals("baseline-version 5") ? 5 : SuiteFileWriter.VERSION;
+        Header.read(lines, "baseline-version " + version);
         int shared = lines.stream().map(Line::text).toList().indexOf(BaselineWriter.SHARED);
         if (shared < 0) {
             throw lines.get(lines.size() - 1).cutOff("the final section 'all scenarios' is missing");
@@ -44,7 +45,8 @@ final class SuiteFileReader {
     private void add(Line line) {
         switch (line.fields().word()) {
             case "scenario" -> addEntry(line);
-            case SuiteLines.CODE -> more.readMethod(line);
+            case "inventory" -> complete = line.text().equals(SuiteFileWriter.COMPLETE);
+            case SuiteLines.CODE, SuiteLines.UNLOADED -> more.readMethod(line);
             case Drift.KIND -> drift.add(line);
             default -> readGate(line);
         }
@@ -90,11 +92,12 @@ final class SuiteFileReader {
 
     /** As {@link SuiteLines#read}. */
     boolean read(Line line) {
-        return more.read(line, released);
+        return more.read(line, version <= 4);
     }
 
     /** What has been read, together with the entries of the same file. */
     SavedSuite suite(BaselineFile file) {
-        return new SavedSuite(file, more.details(), more.code(), Drift.read(drift), strict, released, duplicates);
+        return new SavedSuite(
+                file, more.details(), more.code(complete), Drift.read(drift), strict, version, duplicates);
     }
 }

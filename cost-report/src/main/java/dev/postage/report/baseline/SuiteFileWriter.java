@@ -1,8 +1,10 @@
 package dev.postage.report.baseline;
 
 import dev.postage.report.cost.MetricId;
+import dev.postage.report.cost.code.SavedMethod;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -13,11 +15,12 @@ import java.util.stream.Collectors;
  * Writes the current version of a suite's baseline, which is laid out for merging:
  *
  * <pre>
- * baseline-version 5
+ * baseline-version 6
  * columns instructions blocks bytes
  * gate default|strict
+ * [inventory complete]
  *
- * code CLASS METHOD ...
+ * code|unloaded CLASS METHOD ...
  * drift CLASS.METHOD ...
  * scenario NAME | messages NUMBER | steady COUNTS | ...
  *
@@ -30,7 +33,9 @@ import java.util.stream.Collectors;
  * lines of one method or test from those of the next.
  */
 final class SuiteFileWriter {
-    static final String VERSION = "baseline-version 5";
+    static final int VERSION = 6;
+
+    static final String COMPLETE = "inventory complete";
     static final String STRICT = "gate strict";
     static final String DEFAULT = "gate default";
     static final String SEPARATOR = " | ";
@@ -43,10 +48,8 @@ final class SuiteFileWriter {
 
     static String text(SavedSuite suite) {
         SuiteFileWriter file = new SuiteFileWriter();
-        suite.code()
-                .classes()
-                .forEach((name, methods) -> methods.forEach(method ->
-                        file.add(name + "." + method.name() + method.overload(), SuiteLines.format(name, method))));
+        file.addCode(SuiteLines.CODE, suite.code().classes());
+        file.addCode(SuiteLines.UNLOADED, suite.code().inventory().unloaded());
         suite.drift()
                 .byMethod()
                 .keySet()
@@ -58,7 +61,9 @@ final class SuiteFileWriter {
                     .orElse("");
             file.add(SavedSuite.rowName(name), folded(entries.section(name, entry) + details));
         });
-        return LeadingComments.GENERATED_FILE + "\n" + Header.text(VERSION) + (suite.strict() ? STRICT : DEFAULT) + "\n"
+        return LeadingComments.GENERATED_FILE + "\n" + Header.text("baseline-version " + suite.version())
+                + (suite.strict() ? STRICT : DEFAULT) + "\n"
+                + (suite.code().inventory().complete() ? COMPLETE + "\n" : "")
                 + file.paragraphs.values().stream()
                         .map(lines -> "\n" + String.join("\n", lines) + "\n")
                         .collect(Collectors.joining())
@@ -73,6 +78,11 @@ final class SuiteFileWriter {
                 .reduce((some, others) -> some.stream().filter(others::contains).toList())
                 .orElse(List.of());
         return SuiteLimits.ofSingleRun(limitedInAll);
+    }
+
+    private void addCode(String kind, Map<String, List<SavedMethod>> classes) {
+        classes.forEach((name, methods) -> methods.forEach(
+                method -> add(name + "." + method.name() + method.overload(), SuiteLines.format(kind, name, method))));
     }
 
     /** A lambda joins the method that declares it. */

@@ -6,6 +6,7 @@ import dev.postage.report.baseline.syntax.Fields;
 import dev.postage.report.baseline.syntax.Line;
 import dev.postage.report.cost.RowKind;
 import dev.postage.report.cost.TestDetails;
+import dev.postage.report.cost.code.Inventory;
 import dev.postage.report.cost.code.SavedCode;
 import dev.postage.report.cost.code.SavedMethod;
 import dev.postage.report.runs.Counts;
@@ -28,6 +29,8 @@ import java.util.stream.Stream;
  *   one-time INSTRUCTIONS OBJECTS BYTES [DIGEST-OF-ARGUMENTS [METRIC NUMBER]...]
  *   cheapest endpoint|listener|job INSTRUCTIONS OBJECTS BYTES [METRIC NUMBER]...
  *   own-thread
+ *   data DIGEST
+ * unloaded CLASS METHOD[/OVERLOAD] DIGEST
  * code CLASS METHOD[/OVERLOAD] DIGEST[/EXACT-DIGEST] [LINES CALLS [INSTRUCTIONS OBJECTS BYTES]]
  * </pre>
  *
@@ -39,9 +42,12 @@ final class SuiteLines {
     static final String ONE_TIME = "one-time";
     private static final String CHEAPEST = "cheapest";
     static final String CODE = "code";
+    static final String UNLOADED = "unloaded";
+    private static final String DATA = "data";
 
     private final Map<String, SavedSuite.Details> details = new HashMap<>();
     private final SortedMap<String, List<SavedMethod>> classes = new TreeMap<>();
+    private final SortedMap<String, List<SavedMethod>> unloaded = new TreeMap<>();
     private Optional<String> scenario = Optional.empty();
     private Optional<List<SavedMethod>> methods = Optional.empty();
 
@@ -50,7 +56,10 @@ final class SuiteLines {
         String extra = formatExtra(details.oneTime());
         return "  " + ONE_TIME + " " + format(details.oneTime())
                 + (details.arguments() == 0 && extra.isEmpty() ? "" : " " + details.arguments()) + extra + "\n"
-                + details.request().map(SuiteLines::format).orElse(details.ownThread() ? "  " + OWN_THREAD + "\n" : "");
+                + details.request().map(SuiteLines::format).orElse(details.ownThread() ? "  " + OWN_THREAD + "\n" : "")
+                + details.data()
+                        .map(digest -> "  " + DATA + " " + digest + "\n")
+                        .orElse("");
     }
 
     private static String format(SavedSuite.Request request) {
@@ -65,9 +74,9 @@ final class SuiteLines {
     }
 
     /** The line of a method. */
-    static String format(String className, SavedMethod method) {
+    static String format(String kind, String className, SavedMethod method) {
         String outline = method.lines().isEmpty() ? "" : " " + method.lines() + " " + escape(method.calls());
-        return CODE + " " + escape(className) + " " + escape(method.name() + method.overload()) + " " + method.digest()
+        return kind + " " + escape(className) + " " + escape(method.name() + method.overload()) + " " + method.digest()
                 + (method.exact().isEmpty() ? "" : "/" + method.exact()) + outline
                 + method.cost().map(cost -> " " + format(cost)).orElse("");
     }
@@ -79,8 +88,9 @@ final class SuiteLines {
     /** Reads the line of a method. */
     void readMethod(Line line) {
         Fields fields = line.fields();
-        fields.word();
-        classes.computeIfAbsent(fields.name(), name -> new ArrayList<>()).add(method(fields));
+        (fields.word().equals(CODE) ? classes : unloaded)
+                .computeIfAbsent(fields.name(), name -> new ArrayList<>())
+                .add(method(fields));
     }
 
     /** Reads the next line of a file, and returns whether it is one of these. */
@@ -101,6 +111,10 @@ final class SuiteLines {
                     scenario.get(),
                     (name, known) ->
                             new SavedSuite.Details(known.oneTime(), known.arguments(), request, request.isEmpty()));
+            return true;
+        }
+        if (kind.equals(DATA) && details.containsKey(scenario.get())) {
+            details.compute(scenario.get(), (name, known) -> known.withData(Optional.of(fields.word())));
             return true;
         }
         if (!kind.equals(ONE_TIME)) {
@@ -168,7 +182,7 @@ final class SuiteLines {
         return details;
     }
 
-    SavedCode code() {
-        return new SavedCode(classes);
+    SavedCode code(boolean complete) {
+        return new SavedCode(classes, new Inventory(unloaded, complete));
     }
 }

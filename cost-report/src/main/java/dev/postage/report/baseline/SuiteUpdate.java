@@ -51,14 +51,10 @@ final class SuiteUpdate {
     SavedSuite result() {
         SavedCode loaded = SavedCode.of(suite.code(), suite.methodCosts());
         dropObsolete(loaded);
-        SavedCode code = code(loaded);
-        for (TestCost test : suite.tests()) {
-            switch (renewal.of(test)) {
-                case REWRITE -> rewrite(test);
-                case DRIFT -> addDrift(test);
-                case KEEP -> {}
-            }
-        }
+        boolean allRan = earlier.absentFrom(suite).stream()
+                .noneMatch(entry -> entries.containsKey(entry) && details.containsKey(entry));
+        SavedCode code = code(loaded, allRan).completedBy(suite.code(), earlier.code(), allRan);
+        suite.tests().stream().filter(test -> !test.row().unfinished()).forEach(this::renew);
         Set<String> current = entries.entrySet().stream()
                 .map(entry -> Drift.digest(entry.getKey(), entry.getValue()))
                 .collect(Collectors.toSet());
@@ -68,7 +64,7 @@ final class SuiteUpdate {
                 code,
                 earlier.drift().plus(renewal.cause().orElse(""), drift, current).without(rewritten),
                 renewal.strict(),
-                false,
+                SuiteFileWriter.VERSION,
                 Set.of());
     }
 
@@ -92,9 +88,7 @@ final class SuiteUpdate {
                 .forEach(entries.keySet()::remove);
     }
 
-    private SavedCode code(SavedCode loaded) {
-        boolean allRan = earlier.absentFrom(suite).stream()
-                .noneMatch(entry -> entries.containsKey(entry) && details.containsKey(entry));
+    private SavedCode code(SavedCode loaded, boolean allRan) {
         boolean changed = renewal.cause().isPresent()
                 || hasNewClasses(loaded)
                 || suite.tests().stream().anyMatch(test -> renewal.of(test) == Renewal.Action.REWRITE);
@@ -119,6 +113,19 @@ final class SuiteUpdate {
                 .filter(code -> !code.name().equals(MethodCode.LIBRARY))
                 .map(MethodKey::className);
         return used.anyMatch(name -> loaded.knows(name) && !earlier.code().knows(name));
+    }
+
+    private void renew(TestCost test) {
+        switch (earlier.hasOtherData(test, suite) ? Renewal.Action.REWRITE : renewal.of(test)) {
+            case REWRITE -> rewrite(test);
+            case DRIFT -> addDrift(test);
+            case KEEP -> {}
+        }
+        if (suite.code().files().isComplete()) {
+            Optional<String> data =
+                    Optional.ofNullable(suite.code().files().data().get(test.method()));
+            details.computeIfPresent(key(test.method(), Phase.COLD), (name, known) -> known.withData(data));
+        }
     }
 
     private void addDrift(TestCost test) {

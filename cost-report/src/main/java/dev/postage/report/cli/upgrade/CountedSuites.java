@@ -1,6 +1,7 @@
 package dev.postage.report.cli.upgrade;
 
 import dev.postage.report.cost.SuiteCost;
+import dev.postage.report.cost.code.ProjectCode;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -12,12 +13,14 @@ import java.util.Optional;
  * @param outcomes of the first run with the agent
  * @param excused the tests that failed in that run, but passed without the agent
  * @param recounted those of them that then passed with the agent and longer timeouts; their costs are from that run
+ * @param code the main code of all modules, including those without tests
  */
 record CountedSuites(
         Map<String, SuiteCost> suites,
         TestOutcomes outcomes,
         List<ReportedTest> excused,
-        List<ReportedTest> recounted) {
+        List<ReportedTest> recounted,
+        ProjectCode code) {
 
     /** The tests that fail without the agent too. */
     List<ReportedTest> failing() {

@@ -2,6 +2,7 @@ package dev.postage.report.cli.upgrade;
 
 import dev.postage.report.cost.SuiteCost;
 import dev.postage.report.cost.TestCost;
+import dev.postage.report.measure.suite.BuildFolders;
 import dev.postage.report.measure.suite.NoTestsException;
 import dev.postage.report.measure.suite.SuiteReader;
 import dev.postage.report.runs.MethodKey;
@@ -18,18 +19,21 @@ import java.util.function.Predicate;
 final class ModuleCounts {
     private ModuleCounts() {}
 
-    static Optional<SuiteCost> read(Path folder) throws IOException {
+    static Optional<SuiteCost> read(BuildFolders build, Path folder) throws IOException {
         try {
-            return Files.isDirectory(folder) ? Optional.of(SuiteReader.read(folder, List.of("."))) : Optional.empty();
+            return Files.isDirectory(folder)
+                    ? Optional.of(SuiteReader.read(folder, List.of("."), build))
+                    : Optional.empty();
         } catch (NoTestsException e) {
             return Optional.empty();
         }
     }
 
     /** Reads a run together with a second run of some classes, which supplies the {@code replaced} rows and any missing ones. */
-    static Optional<SuiteCost> read(Path folder, Path secondFolder, Predicate<MethodKey> replaced) throws IOException {
-        Optional<SuiteCost> first = read(folder);
-        Optional<SuiteCost> second = read(secondFolder);
+    static Optional<SuiteCost> read(BuildFolders build, Path folder, Path secondFolder, Predicate<MethodKey> replaced)
+            throws IOException {
+        Optional<SuiteCost> first = read(build, folder);
+        Optional<SuiteCost> second = read(build, secondFolder);
         if (first.isEmpty() || second.isEmpty()) {
             return first.or(() -> second);
         }
@@ -38,7 +42,7 @@ final class ModuleCounts {
         rows.keySet().removeIf(replaced);
         second.get().tests().forEach(row -> rows.putIfAbsent(row.method(), row));
         // a test that now finishes may load code that the first run never reached
-        SuiteCost both = SuiteReader.read(folder, List.of(".", secondFolder.toString()));
+        SuiteCost both = SuiteReader.read(folder, List.of(".", secondFolder.toString()), build);
         rows.keySet().removeAll(both.leftOut().keySet());
         return Optional.of(both.withTests(List.copyOf(rows.values())));
     }

@@ -2,14 +2,23 @@ package dev.postage.report.cli.upgrade;
 
 import dev.postage.report.baseline.Baselines;
 import dev.postage.report.baseline.SuiteBaseline;
+import dev.postage.report.cost.code.ChangedMethods;
+import dev.postage.report.cost.code.CodeChange;
+import dev.postage.report.cost.code.Inventory;
+import dev.postage.report.cost.code.ProjectCode;
+import dev.postage.report.cost.code.Renames;
+import dev.postage.report.cost.code.SavedCode;
+import dev.postage.report.cost.code.SavedMethod;
 import dev.postage.report.measure.suite.SuiteGate;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
@@ -20,13 +29,17 @@ import java.util.stream.Stream;
  * @param incomplete the modules that have no baseline, because their counts are incomplete
  * @param failing the tests that fail without the agent too
  * @param unfinished the tests that were counted only up to a failure
+ * @param methods the main code of all modules, by class
  */
 record SavedSuites(
         Map<String, String> baselines,
         List<String> incomplete,
         List<ReportedTest> failing,
         List<ReportedTest> unfinished,
-        List<ReportedTest> skipped) {
+        List<ReportedTest> skipped,
+        Map<String, List<Method>> methods) {
+
+    record Method(String name, String digest) {}
 
     /** @param scratch a folder for temporary files */
     static SavedSuites of(CountedSuites counted, Path scratch) throws IOException {
@@ -48,7 +61,34 @@ record SavedSuites(
                 incomplete,
                 counted.failing(),
                 counted.unfinished(),
-                List.copyOf(counted.outcomes().skipped()));
+                List.copyOf(counted.outcomes().skipped()),
+                methods(counted.code()));
+    }
+
+    private static Map<String, List<Method>> methods(ProjectCode code) {
+        Map<String, List<Method>> all = new TreeMap<>();
+        SavedCode.NONE
+                .completedBy(code, SavedCode.NONE, true)
+                .inventory()
+                .unloaded()
+                .forEach((name, saved) -> all.put(
+                        name,
+                        saved.stream()
+                                .map(method -> new Method(method.name(), method.digest()))
+                                .toList()));
+        return all;
+    }
+
+    /** The {@link ChangedMethods} of the whole project since this commit. */
+    List<CodeChange> changedMethods(CountedSuites now) {
+        SortedMap<String, List<SavedMethod>> all = new TreeMap<>();
+        methods.forEach((name, saved) -> all.put(
+                name,
+                saved.stream()
+                        .map(method -> SavedMethod.outline(method.name(), "", method.digest()))
+                        .toList()));
+        SavedCode before = new SavedCode(Collections.emptySortedMap(), new Inventory(all, true));
+        return ChangedMethods.between(new Renames(before, now.code()).code(), now.code());
     }
 
     /** Puts a module's baseline where a {@link SuiteGate} in this directory looks for it. */

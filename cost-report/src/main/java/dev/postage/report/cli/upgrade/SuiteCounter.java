@@ -4,12 +4,16 @@ import dev.postage.report.cli.releases.BuiltModule;
 import dev.postage.report.cli.releases.SuiteAgent;
 import dev.postage.report.cli.releases.TestResults;
 import dev.postage.report.cost.SuiteCost;
+import dev.postage.report.cost.code.CompiledClass;
+import dev.postage.report.cost.code.ProjectCode;
 import dev.postage.report.launch.AgentJar;
 import dev.postage.report.launch.LaunchException;
 import dev.postage.report.launch.Secrets;
+import dev.postage.report.measure.suite.BuildFolders;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -26,7 +30,11 @@ import java.util.Set;
 record SuiteCounter(Checkout checkout, Commit commit, Path scratch) {
 
     /** @param counts the folder of each module's counts files, by its name */
-    private record Run(TestOutcomes outcomes, Map<String, Path> counts, Optional<String> breakdown) {}
+    private record Run(
+            TestOutcomes outcomes,
+            Map<String, Path> counts,
+            Map<String, BuildFolders> builds,
+            Optional<String> breakdown) {}
 
     /**
      * Builds the commit if necessary, and runs its tests.
@@ -52,7 +60,16 @@ record SuiteCounter(Checkout checkout, Commit commit, Path scratch) {
         Run patient = again("counting the slow tests of ", slow, agent(true));
         List<ReportedTest> recounted =
                 slow.stream().filter(patient.outcomes()::passes).toList();
-        return new CountedSuites(suites(first, patient, recounted), first.outcomes(), excused, recounted);
+        return new CountedSuites(
+                suites(first, patient, recounted), first.outcomes(), excused, recounted, mainCode(first));
+    }
+
+    private static ProjectCode mainCode(Run run) throws IOException {
+        List<CompiledClass> classes = new ArrayList<>();
+        for (BuildFolders build : run.builds().values()) {
+            classes.addAll(build.classes(false));
+        }
+        return ProjectCode.ofBuild(classes);
     }
 
     private Optional<SuiteAgent> agent(boolean longTimeouts) throws LaunchException {
@@ -62,7 +79,7 @@ record SuiteCounter(Checkout checkout, Commit commit, Path scratch) {
     /** A run that breaks down proves nothing, so it counts as one without tests. */
     private Run again(String step, Collection<ReportedTest> tests, Optional<SuiteAgent> agent)
             throws LaunchException, IOException, InterruptedException {
-        Run none = new Run(new TestOutcomes(Set.of(), Set.of(), Map.of()), Map.of(), Optional.empty());
+        Run none = new Run(new TestOutcomes(Set.of(), Set.of(), Map.of()), Map.of(), Map.of(), Optional.empty());
         Run run = tests.isEmpty() ? none : run(step, ReportedTest.classesOf(tests), agent);
         return run.breakdown().isPresent() ? none : run;
     }
@@ -73,15 +90,17 @@ record SuiteCounter(Checkout checkout, Commit commit, Path scratch) {
         checkout.announce(step + commit.name());
         TestResults results = side.build().unitTests(side.modules(), classes, agent);
         Map<String, Path> counts = new LinkedHashMap<>();
+        Map<String, BuildFolders> builds = new LinkedHashMap<>();
         for (BuiltModule module : side.modules()) {
             Path kept = Files.createTempDirectory(scratch, "run").resolve("counts");
             if (Files.isDirectory(SuiteAgent.counts(module))) {
                 Files.move(SuiteAgent.counts(module), kept);
             }
             counts.put(module.name(), kept);
+            builds.put(module.name(), new BuildFolders(module.folder(), module.output()));
         }
         Secrets secrets = Secrets.inEnvironment(System.getenv(), side.checkout());
-        return new Run(TestOutcomes.of(results, side.modules(), secrets), counts, results.breakdown());
+        return new Run(TestOutcomes.of(results, side.modules(), secrets), counts, builds, results.breakdown());
     }
 
     private Map<String, SuiteCost> suites(Run first, Run patient, List<ReportedTest> recounted)
@@ -92,10 +111,11 @@ record SuiteCounter(Checkout checkout, Commit commit, Path scratch) {
             Optional<SuiteCost> suite =
                     recounted.stream().anyMatch(test -> test.module().equals(module))
                             ? ModuleCounts.read(
+                                    first.builds().get(module),
                                     counts,
                                     patient.counts().get(module),
                                     row -> recounted.stream().anyMatch(test -> test.isRunOf(module, row)))
-                            : ModuleCounts.read(counts);
+                            : ModuleCounts.read(first.builds().get(module), counts);
             List<ReportedTest> ran = first.outcomes().ranIn(module);
             if (suite.isEmpty() && !ran.isEmpty()) {
                 throw notCounted(ran.get(0));

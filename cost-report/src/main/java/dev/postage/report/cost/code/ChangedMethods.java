@@ -1,15 +1,86 @@
 package dev.postage.report.cost.code;
 
+import dev.postage.report.runs.MethodKey;
+import dev.postage.report.runs.SourceNames;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/** Lists the methods of the project's main code that are new or edited since a baseline. */
+/**
+ * Lists the methods of the project's main code that are new or edited since a baseline, whether or not anything loaded them. It leaves
+ * out methods without a body, {@link GeneratedMethods}, and those that have only moved to another class.
+ */
 public final class ChangedMethods {
-    private ChangedMethods() {}
+    private final Map<String, List<SavedMethod>> saved;
+    private final Map<String, CompiledClass> classes;
 
-    /** The added and changed methods, sorted by class. */
+    /** The top-level classes of which the baseline can tell what has changed. */
+    private final Set<String> comparable = new HashSet<>();
+
+    /** The changes in the classes that both sides loaded, which know their lines. */
+    private final Map<MethodKey, CodeChange> detailed = new HashMap<>();
+
+    /** The identities of the methods that have left their class. */
+    private final Set<String> departed = new HashSet<>();
+
+    private ChangedMethods(SavedCode before, ProjectCode now) {
+        saved = before.allClasses();
+        classes = now.files().byName();
+        saved.keySet().forEach(name -> comparable.add(SavedCode.topLevel(name)));
+        if (before.inventory().complete()) {
+            now.files().built().forEach(type -> comparable.add(SavedCode.topLevel(type.name())));
+        }
+        CodeDiff.between(before, now).forEach(change -> detailed.put(change.key(), change));
+        findDeparted(now.files().isComplete());
+    }
+
+    /** The added and changed methods, sorted by class. The baseline must have followed any {@link Renames}. */
     public static List<CodeChange> between(SavedCode before, ProjectCode now) {
-        return CodeDiff.between(before, now).stream()
-                .filter(change -> !change.ofTests() && change.key().descriptor().startsWith("("))
+        ChangedMethods finder = new ChangedMethods(before, now);
+        return finder.classes.values().stream()
+                .filter(type -> !type.ofTests() && finder.comparable.contains(SavedCode.topLevel(type.name())))
+                .flatMap(finder::changesIn)
                 .toList();
+    }
+
+    private void findDeparted(boolean complete) {
+        Set<String> present = classes.values().stream()
+                .flatMap(type -> type.methods().stream())
+                .map(method -> SourceNames.stable(
+                        method.key().className() + "." + method.key().name()))
+                .collect(Collectors.toSet());
+        saved.forEach((name, methods) -> methods.stream()
+                .filter(method -> complete || classes.containsKey(SavedCode.topLevel(name)))
+                .filter(method -> !present.contains(name + "." + method.name()))
+                .forEach(method -> departed.add(CodeDiff.identity(method))));
+    }
+
+    private Stream<CodeChange> changesIn(CompiledClass type) {
+        List<SavedMethod> before = saved.getOrDefault(SourceNames.stable(type.name()), List.of());
+        Set<String> known = before.stream().map(CodeDiff::identity).collect(Collectors.toSet());
+        List<CodeChange> changes = type.methods().stream()
+                .filter(method -> !method.lines().isEmpty())
+                .filter(method -> detailed.containsKey(method.key()) || !known.contains(CodeDiff.identity(method)))
+                .filter(method -> existed(method, before) || !departed.contains(CodeDiff.identity(method)))
+                .map(method -> detailed.getOrDefault(method.key(), change(method, before)))
+                .toList();
+        Set<MethodKey> generated = changes.isEmpty() ? Set.of() : GeneratedMethods.in(type);
+        return changes.stream().filter(change -> !generated.contains(change.key()));
+    }
+
+    private static boolean existed(MethodCode method, List<SavedMethod> before) {
+        return before.stream().anyMatch(each -> each.hasNameOf(method));
+    }
+
+    private static CodeChange change(MethodCode method, List<SavedMethod> before) {
+        CodeChange.Kind kind = existed(method, before) ? CodeChange.Kind.CHANGED : CodeChange.Kind.ADDED;
+        int line = method.lines().get(0).number();
+        return new CodeChange(
+                kind, method.key(), method.sourceFile(), line, false, false, Optional.empty(), Optional.empty());
     }
 }

@@ -151,11 +151,11 @@ public final class CodeDiff {
                 .toList();
     }
 
-    private static String identity(SavedMethod method) {
+    static String identity(SavedMethod method) {
         return method.digest() + method.name();
     }
 
-    private static String identity(MethodCode method) {
+    static String identity(MethodCode method) {
         return method.digest() + SourceNames.stable(method.key().name());
     }
 

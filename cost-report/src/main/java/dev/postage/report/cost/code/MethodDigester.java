@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -72,7 +73,7 @@ final class MethodDigester extends MethodVisitor {
     private LineDigest instruction(int opcode, Digest operands) {
         instructions++;
         whole.add(opcode).add(operands);
-        LineDigest current = lines.computeIfAbsent(line, number -> new LineDigest(new Digest(), new HashSet<>()));
+        LineDigest current = lines.computeIfAbsent(line, number -> new LineDigest(new Digest(), new LinkedHashSet<>()));
         current.digest().add(opcode).add(operands);
         return current;
     }

@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -23,6 +24,7 @@ public final class ProjectDigester {
     /** Forks load the same classes, which are digested only once. */
     private final Map<ByteBuffer, List<MethodCode>> seen = new HashMap<>();
 
+    private final List<CompiledClass> classes = new ArrayList<>();
     private final List<MethodCode> methods = new ArrayList<>();
 
     /** The classes outside the tests, by their top-level class. */
@@ -54,7 +56,9 @@ public final class ProjectDigester {
     /** Adds a class, and returns its methods; none if the file is not a readable class. */
     public List<MethodCode> add(byte[] classFile, boolean ofTests) {
         return seen.computeIfAbsent(ByteBuffer.wrap(classFile), key -> {
-            List<MethodCode> found = ClassDigester.digest(classFile, ofTests);
+            Optional<CompiledClass> type = CompiledClass.of(classFile, ofTests);
+            type.ifPresent(classes::add);
+            List<MethodCode> found = type.map(CompiledClass::methods).orElse(List.of());
             if (found.isEmpty() || ofTests) {
                 methods.addAll(found);
             } else {
@@ -75,6 +79,11 @@ public final class ProjectDigester {
             Digest declarations = CanonicalClass.declarations(classFile).digest();
             methods.add(pseudoMethod(className, MethodCode.MEMBERS, sourceFile, declarations));
         }
+    }
+
+    /** The readable classes so far. */
+    public List<CompiledClass> classes() {
+        return List.copyOf(classes);
     }
 
     /** The methods and pseudo-methods of all classes so far. */

@@ -12,15 +12,17 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The digests in a baseline. A top-level class is there with all its nested classes, or not at all.
  *
  * @param classes the methods by the stable name of their class
+ * @param inventory the rest of the main code
  */
-public record SavedCode(SortedMap<String, List<SavedMethod>> classes) {
+public record SavedCode(SortedMap<String, List<SavedMethod>> classes, Inventory inventory) {
     /** What a baseline of an earlier release has. */
-    public static final SavedCode NONE = new SavedCode(Collections.emptySortedMap());
+    public static final SavedCode NONE = new SavedCode(Collections.emptySortedMap(), Inventory.NONE);
 
     /** The digests of a whole suite, with what each method cost in its tests. */
     public static SavedCode of(ProjectCode code, Map<MethodKey, Counts> costs) {
@@ -41,7 +43,7 @@ public record SavedCode(SortedMap<String, List<SavedMethod>> classes) {
                                 .sorted(SavedMethod.ORDER)
                                 .distinct()
                                 .toList()));
-        return new SavedCode(classes);
+        return new SavedCode(classes, Inventory.NONE);
     }
 
     /** A suffix such as {@code /3fa2} that tells a method from its overloads among these methods; empty if it has none. */
@@ -65,7 +67,7 @@ public record SavedCode(SortedMap<String, List<SavedMethod>> classes) {
         SortedMap<String, List<SavedMethod>> all = new TreeMap<>(retaining(name -> !replaced.contains(name)).classes);
         loaded.classes.forEach((name, methods) ->
                 all.put(name, updated(classes.getOrDefault(name, List.of()), methods)));
-        return new SavedCode(all);
+        return new SavedCode(all, inventory);
     }
 
     private static List<SavedMethod> updated(List<SavedMethod> before, List<SavedMethod> now) {
@@ -74,11 +76,34 @@ public record SavedCode(SortedMap<String, List<SavedMethod>> classes) {
         return now.stream().map(method -> known.getOrDefault(method, method)).toList();
     }
 
+    /**
+     * These digests with an inventory of the rest of a build.
+     *
+     * @param earlier supplies what this run cannot know
+     * @param allRan whether the run had all tests of the baseline
+     */
+    public SavedCode completedBy(ProjectCode run, SavedCode earlier, boolean allRan) {
+        return new SavedCode(classes, earlier.inventory.updatedBy(run.files(), classes, allRan));
+    }
+
+    /** The methods of all classes, whether or not they were loaded. */
+    SortedMap<String, List<SavedMethod>> allClasses() {
+        SortedMap<String, List<SavedMethod>> all = new TreeMap<>(classes);
+        inventory
+                .unloaded()
+                .forEach((name, methods) -> all.merge(
+                        name,
+                        methods,
+                        (some, others) ->
+                                Stream.concat(some.stream(), others.stream()).toList()));
+        return all;
+    }
+
     /** Only the top-level classes and libraries whose names pass a test, with their nested classes. */
     public SavedCode retaining(Predicate<String> topLevel) {
         SortedMap<String, List<SavedMethod>> kept = new TreeMap<>(classes);
         kept.keySet().removeIf(name -> !topLevel.test(topLevel(name)));
-        return new SavedCode(kept);
+        return new SavedCode(kept, inventory);
     }
 
     /** Without the methods that a run of only some tests has saved, so that a comparison finds them changed. */
@@ -86,7 +111,7 @@ public record SavedCode(SortedMap<String, List<SavedMethod>> classes) {
         SortedMap<String, List<SavedMethod>> settled = new TreeMap<>(classes);
         settled.replaceAll((name, methods) ->
                 methods.stream().filter(method -> !method.isProvisional()).toList());
-        return new SavedCode(settled);
+        return new SavedCode(settled, inventory);
     }
 
     /** The names of all methods, as {@code package.Class.method}. */

@@ -33,6 +33,11 @@ public record SavedMethod(
         return new SavedMethod(name, overload, method.digest(), exact, lines, String.join("", method.calls()), cost);
     }
 
+    /** A method of which only the name and the digest are known. */
+    public static SavedMethod outline(String name, String overload, String digest) {
+        return new SavedMethod(name, overload, digest, "", "", "", Optional.empty());
+    }
+
     /** Whether it was saved by a run of only some tests, so that the entries of the others may predate it. */
     boolean isProvisional() {
         return !lines.isEmpty() && cost.isEmpty();

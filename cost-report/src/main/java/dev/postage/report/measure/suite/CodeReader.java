@@ -9,12 +9,16 @@ import dev.postage.agent.counts.RawCounts;
 import dev.postage.agent.counts.ThreadCounts;
 import dev.postage.report.cost.MetricType;
 import dev.postage.report.cost.TestDetails;
+import dev.postage.report.cost.code.CompiledClass;
 import dev.postage.report.cost.code.MethodCode;
 import dev.postage.report.cost.code.ProjectCode;
 import dev.postage.report.cost.code.ProjectDigester;
+import dev.postage.report.cost.code.ProjectFiles;
+import dev.postage.report.cost.code.TestData;
 import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.CountsDecoder;
 import dev.postage.report.runs.MethodKey;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -93,9 +97,36 @@ final class CodeReader {
         return new MethodKey(method.className(), method.name(), method.descriptor());
     }
 
-    ProjectCode code() {
+    /** @param candidates for each counts file, the builds that may have written it */
+    ProjectCode code(Set<List<BuildFolders>> candidates, Set<MethodKey> rows) throws IOException {
         List<MethodCode> all = new ArrayList<>(classes.methods());
         all.addAll(libraries);
-        return new ProjectCode(List.copyOf(all), executed, otherThreads);
+        return new ProjectCode(List.copyOf(all), executed, otherThreads, files(builds(candidates), rows));
+    }
+
+    private Set<BuildFolders> builds(Set<List<BuildFolders>> candidates) throws IOException {
+        Set<BuildFolders> builds = new LinkedHashSet<>();
+        for (List<BuildFolders> ofFile : candidates) {
+            for (BuildFolders build : ofFile) {
+                if (build.hasBuilt(classes.classes())) {
+                    builds.add(build);
+                    break;
+                }
+            }
+        }
+        return builds;
+    }
+
+    private ProjectFiles files(Set<BuildFolders> builds, Set<MethodKey> rows) throws IOException {
+        List<CompiledClass> built = new ArrayList<>();
+        Map<MethodKey, String> data = new HashMap<>();
+        for (BuildFolders build : builds) {
+            List<CompiledClass> tests = build.classes(true);
+            built.addAll(build.classes(false));
+            built.addAll(tests);
+            TestData ofBuild = build.testData(tests);
+            rows.forEach(row -> ofBuild.of(row).ifPresent(digest -> data.put(row, digest)));
+        }
+        return new ProjectFiles(classes.classes(), built, data);
     }
 }

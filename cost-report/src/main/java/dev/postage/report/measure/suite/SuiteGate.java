@@ -66,7 +66,7 @@ public record SuiteGate(
         if (rerun.isPresent()) {
             requireSameCode(suite, rerun.get());
         }
-        Optional<SavedSuite> recorded = readBaseline();
+        Optional<SavedSuite> recorded = readBaseline().map(saved -> saved.renamedFor(suite));
         JudgedSuite checked =
                 check(recorded.map(saved -> saved.comparable(suite)).orElse(suite), recorded);
         return recorded.map(saved -> new GateRule(
@@ -128,7 +128,7 @@ public record SuiteGate(
         Optional<SuiteBaseline> target =
                 savedBaseline.filter(name -> suite.isComplete()).map(this::named);
         if (target.isPresent()) {
-            target.get().save(suite, renewal(suite, target.get().read()));
+            target.get().save(suite, renewal(suite, target.get().read().map(saved -> saved.renamedFor(suite))));
         }
         return target.map(SuiteBaseline::file);
     }

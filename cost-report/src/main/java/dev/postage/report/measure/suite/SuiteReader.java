@@ -24,6 +24,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -33,6 +34,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** Adds up the counts files of several JVMs, such as the forks of a build. */
@@ -75,6 +77,16 @@ public final class SuiteReader {
      *     a requested metric could not be counted. The message tells the user what to do
      */
     public static SuiteCost read(Path directory, List<String> names) throws IOException {
+        return read(directory, names, file -> BuildFolders.around(file, directory));
+    }
+
+    /** The same for counts files that have been moved away from their build. */
+    public static SuiteCost read(Path directory, List<String> names, BuildFolders build) throws IOException {
+        return read(directory, names, file -> List.of(build));
+    }
+
+    private static SuiteCost read(Path directory, List<String> names, Function<Path, List<BuildFolders>> builds)
+            throws IOException {
         List<Path> files = List.copyOf(new CountsFiles(directory).find(names));
         RawCounts first = counts(files.get(0));
         SuiteReader reader = new SuiteReader(files.get(0), first);
@@ -84,7 +96,7 @@ public final class SuiteReader {
             reader.requireSameConditions(file, counts);
             reader.add(file, counts);
         }
-        return reader.suite(files);
+        return reader.suite(files, files.stream().map(builds).collect(Collectors.toCollection(LinkedHashSet::new)));
     }
 
     private static RawCounts counts(Path file) throws IOException {
@@ -166,7 +178,7 @@ public final class SuiteReader {
         }
     }
 
-    private SuiteCost suite(List<Path> files) throws IOException {
+    private SuiteCost suite(List<Path> files, Set<List<BuildFolders>> builds) throws IOException {
         tests.keySet().removeAll(leftOut.keySet());
         if (tests.isEmpty() && !leftOut.isEmpty()) {
             MethodKey test = leftOut.firstKey();
@@ -216,7 +228,7 @@ public final class SuiteReader {
                 metricProblems,
                 uncountedBuiltIns,
                 leftOut,
-                code.code(),
+                code.code(builds, tests.keySet()),
                 processes.stream()
                         .reduce(ProcessCost::plus)
                         .filter(any -> tests.values().stream()

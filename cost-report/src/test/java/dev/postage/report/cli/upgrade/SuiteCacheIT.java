@@ -6,6 +6,7 @@ import dev.postage.report.cli.releases.FileTree;
 import dev.postage.report.cli.releases.Jar;
 import dev.postage.report.cli.releases.Library;
 import dev.postage.report.cli.releases.WorkingCopy;
+import dev.postage.report.cost.code.ProjectCode;
 import dev.postage.report.launch.Cleanup;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 final class SuiteCacheIT {
     private static final ReportedTest SKIPPED = new ReportedTest("", "TillTest", "stores");
     private static final SavedSuites SAVED =
-            new SavedSuites(Map.of("", "costs"), List.of(), List.of(), List.of(), List.of(SKIPPED));
+            new SavedSuites(Map.of("", "costs"), List.of(), List.of(), List.of(), List.of(SKIPPED), Map.of());
 
     private final Cleanup cleanup = new Cleanup();
     private final Map<String, String> variables = new HashMap<>();
@@ -109,6 +110,11 @@ final class SuiteCacheIT {
     }
 
     private static CountedSuites passing(Set<ReportedTest> tests) {
-        return new CountedSuites(Map.of(), new TestOutcomes(tests, Set.of(), Map.of()), List.of(), List.of());
+        return new CountedSuites(
+                Map.of(),
+                new TestOutcomes(tests, Set.of(), Map.of()),
+                List.of(),
+                List.of(),
+                ProjectCode.ofBuild(List.of()));
     }
 }

@@ -1,0 +1,75 @@
+package dev.postage.report.cost.code;
+
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.objectweb.asm.ClassReader;
+import org.objectweb.asm.ClassWriter;
+import org.objectweb.asm.tree.ClassNode;
+
+/** A readable class file of the project. */
+public final class CompiledClass {
+    private final byte[] bytes;
+    private final List<MethodCode> methods;
+
+    private CompiledClass(byte[] bytes, List<MethodCode> methods) {
+        this.bytes = bytes;
+        this.methods = methods;
+    }
+
+    /** Empty if the bytes, which are not copied, are no readable class. */
+    public static Optional<CompiledClass> of(byte[] bytes, boolean ofTests) {
+        List<MethodCode> methods = ClassDigester.digest(bytes, ofTests);
+        return methods.isEmpty() ? Optional.empty() : Optional.of(new CompiledClass(bytes, methods));
+    }
+
+    /** Its binary name. */
+    public String name() {
+        return methods.get(0).key().className();
+    }
+
+    /** Whether it is compiled from the project's tests. */
+    public boolean ofTests() {
+        return methods.get(0).ofTests();
+    }
+
+    /** Whether the file has exactly this content. */
+    public boolean hasContent(byte[] content) {
+        return Arrays.equals(bytes, content);
+    }
+
+    byte[] bytes() {
+        return bytes;
+    }
+
+    /** In the order of the file, followed by its {@link MethodCode#DECLARATION}. */
+    List<MethodCode> methods() {
+        return methods;
+    }
+
+    /** The binary names of its superclass and its interfaces. */
+    Stream<String> parents() {
+        ClassReader reader = new ClassReader(bytes);
+        return Stream.concat(Stream.ofNullable(reader.getSuperName()), Stream.of(reader.getInterfaces()))
+                .map(name -> name.replace('/', '.'));
+    }
+
+    /** A copy that the caller may change. */
+    ClassNode parse() {
+        ClassNode node = new ClassNode();
+        new ClassReader(bytes).accept(node, ClassReader.SKIP_FRAMES);
+        return node;
+    }
+
+    /** The class that an edited copy describes; this one if it cannot be written, as with a name that has become too long. */
+    CompiledClass replacedBy(ClassNode edited) {
+        try {
+            ClassWriter writer = new ClassWriter(0);
+            edited.accept(writer);
+            return of(writer.toByteArray(), ofTests()).orElse(this);
+        } catch (IllegalArgumentException | IndexOutOfBoundsException e) {
+            return this;
+        }
+    }
+}

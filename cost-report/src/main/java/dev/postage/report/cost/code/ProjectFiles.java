@@ -1,0 +1,31 @@
+package dev.postage.report.cost.code;
+
+import dev.postage.report.runs.MethodKey;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * The class files and the test data of a project.
+ *
+ * @param loaded the classes that its JVMs loaded, which may include those of other modules
+ * @param built all classes that its build compiled; empty if the build's folders were not found
+ * @param data the digest of each test's {@link TestData}, for the tests that have any
+ */
+public record ProjectFiles(List<CompiledClass> loaded, List<CompiledClass> built, Map<MethodKey, String> data) {
+    static final ProjectFiles NONE = new ProjectFiles(List.of(), List.of(), Map.of());
+
+    /** Whether it also has the classes that nothing loaded. */
+    public boolean isComplete() {
+        return !built.isEmpty();
+    }
+
+    /** Each class once, by its binary name. */
+    SortedMap<String, CompiledClass> byName() {
+        SortedMap<String, CompiledClass> all = new TreeMap<>();
+        Stream.concat(loaded.stream(), built.stream()).forEach(type -> all.putIfAbsent(type.name(), type));
+        return all;
+    }
+}

@@ -1,0 +1,140 @@
+package dev.postage.report.cost.code;
+
+import dev.postage.report.runs.MethodKey;
+import dev.postage.report.runs.SourceNames;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.ToLongFunction;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Digests the data of each test: the sources of its arguments, and the test resources that its code names. The digest leaves out where
+ * the resources are, and is too short to confirm a guess of their content. Not thread-safe.
+ */
+public final class TestData {
+    private static final Pattern SEPARATOR = Pattern.compile("[\\s,;|'\"]+");
+    private static final Pattern ROOT =
+            Pattern.compile("^(classpath\\*?:|file:)?[./]*(.*src/test/(resources(/|$))?|target/test-classes/)?");
+
+    /** The variable parts of a concatenation, a format or a glob. */
+    private static final Pattern GAP = Pattern.compile("(?:[\\x01*]|%\\d*[sd])++");
+
+    private static final int MAX_PATH = 200;
+
+    private final TestCode code;
+    private final Set<String> resources;
+    private final ToLongFunction<String> checksum;
+    private final Map<String, Long> checksums = new HashMap<>();
+
+    /** The resources by each ending of their path, with and without their extension. */
+    private final Map<String, Set<String>> byName = new HashMap<>();
+
+    /** The resources by the folders above them, and by the patterns that have been looked up. */
+    private final Map<String, Set<String>> byGroup = new HashMap<>();
+
+    /**
+     * Indexes the test code and the test resources of a build.
+     *
+     * @param resources their paths, with forward slashes and without a leading one
+     * @param checksum of a resource's content; only called for those that a test names
+     */
+    public TestData(Collection<CompiledClass> classes, Set<String> resources, ToLongFunction<String> checksum) {
+        this.code = new TestCode(classes);
+        this.resources = resources;
+        this.checksum = checksum;
+        for (String path : resources) {
+            index(byName, path, path);
+            index(byName, path.replaceFirst("\\.[^/]*$", ""), path);
+            for (int end = path.lastIndexOf('/'); end > 0; end = path.lastIndexOf('/', end - 1)) {
+                index(byGroup, path.substring(0, end), path);
+            }
+        }
+    }
+
+    private static void index(Map<String, Set<String>> index, String name, String path) {
+        index.computeIfAbsent(name, key -> new HashSet<>()).add(path);
+        if (name.contains("/")) {
+            index(index, name.substring(name.indexOf('/') + 1), path);
+        }
+    }
+
+    /** The digest of a test's data; empty if it has none. A dynamic test has the data of its factory. */
+    public Optional<String> of(MethodKey row) {
+        MethodKey test = new MethodKey(row.className(), row.name().replaceFirst(" -- .*", ""), "");
+        Set<TestFragment> arguments = code.argumentsOf(test);
+        Set<TestFragment> all = new HashSet<>(code.usedBy(test));
+        all.addAll(arguments);
+        Set<String> files = resources.isEmpty() ? Set.of() : named(names(test, all));
+        Digest digest = new Digest();
+        arguments.stream().map(fragment -> fragment.values.hex()).sorted().forEach(digest::text);
+        files.stream()
+                .mapToLong(path -> checksums.computeIfAbsent(path, checksum::applyAsLong))
+                .sorted()
+                .forEach(digest::add);
+        return arguments.isEmpty() && files.isEmpty() ? Optional.empty() : Optional.of(digest.shortHex());
+    }
+
+    /** A plain word, such as the test's own name, is only taken for a file if the test reads files. */
+    private static Set<String> names(MethodKey test, Set<TestFragment> fragments) {
+        boolean readsFiles = fragments.stream().anyMatch(fragment -> fragment.readsFiles);
+        return Stream.concat(
+                        Stream.of(test.name(), SourceNames.withoutPackage(test.className())),
+                        fragments.stream().flatMap(fragment -> fragment.texts.stream()))
+                .flatMap(text -> Stream.concat(Stream.of(text), SEPARATOR.splitAsStream(text)))
+                .filter(text -> text.length() <= MAX_PATH && (readsFiles || text.contains(".")))
+                .map(text -> ROOT.matcher(text).replaceFirst("").replaceFirst("/$", ""))
+                .filter(name -> GAP.matcher(name).replaceAll("").chars().anyMatch(Character::isLetterOrDigit))
+                .collect(Collectors.toSet());
+    }
+
+    /** A folder or a pattern stands for all its files, unless the test also names some of them more precisely. */
+    private Set<String> named(Set<String> names) {
+        List<Set<String>> groups = names.stream()
+                .sorted()
+                .map(this::group)
+                .filter(group -> !group.isEmpty())
+                .sorted(Comparator.comparingInt(Set::size))
+                .toList();
+        Set<String> files = new HashSet<>();
+        names.forEach(name -> files.addAll(files(name, groups)));
+        for (Set<String> group : groups) {
+            if (Collections.disjoint(group, files)) {
+                files.addAll(group);
+            }
+        }
+        return files;
+    }
+
+    /** Of several files with this name, those in the smallest group that has any. */
+    private Collection<String> files(String name, List<Set<String>> groups) {
+        Set<String> all = byName.getOrDefault(name, Set.of());
+        return groups.stream()
+                .map(group -> all.stream().filter(group::contains).collect(Collectors.toSet()))
+                .filter(inside -> !inside.isEmpty())
+                .findFirst()
+                .orElse(resources.contains(name) ? Set.of(name) : all);
+    }
+
+    private Set<String> group(String name) {
+        return GAP.matcher(name).find() && name.matches(".*[./].*")
+                ? byGroup.computeIfAbsent(name, this::matching)
+                : byGroup.getOrDefault(name, Set.of());
+    }
+
+    private Set<String> matching(String pattern) {
+        String regex =
+                Stream.of(GAP.split(pattern, -1)).map(Pattern::quote).collect(Collectors.joining(".*", "(.*/)?", ""));
+        return resources.stream()
+                .filter(Pattern.compile(regex).asMatchPredicate())
+                .collect(Collectors.toSet());
+    }
+}

@@ -1,0 +1,150 @@
+package dev.postage.report.measure.suite;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+import dev.postage.report.cost.code.CompiledClass;
+import dev.postage.report.cost.code.TestData;
+import java.io.File;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import java.util.zip.CRC32;
+
+/**
+ * Reads what counts files lack from the folders of a Maven or Gradle build: the classes that nothing loaded, and the test resources.
+ *
+ * @param module the folder that has {@code src}
+ * @param output where the build writes, such as {@code target}
+ */
+public record BuildFolders(Path module, Path output) {
+    private static final List<String> LANGUAGES = List.of("java", "kotlin", "groovy", "scala");
+    private static final Pattern CODE = Pattern.compile(".*\\.(class|java|kt|kotlin_module|groovy|scala)|postage/.*");
+
+    /** As far as from {@code build/postage/test} to its module. */
+    private static final int LEVELS = 4;
+
+    /** The builds that may have written a counts file, starting with the nearest. */
+    static List<BuildFolders> around(Path countsFile, Path directory) {
+        Stream<Path> above = Stream.iterate(
+                countsFile.toAbsolutePath().normalize().getParent(), folder -> folder != null, Path::getParent);
+        return Stream.concat(above.limit(LEVELS), Stream.of(directory.toAbsolutePath()))
+                .flatMap(folder -> folder.endsWith("target") || folder.endsWith("build")
+                        ? Stream.of(new BuildFolders(folder.getParent(), folder))
+                        : Stream.of("target", "build", "").map(name -> new BuildFolders(folder, folder.resolve(name))))
+                .distinct()
+                .toList();
+    }
+
+    /** Whether it has some of the classes that a run loaded, and has not compiled other versions of them since. */
+    boolean hasBuilt(List<CompiledClass> loaded) throws IOException {
+        Map<String, Boolean> same = new HashMap<>();
+        for (boolean tests : List.of(false, true)) {
+            for (Path folder : classFolders(tests)) {
+                for (CompiledClass type : loaded) {
+                    File file = new File(folder.toFile(), type.name().replace('.', '/') + ".class");
+                    if (file.isFile()) {
+                        same.merge(type.name(), type.hasContent(Files.readAllBytes(file.toPath())), Boolean::logicalOr);
+                    }
+                }
+            }
+        }
+        return !same.isEmpty() && !same.containsValue(false);
+    }
+
+    /**
+     * The classes of the tests, or those of the main code.
+     *
+     * @throws IOException if one cannot be read
+     */
+    public List<CompiledClass> classes(boolean tests) throws IOException {
+        List<CompiledClass> classes = new ArrayList<>();
+        for (Path folder : classFolders(tests)) {
+            for (Map.Entry<String, Path> file : files(folder).entrySet()) {
+                if (file.getKey().endsWith(".class")) {
+                    // a class file in another folder than its package's is a resource, or is meant for another JDK
+                    CompiledClass.of(Files.readAllBytes(file.getValue()), tests)
+                            .filter(type -> file.getKey().equals(type.name().replace('.', '/') + ".class"))
+                            .ifPresent(classes::add);
+                }
+            }
+        }
+        return classes;
+    }
+
+    private List<Path> classFolders(boolean tests) throws IOException {
+        List<Path> sourceSets = new ArrayList<>();
+        for (String language : LANGUAGES) {
+            Path folder = output.resolve("classes").resolve(language);
+            if (Files.isDirectory(folder.resolve("main")) || Files.isDirectory(folder.resolve("test"))) {
+                try (Stream<Path> list = Files.list(folder)) {
+                    sourceSets.addAll(list.sorted().toList());
+                }
+            }
+        }
+        Stream<Path> folders = sourceSets.isEmpty()
+                ? Stream.of(output.resolve(tests ? "test-classes" : "classes"))
+                : sourceSets.stream()
+                        .filter(set -> set.getFileName().toString().matches(tests ? "test.*|.*Test" : "main"));
+        return folders.filter(Files::isDirectory).toList();
+    }
+
+    /** Prefers the sources of the resources, because their copies may be stale, or hold the time of the build. */
+    TestData testData(List<CompiledClass> classes) throws IOException {
+        Path sources = module.resolve("src/test");
+        Map<String, Path> resources = files(sources);
+        if (!Files.isDirectory(sources.resolve("resources"))) {
+            resources.putAll(files(output.resolve("test-classes")));
+            resources.putAll(files(output.resolve("resources/test")));
+        }
+        resources
+                .keySet()
+                .removeIf(path ->
+                        path.startsWith("resources/") || CODE.matcher(path).matches());
+        for (Path folder : classFolders(true)) {
+            resources.putAll(files(sources.resolveSibling(folder.getFileName()).resolve("resources")));
+        }
+        resources.putAll(files(sources.resolve("resources")));
+        return new TestData(classes, resources.keySet(), path -> checksum(resources.get(path)));
+    }
+
+    /** Ignores carriage returns, which depend on the checkout; 0 for a file that cannot be read, which no test has read either. */
+    private static long checksum(Path file) {
+        CRC32 checksum = new CRC32();
+        byte[] buffer = new byte[1 << 16];
+        try (InputStream in = Files.newInputStream(file)) {
+            for (int read = in.read(buffer); read >= 0; read = in.read(buffer)) {
+                checksum.update(new String(buffer, 0, read, ISO_8859_1)
+                        .replace("\r", "")
+                        .getBytes(ISO_8859_1));
+            }
+        } catch (IOException e) {
+            return 0;
+        }
+        return checksum.getValue();
+    }
+
+    /** By their paths within the folder, with forward slashes. A folder that cannot be listed counts as empty. */
+    private static Map<String, Path> files(Path folder) throws IOException {
+        Map<String, Path> found = new TreeMap<>();
+        if (Files.isDirectory(folder) && Files.isReadable(folder)) {
+            try (Stream<Path> children = Files.list(folder)) {
+                for (Path child : children.toList()) {
+                    if (Files.isRegularFile(child)) {
+                        found.put(child.getFileName().toString(), child);
+                    } else if (!Files.isSymbolicLink(child)) {
+                        files(child).forEach((path, file) -> found.put(child.getFileName() + "/" + path, file));
+                    }
+                }
+            }
+        }
+        return found;
+    }
+}
