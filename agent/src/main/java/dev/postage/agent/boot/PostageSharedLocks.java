@@ -119,6 +119,19 @@ public final class PostageSharedLocks {
         }
     }
 
+    /** Like {@code locked}, for a call that never waits. It only matters if the thread holds the lock already. */
+    @DontInline
+    public static void tried(int acquired, Object lock) {
+        try {
+            PostageCriticalSection section = PostageThreads.current().section;
+            if (acquired != 0 && section != null) {
+                section.takes(lock);
+            }
+        } catch (VirtualMachineError fullHeapOrStack) {
+            // as above
+        }
+    }
+
     /** The thread is about to release such a lock. */
     @DontInline
     public static void unlocks(Object lock, int pending, long[] page, int method) {

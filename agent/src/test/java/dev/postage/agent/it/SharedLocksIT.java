@@ -36,6 +36,8 @@ class SharedLocksIT {
             entry("THROWING", 7),
             entry("REENTRANT", 59),
             entry("TIMED", 60),
+            entry("TRIED_AGAIN", 70),
+            entry("TRIED_FIRST", 60),
             entry("WRITTEN", 59),
             entry("STAMPED", 61),
             entry("STRIPES[]", 60),

@@ -25,6 +25,9 @@ public final class SharedLockProgram {
     private static final Lock BY_HELPER = new ReentrantLock();
     private static final Lock REENTRANT = new ReentrantLock();
     private static final Lock TIMED = new ReentrantLock() {};
+    private static final Lock ONLY_TRIED = new ReentrantLock();
+    private static final Lock TRIED_FIRST = new ReentrantLock();
+    private static final Lock TRIED_AGAIN = new FreeLock();
     private static final ReadWriteLock WRITTEN = new ReentrantReadWriteLock();
     private static final ReadWriteLock READ = new ReentrantReadWriteLock();
     private static final StampedLock STAMPED = new StampedLock();
@@ -32,6 +35,22 @@ public final class SharedLockProgram {
     private static final Map<String, String> BINS = new ConcurrentHashMap<>();
 
     private SharedLockProgram() {}
+
+    /** Costs the same on every JDK. */
+    private static final class FreeLock extends ReentrantLock {
+        private static final long serialVersionUID = 1;
+
+        @Override
+        public void lock() {}
+
+        @Override
+        public boolean tryLock() {
+            return true;
+        }
+
+        @Override
+        public void unlock() {}
+    }
 
     public static void main(String[] arguments) throws Exception {
         var unused = BUSY.readLock();
@@ -65,6 +84,9 @@ public final class SharedLockProgram {
         throwing(new IllegalStateException());
         reentrant();
         timed();
+        tryOnce(ONLY_TRIED);
+        triedFirst();
+        triedAgain();
         readAndWrite();
         stamped();
         striped();
@@ -150,6 +172,36 @@ public final class SharedLockProgram {
             } finally {
                 TIMED.unlock();
             }
+        }
+    }
+
+    /** Never waits, so the lock does not count. */
+    private static void tryOnce(Lock lock) {
+        if (lock.tryLock()) {
+            lock.unlock();
+        }
+    }
+
+    /** Like {@link #timed}, because a second thread would wait. */
+    private static void triedFirst() {
+        if (!TRIED_FIRST.tryLock()) {
+            TRIED_FIRST.lock();
+        }
+        try {
+            work();
+        } finally {
+            TRIED_FIRST.unlock();
+        }
+    }
+
+    /** 59, and 11 to take and release the lock a second time. */
+    private static void triedAgain() {
+        TRIED_AGAIN.lock();
+        try {
+            tryOnce(TRIED_AGAIN);
+            work();
+        } finally {
+            TRIED_AGAIN.unlock();
         }
     }
 

@@ -3,6 +3,7 @@ package dev.postage.agent.probe.threads;
 import dev.postage.agent.instrument.MetricCode;
 import dev.postage.agent.instrument.MetricEmitter;
 import dev.postage.agent.sites.BuiltInMetric;
+import net.bytebuddy.jar.asm.ClassReader;
 import net.bytebuddy.jar.asm.MethodVisitor;
 import net.bytebuddy.jar.asm.Opcodes;
 import net.bytebuddy.jar.asm.Type;
@@ -20,6 +21,7 @@ import net.bytebuddy.jar.asm.Type;
 final class SharedLockEmitter implements MetricEmitter {
     private static final String LOCKS = "dev/postage/agent/boot/PostageSharedLocks";
 
+    private final ClassReader reader;
     private final String className;
     private final boolean classConstants;
     private int unreportedExits;
@@ -28,13 +30,16 @@ final class SharedLockEmitter implements MetricEmitter {
     private boolean acquiring;
 
     /** @param classConstants whether the class file is new enough to load a class as a constant */
-    SharedLockEmitter(String className, boolean classConstants) {
-        this.className = className;
+    SharedLockEmitter(ClassReader reader, boolean classConstants) {
+        this.reader = reader;
+        this.className = reader.getClassName();
         this.classConstants = classConstants;
     }
 
-    /** Initialises this class; to be called before the program starts. */
-    static void initialize() {}
+    /** Initialises this class and those that it uses; to be called before the program starts. */
+    static void initialize() {
+        var unused = new WaitFinder("");
+    }
 
     @Override
     public void onEntry(MetricCode code) {
@@ -79,7 +84,7 @@ final class SharedLockEmitter implements MetricEmitter {
         // the caller of an override has reported it already
         boolean reported = call.opcode() == Opcodes.INVOKESPECIAL && call.name().equals(code.name());
         boolean possible = call.opcode() != Opcodes.INVOKESTATIC && !reported;
-        acquiring = possible && acquires(call);
+        acquiring = possible && acquires(call.name(), call.descriptor());
         if (acquiring) {
             code.saveOperands(call);
         } else if (possible && releases(call) && !code.isBuffered()) {
@@ -93,22 +98,31 @@ final class SharedLockEmitter implements MetricEmitter {
 
     @Override
     public void afterCall(MetricCode code, Call call) {
-        if (acquiring) {
+        if (acquiring && mayWait(code, call)) {
             pushAcquired(code.visitor(), call.descriptor()); // acquired
             code.pushOperand(0); // acquired, lock
             String counters = pushCounters(
                     code, call.descriptor().startsWith("()") ? code.nameOfReference() : code.nameOfLockField());
             report(code, "locked", "(ILjava/lang/Object;" + counters + ")V");
+        } else if (acquiring && !code.isBuffered()) {
+            pushAcquired(code.visitor(), call.descriptor()); // acquired
+            code.pushOperand(0); // acquired, lock
+            report(code, "tried", "(ILjava/lang/Object;)V");
         }
     }
 
+    private boolean mayWait(MetricCode code, Call call) {
+        return !WaitFinder.onlyTries(call.name(), call.descriptor())
+                || new WaitFinder(code.name() + code.descriptor()).findsWaitIn(reader);
+    }
+
     /** The owner may be any subtype or interface of a lock, so the receiver is checked at run time. */
-    private static boolean acquires(Call call) {
-        return switch (call.name()) {
-            case "lock", "lockInterruptibly" -> call.descriptor().equals("()V");
-            case "tryLock" -> call.descriptor().endsWith(")Z");
+    static boolean acquires(String name, String descriptor) {
+        return switch (name) {
+            case "lock", "lockInterruptibly" -> descriptor.equals("()V");
+            case "tryLock" -> descriptor.endsWith(")Z");
             case "writeLock", "writeLockInterruptibly", "tryWriteLock", "tryConvertToWriteLock" ->
-                call.descriptor().endsWith(")J");
+                descriptor.endsWith(")J");
             default -> false;
         };
     }

@@ -37,7 +37,7 @@ public final class SharedLockProbe implements Probe {
         boolean classConstants = type.reader().readUnsignedShort(VERSION_OFFSET) >= Opcodes.V1_5;
         return isIgnored(type.name())
                 ? Optional.empty()
-                : Optional.of(new SharedLockEmitter(type.name(), classConstants));
+                : Optional.of(new SharedLockEmitter(type.reader(), classConstants));
     }
 
     private static boolean isIgnored(String className) {
