@@ -88,6 +88,7 @@ final class BootClasses {
         "PostageAllocations",
         "PostageNatives",
         "PostageCopies",
+        "PostageIntrinsics",
         "PostageJdkHooks",
         "PostageAttachedAgents",
         "PostageMainLocals",
@@ -111,6 +112,7 @@ final class BootClasses {
         "PostageAllocations",
         "PostageNatives",
         "PostageCopies",
+        "PostageIntrinsics",
         "PostagePaths",
         "PostageJdkHooks",
         "PostageAttachedAgents"

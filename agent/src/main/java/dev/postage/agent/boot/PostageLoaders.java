@@ -16,6 +16,7 @@ public final class PostageLoaders {
         PostageAllocations.class,
         PostageNatives.class,
         PostageCopies.class,
+        PostageIntrinsics.class,
         PostagePaths.class,
         PostageThreads.class,
         PostageThread.class,

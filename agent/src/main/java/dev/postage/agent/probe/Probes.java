@@ -12,6 +12,7 @@ import dev.postage.agent.probe.threads.WaitProbe;
 import dev.postage.agent.probe.vm.CopyProbe;
 import dev.postage.agent.probe.vm.DirectMemoryProbe;
 import dev.postage.agent.probe.vm.ExceptionProbe;
+import dev.postage.agent.probe.vm.IntrinsicProbe;
 import dev.postage.agent.probe.vm.NativeAmountProbe;
 import dev.postage.agent.probe.vm.NativeCallProbe;
 import dev.postage.agent.sites.BuiltInMetric;
@@ -36,6 +37,7 @@ public final class Probes {
                 new SharedLockProbe(),
                 new NativeCallProbe(),
                 new CopyProbe(),
+                new IntrinsicProbe(),
                 new NativeAmountProbe(),
                 new DirectMemoryProbe(),
                 new ExceptionProbe());

@@ -35,6 +35,7 @@ public enum BuiltInMetric {
     SQL_MICROS("sql.micros"),
     LOCKS_SHARED("locks.shared"),
     LOCKS_INSTRUCTIONS("locks.instructions"),
+    BYTES_PROCESSED("bytes.processed"),
 
     // Inputs to the estimate of time, which users do not see as metrics.
     WORK_MONITOR("work.monitor"),

@@ -84,7 +84,7 @@ public enum LimitProfile {
     /**
      * A baseline does not list these, so other values need a new version of its format. They come from the replay in
      * {@code docs/results/suites.md}. The floor on bytes leaves room for pooled buffers. Copying includes one-time work,
-     * and has doubled in an ordinary commit. The limits on I/O have no data behind them.
+     * and has doubled in an ordinary commit. The limits on I/O and processed bytes have no data behind them.
      */
     SUITE("a row of a test suite", """
             instructions             +75%+2000
@@ -92,6 +92,7 @@ public enum LimitProfile {
             bytes                    +75%+100000
             bytes.direct             +75%+20000000
             bytes.copied             +300%+20000000
+            bytes.processed          +300%+50000
             sql.statements           +0%+0.2
             sql.commits              +0%+0.2
             http.calls               +0%+0.2

@@ -81,6 +81,8 @@ public enum MetricType {
     NATIVE_CALLS("native.calls", "native calls", Argument.NONE),
     /** Bytes copied by {@code System.arraycopy} and similar native methods. */
     BYTES_COPIED("bytes.copied", "bytes copied", Argument.NONE),
+    /** Bytes that the JDK hashes, searches, compares or converts without running counted instructions. */
+    BYTES_PROCESSED("bytes.processed", "bytes processed in bulk", Argument.NONE),
     /** Calls of one method, or of any implementation of it. */
     CALLS("calls", "calls", Argument.METHOD);
 
@@ -162,7 +164,11 @@ public enum MetricType {
 
     /** Whether loading a class adds to this built-in metric, so that a suite must tell its one-time work apart. */
     public boolean growsWithClassLoading() {
-        return this == FILE_READS || this == FILE_BYTES_READ || this == FILE_OPERATIONS || this == EXCEPTIONS;
+        return this == FILE_READS
+                || this == FILE_BYTES_READ
+                || this == FILE_OPERATIONS
+                || this == EXCEPTIONS
+                || this == BYTES_PROCESSED;
     }
 
     /** Whether it is read from a real clock instead of being counted, so that it depends on the machine and its load. */

@@ -64,10 +64,11 @@ record ClassChange(MetricId metric, Curve flatter, Curve steeper) {
                 // any list or builder that grows allocates a logarithmic number of arrays
                 .filter(change ->
                         metric != Metric.BLOCKS || change.steeper.atLeast().isWorseThan(Complexity.LOGARITHMIC))
-                // a bulk copy is cheaper than the instructions of any loop over the same data
-                .filter(change -> metric.type() != MetricType.BYTES_COPIED
-                        || ComplexityLimits.curve(flatter, Metric.INSTRUCTIONS).stream()
-                                .allMatch(change::outgrows));
+                // work in bulk is cheaper than the instructions of any loop over the same data
+                .filter(change ->
+                        (metric.type() != MetricType.BYTES_COPIED && metric.type() != MetricType.BYTES_PROCESSED)
+                                || ComplexityLimits.curve(flatter, Metric.INSTRUCTIONS).stream()
+                                        .allMatch(change::outgrows));
     }
 
     private boolean outgrows(Curve other) {
@@ -100,6 +101,7 @@ record ClassChange(MetricId metric, Curve flatter, Curve steeper) {
                     BYTES,
                     BYTES_DIRECT,
                     BYTES_COPIED,
+                    BYTES_PROCESSED,
                     SOCKET_BYTES_READ,
                     SOCKET_BYTES_WRITTEN,
                     FILE_BYTES_READ,

@@ -27,7 +27,8 @@ public record PlatformRule(Counts system, boolean edited, List<MetricId> metrics
             MetricType.EXCEPTIONS,
             MetricType.EXCEPTION_FRAMES,
             MetricType.NATIVE_CALLS,
-            MetricType.BYTES_COPIED);
+            MetricType.BYTES_COPIED,
+            MetricType.BYTES_PROCESSED);
 
     /** Whether the code uses the operating system, and that is another. */
     public boolean otherSystem() {

@@ -5,6 +5,7 @@ public enum Waiver {
     SMALL("only a strict gate fails on such growth"),
     PASSED_RERUN("it kept its limit when it ran again"),
     BUYS_SPEED("it trades memory for fewer instructions"),
+    OUTWEIGHED("the extra bytes are few compared with the instructions that it runs or saves"),
     SAME_CODE("none of the code that it ran has changed"),
     UNKNOWN_CODE("it ran code that the baseline does not list, which may or may not be new"),
     OTHER_REQUESTS("its requests may not be the same as in the baseline"),

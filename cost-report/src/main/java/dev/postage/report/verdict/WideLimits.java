@@ -21,6 +21,9 @@ public final class WideLimits {
     /** Only a row with many runs has strict limits on these. One more write in each is no accident, so they stay. */
     private static final Set<MetricType> WRITES = Set.of(MetricType.SOCKET_WRITES, MetricType.FILE_WRITES);
 
+    /** Processed bytes must add this share of a row's instructions. It is where notices on instructions begin. */
+    private static final int PROCESSED_PERCENT = 5;
+
     private WideLimits() {}
 
     /**
@@ -45,6 +48,7 @@ public final class WideLimits {
                         && (check.actual().difference() > 0
                                 || check.limit().measure().id() instanceof Metric))
                 .map(check -> buysSpeed(strict, check) ? check.waived(Waiver.BUYS_SPEED.reason()) : check)
+                .map(check -> isOutweighed(strict, check) ? check.waived(Waiver.OUTWEIGHED.reason()) : check)
                 .forEach(checks::add);
         return strict.with(List.copyOf(checks));
     }
@@ -77,6 +81,17 @@ public final class WideLimits {
         return check.breaksDefault()
                 && (metric == Metric.BLOCKS || metric == Metric.BYTES)
                 && -growth(test, Metric.INSTRUCTIONS) > Math.max(0, growth(test, Metric.BYTES));
+    }
+
+    /** A byte is weighed as one instruction, so replacing a loop with {@code indexOf} is no regression. */
+    private static boolean isOutweighed(JudgedTest test, LimitCheck check) {
+        MetricId metric = check.limit().measure().id();
+        if (!check.breaksDefault() || metric.type() != MetricType.BYTES_PROCESSED) {
+            return false;
+        }
+        Amount instructions = test.mean(Measure.steady(Metric.INSTRUCTIONS));
+        long added = growth(test, metric) + Math.min(0, growth(test, Metric.INSTRUCTIONS));
+        return added < instructions.difference() / instructions.messages() * PROCESSED_PERCENT / 100;
     }
 
     private static long growth(JudgedTest test, MetricId metric) {

@@ -11,7 +11,8 @@ import net.bytebuddy.jar.asm.Opcodes;
 
 /**
  * Counts, for the estimate of time, the work that neither instructions nor native calls reflect: the bytes that zlib, the
- * checksums and {@code Unsafe.setMemory} process, and calls of the {@code Math} functions that run no bytecode.
+ * checksums and {@code Unsafe.setMemory} process, and calls of the {@code Math} functions that run no bytecode. The bytes
+ * of zlib and of the native checksums also count as {@code bytes.processed}.
  */
 public final class NativeAmountProbe implements Probe, MetricEmitter {
     private static final String DEFLATER = "java/util/zip/Deflater";
@@ -61,9 +62,13 @@ public final class NativeAmountProbe implements Probe, MetricEmitter {
             countDeflated(code, STORING_LEVELS, BuiltInMetric.WORK_DEFLATE_STORED);
             countDeflated(code, FAST_LEVELS, BuiltInMetric.WORK_DEFLATE_FAST);
             countDeflated(code, ~(STORING_LEVELS | FAST_LEVELS), BuiltInMetric.WORK_DEFLATE);
+            pushAmount(code, 0); // result, consumed
+            add(code, BuiltInMetric.BYTES_PROCESSED); // result
         } else if (call.owner().equals("java/util/zip/Inflater") && call.name().startsWith("inflateB")) {
             pushAmount(code, AMOUNT_BITS); // result, produced
             add(code, BuiltInMetric.WORK_INFLATE); // result
+            pushAmount(code, AMOUNT_BITS); // result, produced
+            add(code, BuiltInMetric.BYTES_PROCESSED); // result
         }
     }
 
@@ -82,6 +87,8 @@ public final class NativeAmountProbe implements Probe, MetricEmitter {
         if (call.is(forArray, "(ILII)I") || call.is(forBuffer, "(IJII)I")) {
             code.visitor().visitInsn(Opcodes.DUP); // length, length
             add(code, metric); // length
+            code.visitor().visitInsn(Opcodes.DUP); // length, length
+            add(code, BuiltInMetric.BYTES_PROCESSED); // length
         }
     }
 

@@ -35,7 +35,8 @@ public final class MetricWords {
             MetricType.LOCKS_SHARED,
             MetricType.LOCKS_INSTRUCTIONS,
             MetricType.NATIVE_CALLS,
-            MetricType.BYTES_COPIED);
+            MetricType.BYTES_COPIED,
+            MetricType.BYTES_PROCESSED);
 
     /** The standard metrics first; retained memory and then the low-level metrics last; otherwise as in the registry. */
     public static final Comparator<MetricId> ORDER = Comparator.comparing(MetricWords::isLowLevel)
