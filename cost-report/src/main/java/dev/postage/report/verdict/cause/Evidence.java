@@ -18,6 +18,7 @@ import java.util.stream.Collectors;
 /** What is known about a run, whichever limits apply: which code has changed, which rows ran it, and how noisy the run was. */
 final class Evidence {
     private final SavedSuite baseline;
+    private final SuiteCost now;
     private final ChangeReach reach;
     private final NoiseLevel noise;
     private final boolean wholeSuite;
@@ -28,9 +29,10 @@ final class Evidence {
     Evidence(SavedSuite baseline, JudgedSuite suite) {
         List<JudgedTest> rows = suite.tests();
         this.baseline = baseline;
+        this.now = suite.cost();
         this.reach = new ChangeReach(
-                CodeDiff.between(baseline.code(), suite.cost().code()),
-                suite.cost().code(),
+                CodeDiff.between(baseline.code(), now.code()),
+                now.code(),
                 SuiteCost.methodCosts(withoutNewEndpoints(rows)));
         this.noise = new NoiseLevel(baseline, rows);
         this.wholeSuite = baseline.tests()
@@ -82,9 +84,13 @@ final class Evidence {
         return changesReaching(row).stream().anyMatch(CodeChange::callsMore);
     }
 
-    /** Whether any of them is in the test code. */
+    /** Whether any of them is in the test code, or the row's data has changed. */
     boolean isEdited(OwnGrowth row) {
-        return changesReaching(row).stream().anyMatch(CodeChange::ofTests);
+        return changesReaching(row).stream().anyMatch(CodeChange::ofTests) || hasOtherData(row);
+    }
+
+    boolean hasOtherData(OwnGrowth row) {
+        return baseline.hasOtherData(row.test().cost(), now);
     }
 
     /** Why the row's growth says nothing about the changed code; empty if it is unedited and ran such code. */
@@ -97,13 +103,13 @@ final class Evidence {
 
     /** What speaks against a change, judging by those of these rows that it reaches. */
     Suspect suspect(CodeChange change, List<OwnGrowth> rows) {
-        Counts now = selfCosts.getOrDefault(change, Counts.ZERO);
+        Counts cost = selfCosts.getOrDefault(change, Counts.ZERO);
         return new Suspect(
                 change,
                 rows.stream()
                         .filter(row -> changesReaching(row).contains(change))
                         .toList(),
-                now.instructions() > 0,
-                change.costBefore().filter(before -> wholeSuite).map(now::minus));
+                cost.instructions() > 0,
+                change.costBefore().filter(before -> wholeSuite).map(cost::minus));
     }
 }

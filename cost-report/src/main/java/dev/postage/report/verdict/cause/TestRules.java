@@ -45,6 +45,7 @@ final class TestRules {
 
     private List<Rule> rules() {
         return List.of(
+                Rule.waiveIf(evidence::hasOtherData, Waiver.OTHER_DATA),
                 Rule.countIf(test -> !evidence.hasKnownCode(test)),
                 Rule.waiveIf(this::onlyPolledLonger, Waiver.POLLING),
                 Rule.blameIf(this::outgrewItsEdit, evidence::changesReaching),
