@@ -118,7 +118,7 @@ final class PostagePluginIT {
         Path summary = folder.resolve("summary.md");
         assertThat(gradle.with("GITHUB_STEP_SUMMARY", summary.toString()).passes("check"))
                 .contains(":shop:postageCheck UP-TO-DATE", "Wrote ");
-        assertThat(summary).content().containsOnlyOnce("Postage, 1 scenario: 1 within limits");
+        assertThat(summary).content().containsOnlyOnce("Postage, 1 scenario: 1 pass");
 
         writeTill("kept = new byte[64];");
         assertThat(gradle.with("GITHUB_ACTIONS", "true").fails("check", "--quiet"))
@@ -197,7 +197,7 @@ final class PostagePluginIT {
                 .contains("Reusing configuration cache", "A test costs more than its limit");
         assertThat(report()).contains("TillTest");
         assertThat(gradle.passes(":till:postageCheckTests", "-Ppostage.strict=false"))
-                .contains("1 notice (exit code 0)");
+                .contains("1 with a notice");
         assertThat(gradle.passes(":till:postageCheckTests", "-x", ":till:test"))
                 .contains("Nothing to do: no tests ran in [:till:test]");
     }

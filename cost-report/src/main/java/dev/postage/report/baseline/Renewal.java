@@ -1,5 +1,6 @@
 package dev.postage.report.baseline;
 
+import dev.postage.report.cost.OutsideWork;
 import dev.postage.report.cost.TestCost;
 import dev.postage.report.runs.MethodKey;
 import java.util.Map;
@@ -11,8 +12,19 @@ import java.util.Optional;
  * @param strict whether the gate is to be strict
  * @param actions by row; any other row is rewritten
  * @param cause the changed method that most drifting rows ran, as {@code package.Class.method[/overload]}; empty if no code has changed
+ * @param outside what to record of the work outside the rows
  */
-public record Renewal(boolean strict, Map<MethodKey, Action> actions, Optional<String> cause) {
+public record Renewal(
+        boolean strict, Map<MethodKey, Action> actions, Optional<String> cause, Optional<OutsideWork> outside) {
+    /** A renewal of the rows alone. */
+    public Renewal(boolean strict, Map<MethodKey, Action> actions, Optional<String> cause) {
+        this(strict, actions, cause, Optional.empty());
+    }
+
+    /** The same renewal, which also records this work. */
+    public Renewal with(Optional<OutsideWork> work) {
+        return new Renewal(strict, actions, cause, work);
+    }
 
     /** What happens to the entries of one row. */
     public enum Action {

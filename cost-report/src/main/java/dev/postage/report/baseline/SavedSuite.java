@@ -1,5 +1,6 @@
 package dev.postage.report.baseline;
 
+import dev.postage.report.cost.OutsideWork;
 import dev.postage.report.cost.Owners;
 import dev.postage.report.cost.Phase;
 import dev.postage.report.cost.RowKind;
@@ -30,6 +31,7 @@ import java.util.stream.Stream;
  * @param strict whether small growth fails its gate too
  * @param version that of the file, which keeps the verdicts of its version; 4 stands for the earlier ones too
  * @param duplicates the names of the entries that a merge has left twice
+ * @param outside the work outside the rows; empty before version 6
  */
 public record SavedSuite(
         BaselineFile file,
@@ -38,7 +40,8 @@ public record SavedSuite(
         Drift drift,
         boolean strict,
         int version,
-        Set<String> duplicates) {
+        Set<String> duplicates,
+        Optional<OutsideWork> outside) {
 
     /** The key of an entry's only sum of methods. */
     static final MethodKey JDK = PackageSummary.ofPackage(Owners.JDK);
@@ -148,7 +151,7 @@ public record SavedSuite(
     }
 
     /** Whether its verdicts take renames and test data into account. */
-    private boolean followsTests() {
+    public boolean followsTests() {
         return version >= 6;
     }
 
@@ -227,6 +230,14 @@ public record SavedSuite(
             suite.leftOut().keySet().forEach(row -> absent.remove(key(TestCost.nameOf(row), row.descriptor(), phase)));
         }
         return absent;
+    }
+
+    /** The names of its tests that a suite lacks. */
+    public List<String> absentTests(SuiteCost suite) {
+        return absentFrom(suite).stream()
+                .filter(key -> isFirst(key) && kind(key) == RowKind.TEST)
+                .map(SavedSuite::rowName)
+                .toList();
     }
 
     /**

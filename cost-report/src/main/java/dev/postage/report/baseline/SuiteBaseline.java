@@ -80,7 +80,8 @@ public final class SuiteBaseline {
                 Drift.NONE,
                 false,
                 SuiteFileWriter.VERSION,
-                Set.of());
+                Set.of(),
+                Optional.empty());
         SavedSuite renewed =
                 new SuiteUpdate(earlier.map(saved -> saved.renamedFor(suite)).orElse(empty), suite, renewal).result();
         String text = SuiteFileWriter.text(renewed);

@@ -2,6 +2,7 @@ package dev.postage.report.baseline;
 
 import dev.postage.report.baseline.syntax.Fields;
 import dev.postage.report.baseline.syntax.Line;
+import dev.postage.report.cost.OutsideWork;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -16,6 +17,9 @@ final class SuiteFileReader {
     private static final Pattern SEPARATOR = Pattern.compile(SuiteFileWriter.SEPARATOR, Pattern.LITERAL);
 
     private final SuiteLines more = new SuiteLines();
+    /** A merge may leave several, each of which was accepted. */
+    private final List<OutsideWork> outside = new ArrayList<>();
+
     private final List<Line> drift = new ArrayList<>();
     private final Map<String, List<Line>> entries = new LinkedHashMap<>();
     private final Set<String> duplicates = new HashSet<>();
@@ -47,6 +51,7 @@ final class SuiteFileReader {
             case "scenario" -> addEntry(line);
             case "inventory" -> complete = line.text().equals(SuiteFileWriter.COMPLETE);
             case SuiteLines.CODE, SuiteLines.UNLOADED -> more.readMethod(line);
+            case SuiteLines.OUTSIDE -> outside.add(SuiteLines.outside(line));
             case Drift.KIND -> drift.add(line);
             default -> readGate(line);
         }
@@ -98,6 +103,13 @@ final class SuiteFileReader {
     /** What has been read, together with the entries of the same file. */
     SavedSuite suite(BaselineFile file) {
         return new SavedSuite(
-                file, more.details(), more.code(complete), Drift.read(drift), strict, version, duplicates);
+                file,
+                more.details(),
+                more.code(complete),
+                Drift.read(drift),
+                strict,
+                version,
+                duplicates,
+                outside.stream().reduce(OutsideWork::max));
     }
 }

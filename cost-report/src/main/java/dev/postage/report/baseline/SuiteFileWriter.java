@@ -19,6 +19,7 @@ import java.util.stream.Collectors;
  * columns instructions blocks bytes
  * gate default|strict
  * [inventory complete]
+ * [outside ...]
  *
  * code|unloaded CLASS METHOD ...
  * drift CLASS.METHOD ...
@@ -64,6 +65,7 @@ final class SuiteFileWriter {
         return LeadingComments.GENERATED_FILE + "\n" + Header.text("baseline-version " + suite.version())
                 + (suite.strict() ? STRICT : DEFAULT) + "\n"
                 + (suite.code().inventory().complete() ? COMPLETE + "\n" : "")
+                + suite.outside().map(SuiteLines::format).orElse("")
                 + file.paragraphs.values().stream()
                         .map(lines -> "\n" + String.join("\n", lines) + "\n")
                         .collect(Collectors.joining())

@@ -4,6 +4,7 @@ import static dev.postage.report.baseline.syntax.Escapes.escape;
 
 import dev.postage.report.baseline.syntax.Fields;
 import dev.postage.report.baseline.syntax.Line;
+import dev.postage.report.cost.OutsideWork;
 import dev.postage.report.cost.RowKind;
 import dev.postage.report.cost.TestDetails;
 import dev.postage.report.cost.code.Inventory;
@@ -25,6 +26,7 @@ import java.util.stream.Stream;
  * Reads and writes the lines that only the baseline of a suite has, in addition to those of {@link BaselineWriter}:
  *
  * <pre>
+ * outside RUNS JVMS STARTUP-INSTRUCTIONS OBJECTS BYTES REMAINDER-INSTRUCTIONS OBJECTS BYTES
  * scenario NAME
  *   one-time INSTRUCTIONS OBJECTS BYTES [DIGEST-OF-ARGUMENTS [METRIC NUMBER]...]
  *   cheapest endpoint|listener|job INSTRUCTIONS OBJECTS BYTES [METRIC NUMBER]...
@@ -41,6 +43,7 @@ final class SuiteLines {
     private static final String OWN_THREAD = "own-thread";
     static final String ONE_TIME = "one-time";
     private static final String CHEAPEST = "cheapest";
+    static final String OUTSIDE = "outside";
     static final String CODE = "code";
     static final String UNLOADED = "unloaded";
     private static final String DATA = "data";
@@ -83,6 +86,20 @@ final class SuiteLines {
 
     private static String format(Counts counts) {
         return counts.instructions() + " " + counts.blocks() + " " + counts.bytes();
+    }
+
+    static String format(OutsideWork work) {
+        return OUTSIDE + " " + work.runs() + " " + work.jvms() + " " + format(work.startup()) + " "
+                + format(work.remainder()) + "\n";
+    }
+
+    static OutsideWork outside(Line line) {
+        Fields fields = line.fields();
+        fields.word();
+        OutsideWork work =
+                new OutsideWork(fields.number(0), fields.number(1), counts(fields), counts(fields), Counts.ZERO);
+        fields.end();
+        return work;
     }
 
     /** Reads the line of a method. */

@@ -26,7 +26,8 @@ final class SuiteRenamer {
                 drift(saved, renames),
                 saved.strict(),
                 saved.version(),
-                saved.duplicates().stream().map(renames::ofRow).collect(Collectors.toSet()));
+                saved.duplicates().stream().map(renames::ofRow).collect(Collectors.toSet()),
+                saved.outside());
         // without the build's folders, a class that a partial run did not load looks as if it were gone
         return suite.code().files().isComplete() || renamed.isMostlyIn(suite) ? renamed : saved;
     }

@@ -65,7 +65,8 @@ final class SuiteUpdate {
                 earlier.drift().plus(renewal.cause().orElse(""), drift, current).without(rewritten),
                 renewal.strict(),
                 SuiteFileWriter.VERSION,
-                Set.of());
+                Set.of(),
+                renewal.outside());
     }
 
     private void dropObsolete(SavedCode loaded) {

@@ -68,9 +68,8 @@ final class BenchCodeCommand extends LaunchingCommand {
     @Override
     public Integer call() throws ConfigurationException, LaunchException, IOException, InterruptedException {
         return written("postage count -- -cp app.jar com.example.Main {n}")
-                .report()
-                .exitCode()
-                .code();
+                .document()
+                .exitCode();
     }
 
     /**

@@ -69,7 +69,7 @@ final class CountCommand extends LaunchingCommand {
 
     @Override
     public Integer call() throws LaunchException, IOException, InterruptedException {
-        return written().report().exitCode().code();
+        return written().document().exitCode();
     }
 
     /** Measures, and writes the result wherever it was asked for. */

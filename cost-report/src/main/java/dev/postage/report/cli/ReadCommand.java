@@ -10,6 +10,7 @@ import dev.postage.report.cli.session.UsageException;
 import dev.postage.report.cost.Metric;
 import dev.postage.report.cost.MetricId;
 import dev.postage.report.cost.SuiteCost;
+import dev.postage.report.document.Account;
 import dev.postage.report.document.ReportDocument;
 import dev.postage.report.document.section.ReportSections;
 import dev.postage.report.measure.suite.NoTestsException;
@@ -46,7 +47,7 @@ import picocli.CommandLine.Parameters;
             "1:a counts file is missing or damaged, or the baseline is missing",
             "2:invalid usage",
             "3:a limit is broken",
-            "4:the limits cannot be checked: the counts are incomplete, or the baseline was recorded under different"
+            "4:the limits cannot be checked: no test could be compared, the counts are incomplete, or the baseline was recorded under different"
                     + " conditions"
         },
         footerHeading = "%nExamples:%n",
@@ -102,6 +103,11 @@ final class ReadCommand implements Callable<Integer> {
             description =
                     "Also fail on small growth, such as 5 %% more instructions. A baseline remembers the choice that it was saved with.")
     private Optional<Boolean> strict = Optional.empty();
+
+    @Option(
+            names = "--require-checked",
+            description = "Exit with code 4 if no checked test ran one of the changed methods.")
+    private boolean requireChecked;
 
     @Option(
             names = "--rerun",
@@ -183,6 +189,9 @@ final class ReadCommand implements Callable<Integer> {
             if (graph.isPresent()) {
                 graph.get().requireData(suite);
             }
+            if (requireChecked) {
+                gate.requireAllCode(suite);
+            }
             activity.describe("checking the tests against their limits");
             judged = gate.judge(
                     suite,
@@ -191,7 +200,9 @@ final class ReadCommand implements Callable<Integer> {
         if (baseline.isPresent() && judged.baseline().isEmpty()) {
             console.note("growth was NOT CHECKED, because baseline " + baseline.get() + " does not exist yet");
         }
-        ReportDocument report = ReportDocument.of(judged, savedBaseline.isPresent());
+        ReportDocument report = savedBaseline.isPresent() && !requireChecked
+                ? ReportDocument.of(judged, true)
+                : new Account(ReportDocument.of(judged, savedBaseline.isPresent())).settled(requireChecked);
 
         writer.print(report, all);
         writer.writeFiles(report);

@@ -91,6 +91,11 @@ final class UpgradeCommand extends LaunchingCommand {
     private boolean strict;
 
     @Option(
+            names = "--require-checked",
+            description = "With --tests: exit with code 4 if no checked test ran one of the changed methods.")
+    private boolean requireChecked;
+
+    @Option(
             names = "--history",
             description = "Show the cost per message across several releases, separated by commas. Default: the latest"
                     + " patch of each of the last ten minor releases.")
@@ -186,6 +191,10 @@ final class UpgradeCommand extends LaunchingCommand {
         if (tests && base.isEmpty()) {
             throw new UsageException("--tests needs --base: it compares the tests of two commits");
         }
+        if (requireChecked && !tests) {
+            throw new UsageException(
+                    "--require-checked needs --base and --tests: only ordinary tests show which changed methods ran");
+        }
         if (strict && base.isEmpty()) {
             throw new UsageException("--strict needs --base: releases of a library are always compared strictly");
         }
@@ -255,7 +264,7 @@ final class UpgradeCommand extends LaunchingCommand {
         program.requireNone();
         // only validates, before anything is built
         limits(List.of());
-        return run.compareWithCommit(commit, limits, tests, strict);
+        return run.compareWithCommit(commit, limits, tests, strict, requireChecked);
     }
 
     private List<ScopedLimit> limits(List<String> scenarios) {

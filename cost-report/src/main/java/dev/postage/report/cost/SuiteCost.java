@@ -30,6 +30,7 @@ import java.util.SortedMap;
  * @param process empty unless a row is that of a request
  * @param snapshots the names of the files that were written while their JVMs were still running
  * @param libraryWarnings the agent's sentences about libraries that it does not support
+ * @param outside the rest of their work; empty unless every counts file has it
  */
 public record SuiteCost(
         int jvms,
@@ -46,7 +47,8 @@ public record SuiteCost(
         ProjectCode code,
         Optional<ProcessCost> process,
         List<String> snapshots,
-        List<String> libraryWarnings) {
+        List<String> libraryWarnings,
+        Optional<OutsideWork> outside) {
 
     /** Whether every JVM and all code was counted, except for static initialisers, which are no part of a test's own cost. */
     public boolean isComplete() {
@@ -90,6 +92,7 @@ public record SuiteCost(
                 code,
                 process,
                 snapshots,
-                libraryWarnings);
+                libraryWarnings,
+                outside);
     }
 }

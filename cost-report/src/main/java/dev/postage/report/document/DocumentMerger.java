@@ -98,9 +98,9 @@ final class DocumentMerger {
             }
             report.measured().forEach(measured -> codes.add(measured.verdict().exitCode()));
             report.suites().forEach(suite -> codes.add(suite.outcome()));
-            // an improvement has an exit code of its own only if the report was made with --ratchet
-            if (report.outcome() == ExitCode.IMPROVED) {
-                codes.add(ExitCode.IMPROVED);
+            // no verdict shows that a report was made with --ratchet, or that it checked nothing
+            if (report.outcome() == ExitCode.IMPROVED || report.outcome() == ExitCode.NOT_COMPARABLE) {
+                codes.add(report.outcome());
             }
         }
         return ExitCode.mostSevere(codes);

@@ -47,6 +47,7 @@ import dev.postage.report.verdict.MethodGrowth;
 import dev.postage.report.verdict.Movement;
 import dev.postage.report.verdict.Origin;
 import dev.postage.report.verdict.ReplacedLimit;
+import dev.postage.report.verdict.Unchecked;
 import dev.postage.report.verdict.Verdict.Obstacle;
 import java.math.BigDecimal;
 import java.util.List;
@@ -97,6 +98,7 @@ final class JsonMixIns {
             Map.entry(Cause.class, Labelled.class),
             Map.entry(LargeGrowth.Site.class, SiteShape.class),
             Map.entry(LargeGrowth.Part.class, KebabCase.class),
+            Map.entry(Unchecked.class, KebabCase.class),
             Map.entry(Loop.class, KebabCase.class),
             Map.entry(Leaks.Kind.class, KebabCase.class),
             Map.entry(RowKind.class, KebabCase.class),

@@ -55,7 +55,8 @@ final class SuiteBuilder {
                 cost.process(),
                 cost.snapshots(),
                 cost.libraryWarnings(),
-                NotCompared.of(judged));
+                NotCompared.of(judged),
+                Optional.of(Checked.of(judged)));
     }
 
     private static TestSuite.Cause cause(GrowthCause cause) {

@@ -45,6 +45,7 @@ import java.util.Set;
  * @param process all the work of the JVMs that handled requests; empty unless a row is that of a request
  * @param snapshots the names of the files that were written while their JVMs were still running
  * @param libraryWarnings the agent's sentences about libraries that it does not support
+ * @param account JSON of earlier releases does not have it
  */
 public record TestSuite(
         Optional<String> label,
@@ -67,7 +68,8 @@ public record TestSuite(
         Optional<ProcessCost> process,
         @OmittedIfEmpty List<String> snapshots,
         @OmittedIfEmpty List<String> libraryWarnings,
-        Optional<NotCompared> notCompared) {
+        Optional<NotCompared> notCompared,
+        Optional<Checked> account) {
 
     /** The JSON property that lists the tests. Only a suite has it. */
     static final String TESTS = "points";
@@ -224,10 +226,19 @@ public record TestSuite(
                 .toList();
     }
 
+    /** What its check covered. */
+    public Checked checked() {
+        return account.orElse(Checked.UNKNOWN);
+    }
+
     TestSuite labelled(String other) {
+        return with(Optional.of(other), exitCode, account);
+    }
+
+    TestSuite with(Optional<String> otherLabel, int otherExitCode, Optional<Checked> otherAccount) {
         return new TestSuite(
-                Optional.of(other),
-                exitCode,
+                otherLabel,
+                otherExitCode,
                 unit,
                 jvms,
                 conditions,
@@ -246,6 +257,7 @@ public record TestSuite(
                 process,
                 snapshots,
                 libraryWarnings,
-                notCompared);
+                notCompared,
+                otherAccount);
     }
 }

@@ -34,17 +34,24 @@ public record JudgedSuite(
         List<GrowthCause> causes,
         List<GrowthCause> notices,
         SuiteGaps gaps,
-        Optional<PlatformEffect> platform) {
+        Optional<PlatformEffect> platform,
+        SuiteAccount account) {
 
     /** The same suite after a comparison across platforms. */
     public JudgedSuite with(PlatformEffect effect) {
         return new JudgedSuite(
-                cost, baseline, differences, tests, unmeasured, causes, notices, gaps, Optional.of(effect));
+                cost, baseline, differences, tests, unmeasured, causes, notices, gaps, Optional.of(effect), account);
+    }
+
+    /** The same suite with another account. */
+    public JudgedSuite with(SuiteAccount other) {
+        return new JudgedSuite(cost, baseline, differences, tests, unmeasured, causes, notices, gaps, platform, other);
     }
 
     /** The same suite after its growth has been explained, which may have waived some of its tests' limits. */
     public JudgedSuite explained(List<JudgedTest> withWaivers, List<GrowthCause> found, List<GrowthCause> noticed) {
-        return new JudgedSuite(cost, baseline, differences, withWaivers, unmeasured, found, noticed, gaps, platform);
+        return new JudgedSuite(
+                cost, baseline, differences, withWaivers, unmeasured, found, noticed, gaps, platform, account);
     }
 
     /** The same suite with other checks, which have yet to be explained. */
@@ -100,7 +107,8 @@ public record JudgedSuite(
     public ExitCode exitCode(boolean saving) {
         List<LimitCheck> checks =
                 tests.stream().flatMap(test -> test.checks().stream()).toList();
-        if (checks.stream().anyMatch(check -> check.outcome() == LimitCheck.Outcome.BROKEN)) {
+        if (checks.stream().anyMatch(check -> check.outcome() == LimitCheck.Outcome.BROKEN)
+                || account.outside().stream().anyMatch(LargeGrowth::fails)) {
             return ExitCode.LIMIT_BREACHED;
         }
         boolean incomplete = cost.isComplete()

@@ -39,7 +39,8 @@ public record SuiteJudge(Optional<SavedSuite> baseline, List<ScopedLimit> comman
                 List.of(),
                 List.of(),
                 comparable.map(saved -> SuiteGaps.of(suite, tests, saved)).orElse(SuiteGaps.NONE),
-                Optional.empty());
+                Optional.empty(),
+                SuiteAccount.NONE);
     }
 
     private List<Fingerprint.Difference> differences(SuiteCost suite) {

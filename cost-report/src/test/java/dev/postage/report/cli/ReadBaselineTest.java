@@ -22,12 +22,12 @@ final class ReadBaselineTest extends ReadCommandFixture {
     void comparesWithABaseline() throws IOException {
         read(0, "--strict", "--save-baseline", "main");
         Golden.matches("cli/read-baseline.txt", Files.readString(folder.resolve("baselines/main.tests")));
-        assertThat(read(0, "--baseline", "main").out()).contains("vs. main", "same", "within limits");
+        assertThat(read(0, "--baseline", "main").out()).contains("vs. main", "same", "3 pass, 1 not checked");
 
         write("two.counts", "17.0.15+6", List.of(), again(640), once("removes", "()V", 73), once("isNew", "()V", 5));
         assertThat(read(3, "--baseline", "main").out())
                 .contains("Broken limits", "+11.8 %", "growth was not checked: shop.CartTest.isNew.")
-                .contains("5 tests and listeners: 1 over a limit (exit code 3)");
+                .contains("5 tests and listeners: 3 pass, 1 over a limit, 1 not checked (exit code 3)");
         read(0, "--baseline", "main", "--limit", "*:instructions<=+12%");
     }
 
@@ -92,6 +92,7 @@ final class ReadBaselineTest extends ReadCommandFixture {
 
         now.path("points").forEach(test -> ((ObjectNode) test).remove("baseline"));
         now.path("limits").forEach(check -> ((ObjectNode) check).remove("limit"));
+        ((ObjectNode) now).remove("account");
         assertThat(now).isEqualTo(JSON.readTree(STORED.resolve("bcf328e.json").toFile()));
     }
 

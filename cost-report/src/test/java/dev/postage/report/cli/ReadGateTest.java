@@ -109,7 +109,7 @@ final class ReadGateTest extends ReadCommandFixture {
         assertThat(run(0, "merge", "a=x.json", "b=x.json", "-o", "x.html", "--code-quality", "lab.json")
                         .out())
                 .containsOnlyOnce("Cart.java:2")
-                .contains("1 notice");
+                .contains("2 with a notice");
         assertThat(text("x.md")).containsSubsequence("Cart.java:2", "<details>");
         assertThat(text("x.html")).contains("Cart.java:2");
         assertThat(text("lab.json")).contains("\"info\"");

@@ -91,7 +91,7 @@ final class ReadOutputTest extends ReadCommandFixture {
                 .startsWith("Broken limits in tests")
                 .contains("CartTest.removes (21)")
                 .endsWith(
-                        "4 scenarios: 4 within limits; 8 tests and listeners in 2 suites: 1 over a limit (exit code 3)\n");
+                        "4 scenarios: 2 pass, 2 without limits; 8 tests and listeners in 2 suites: 1 over a limit, 7 without limits (exit code 3)\n");
         assertThat(TerminalReport.render(ReportDocument.read(text("all.json")), false))
                 .isEqualTo(table);
         assertThat(text("all.xml")).contains("tests=\"6\" failures=\"1\" errors=\"0\"", "shop.CartTest.removes");

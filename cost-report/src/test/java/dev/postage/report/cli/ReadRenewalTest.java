@@ -112,7 +112,7 @@ final class ReadRenewalTest extends ReadCommandFixture {
         merge(cart(9, 0).test("addsMore", 5), cart(0, 8).test("addsMost", 6));
         CartCountsFile both = cart(9, 8).test("addsMore", 5).test("addsMost", 6);
 
-        assertThat(check(0, both)).doesNotContain("not checked");
+        assertThat(check(0, both)).doesNotContain("Not in the baseline");
         assertThat(save(both)).containsOnlyOnce("adds_pays()V").contains("steady 3040000 ");
     }
 

@@ -100,7 +100,7 @@ final class ReadRequestsTest extends ReadCommandFixture {
         output(3, counts, "--limit", route + ":sql.statements<=3");
         output(2, counts, "--limit", "PUT /:sql.statements<=3");
         save(counts);
-        assertThat(check(0, counts)).contains("within limits");
+        assertThat(check(0, counts)).contains("1 pass");
     }
 
     @ParameterizedTest(name = "{0}")
@@ -169,7 +169,7 @@ final class ReadRequestsTest extends ReadCommandFixture {
                         "this time: Shop.ship.",
                         "1 now failing, 1 more no longer called");
         save(now);
-        assertThat(check(0, now)).endsWith(": within limits (exit code 0)\n");
+        assertThat(check(0, now)).endsWith(": 2 pass (exit code 0)\n");
     }
 
     @Test
@@ -202,7 +202,7 @@ final class ReadRequestsTest extends ReadCommandFixture {
         output(4, counts, "--limit", "*:objects<=99");
 
         Files.writeString(folder.resolve("a.counts.owner"), "1 500");
-        assertThat(output(0, counts, "--limit", "*:objects<=99")).contains("within limits, from a snapshot");
+        assertThat(output(0, counts, "--limit", "*:objects<=99")).contains("1 pass, from a snapshot");
         assertThat(output(4, counts.row(Kind.TEST, "buys", 100), "--limit", "*:objects<=99"))
                 .contains("Incomplete: a.counts");
     }

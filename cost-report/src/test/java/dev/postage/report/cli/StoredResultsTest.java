@@ -37,7 +37,7 @@ final class StoredResultsTest extends ReadCommandFixture {
     @ParameterizedTest
     @CsvSource({"suite, suite-same.counts, suite-grown.counts", "snapshot, snapshot-same, snapshot-grown"})
     void countsKeepTheirVerdicts(String baseline, String same, String grown) throws IOException {
-        assertThat(read(0, same, "--baseline", baseline).out()).contains("within limits");
+        assertThat(read(0, same, "--baseline", baseline).out()).containsPattern(": [12] pass");
         assertThat(read(3, grown, "--baseline", baseline, "--json", "now.json").out())
                 .contains("Shop.order(Shop.java:11) has changed");
 

@@ -184,10 +184,7 @@ final class ProjectUpgradeIT {
         String out = CommandLineRun.of(project, "upgrade", "--base", "HEAD", "--strict")
                 .ends(3)
                 .out();
-        assertThat(out)
-                .contains(
-                        "TillTest.adds",
-                        "Tests that fail at HEAD are counted only up to their failure: TillTest.fails.");
+        assertThat(out).contains("TillTest.adds", "Tests that fail at HEAD were NOT CHECKED: TillTest.fails.");
     }
 
     @Test

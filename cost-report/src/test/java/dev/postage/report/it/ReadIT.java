@@ -151,7 +151,7 @@ final class ReadIT {
                 .contains("Broken limits", "Shop.dear")
                 .containsPattern("Shop.dear +objects +\\S+ +99\n")
                 .doesNotContainPattern("Shop.cheap +objects");
-        assertThat(read(0, "--limit", "*.dear:blocks<=100").out()).contains("within limits (exit code 0)");
+        assertThat(read(0, "--limit", "*.dear:blocks<=100").out()).contains("1 pass, 1 without limits (exit code 0)");
     }
 
     @Test

@@ -70,7 +70,7 @@ final class ServerGateIT {
                         .out())
                 .contains(
                         "Kiosk.sell(Kiosk.java:11) has changed, and GET /papers costs more",
-                        "1 test and 1 endpoint: 1 over a limit");
+                        "1 test and 1 endpoint: 1 pass, 1 over a limit");
     }
 
     @Test
@@ -92,7 +92,8 @@ final class ServerGateIT {
                         "result.md")
                 .ends(0);
 
-        assertThat(result.err()).contains("changed code NOT CHECKED: Kiosk.sweep (exit code 0)");
+        assertThat(result.err())
+                .contains("NOT CHECKED on its own: Kiosk.sweep", "ran 0 of 1 changed method (exit code 0)");
         assertThat(Files.readString(folder.resolve("result.md"))).contains("Kiosk.sweep(Kiosk.java:17)", "sweeper");
         assertThat(new ObjectMapper()
                         .readTree(result.out())

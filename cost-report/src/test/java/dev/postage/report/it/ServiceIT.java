@@ -73,7 +73,7 @@ final class ServiceIT {
                         "static Books.KEPT retains",
                         "Books$Order",
                         BookService.EXTRA_LINE,
-                        "3 within limits, 1 over a limit");
+                        "3 pass, 1 over a limit");
 
         String broken = run("count", curl("{books,broken}"), "--baseline", "main", "--no-lines")
                 .ends(1)
@@ -104,11 +104,7 @@ final class ServiceIT {
                         .ends(3)
                         .out())
                 .contains("static Books.KEPT retains")
-                .contains(
-                        "books POST /orders",
-                        BookService.EXTRA_LINE,
-                        "postage.yaml",
-                        "2 within limits, 2 over a limit");
+                .contains("books POST /orders", BookService.EXTRA_LINE, "postage.yaml", "2 pass, 2 over a limit");
     }
 
     @Test

@@ -3,6 +3,7 @@ package dev.postage.report.cli.session;
 import dev.postage.report.baseline.BaselineFile;
 import dev.postage.report.baseline.Baselines;
 import dev.postage.report.cost.Cost;
+import dev.postage.report.document.Account;
 import dev.postage.report.document.ReportDocument;
 import dev.postage.report.document.Timing;
 import dev.postage.report.document.format.TerminalReport;
@@ -57,7 +58,8 @@ public record ReportWriter(DocumentWriter writer, Baselines baselines, Optional<
      * @throws IOException if a file cannot be written; its old content is then unchanged
      */
     public WrittenReport write(Report report, List<Timing> timings) throws IOException {
-        ReportDocument document = ReportDocument.of(report).withTimings(timings);
+        ReportDocument result = ReportDocument.of(report).withTimings(timings);
+        ReportDocument document = baseline.isPresent() ? result : new Account(result).settled(false);
 
         writer.print(document, false);
         PrintStream table = writer.terminal();

@@ -23,6 +23,7 @@ record ComparisonNotes(String base, SavedSuites before, CountedSuites now) {
                         except(now.unfinished(), now.failing()), except(before.unfinished(), before.failing()))
                 .toList();
         return Stream.of(
+                        firstFailure(),
                         tests(
                                 "Failed with the agent but passed without it, so the full cost was NOT CHECKED",
                                 cutShort.stream()),
@@ -33,11 +34,19 @@ record ComparisonNotes(String base, SavedSuites before, CountedSuites now) {
                                 "Not compared, because no tests ran at " + base + " in",
                                 except(modulesNow, modulesBefore)),
                         modules("No tests run any more in", except(modulesBefore, modulesNow)),
-                        tests(
-                                "Tests that fail at " + base + " are counted only up to their failure",
-                                before.failing().stream()))
+                        tests("Tests that fail at " + base + " were NOT CHECKED", before.failing().stream()))
                 .flatMap(Optional::stream)
                 .toList();
+    }
+
+    /** A test that fails on both sides may pass in the user's own folder. */
+    private Optional<String> firstFailure() {
+        return now.failing().stream()
+                .filter(before.failing()::contains)
+                .findFirst()
+                .map(test -> test.label() + " fails on both sides: "
+                        + now.outcomes().failures().get(test)
+                        + ". Tests run in a copy of the project, without the files that Git ignores.");
     }
 
     private static <T> Stream<T> except(Collection<T> all, Collection<T> others) {

@@ -2,9 +2,11 @@ package dev.postage.report.cli.upgrade;
 
 import dev.postage.report.baseline.Baselines;
 import dev.postage.report.cost.SuiteCost;
+import dev.postage.report.cost.code.CodeChange;
 import dev.postage.report.document.ReportDocument;
 import dev.postage.report.launch.LaunchException;
 import dev.postage.report.measure.suite.SuiteGate;
+import dev.postage.report.runs.MethodKey;
 import dev.postage.report.verdict.Failed;
 import dev.postage.report.verdict.GrowthCause;
 import dev.postage.report.verdict.JudgedSuite;
@@ -12,6 +14,7 @@ import dev.postage.report.verdict.JudgedTest;
 import dev.postage.report.verdict.LimitException;
 import dev.postage.report.verdict.Report;
 import dev.postage.report.verdict.ScopedLimit;
+import dev.postage.report.verdict.account.SuiteBooks;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,6 +27,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /**
  * Compares the ordinary tests of two commits, module by module, as {@code postage read} compares them with a baseline.
@@ -57,9 +61,24 @@ record SuiteComparison(String base, SavedSuites before, CountedSuites now, List<
             verdicts.putAll(judgeAgain(doubtful(verdicts), counter, scratch));
         }
         Map<String, ReportDocument> reports = new LinkedHashMap<>();
+        addChangedMethods(verdicts);
         verdicts.forEach((module, verdict) -> reports.put(label(module), ReportDocument.of(verdict, false)));
         reports.putAll(failures);
         return reports;
+    }
+
+    /** Any module's tests may run a changed method. Each gets those that it has checked, and the first also gets the rest. */
+    private void addChangedMethods(Map<String, JudgedSuite> verdicts) {
+        List<CodeChange> changed = SuiteBooks.withoutStartup(
+                before.changedMethods(now), now.suites().values());
+        String first = verdicts.keySet().iterator().next();
+        verdicts.replaceAll((module, judged) -> {
+            Set<MethodKey> checked = judged.account().checkedCode(judged.tests());
+            return judged.with(judged.account()
+                    .withChanged(changed.stream()
+                            .filter(change -> module.equals(first) || checked.contains(change.key()))
+                            .toList()));
+        });
     }
 
     /** The root's usual label must not replace a module of the same name. */
@@ -149,7 +168,19 @@ record SuiteComparison(String base, SavedSuites before, CountedSuites now, List<
         }
         SuiteGate gate = new SuiteGate(
                 folder, limitsOf(suite, baseline.isPresent()), baseline, Optional.empty(), Optional.of(strict));
-        return waiveUnfinished(module, gate.judge(suite, rerun));
+        return withFailing(module, waiveUnfinished(module, gate.judge(suite, rerun)));
+    }
+
+    /** Only the build knows the failures at the base, and those outside the test method. */
+    private JudgedSuite withFailing(String module, JudgedSuite judged) {
+        List<ReportedTest> unfinished = Stream.concat(before.unfinished().stream(), now.unfinished().stream())
+                .toList();
+        return judged.with(judged.account()
+                .withFailing(judged.tests().stream()
+                        .filter(row -> row.grown().isEmpty())
+                        .map(row -> row.cost().method())
+                        .filter(row -> unfinished.stream().anyMatch(test -> test.isRunOf(module, row)))
+                        .toList()));
     }
 
     private List<String> limitsOf(SuiteCost suite, boolean hasBaseline) throws LimitException {

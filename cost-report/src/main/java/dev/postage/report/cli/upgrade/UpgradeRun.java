@@ -12,6 +12,7 @@ import dev.postage.report.cli.session.SizedTrees;
 import dev.postage.report.config.ConfigurationException;
 import dev.postage.report.cost.Metric;
 import dev.postage.report.cost.MetricId;
+import dev.postage.report.document.Account;
 import dev.postage.report.document.ReportDocument;
 import dev.postage.report.document.Timing;
 import dev.postage.report.launch.Cleanup;
@@ -135,12 +136,14 @@ public record UpgradeRun(Session session, DocumentWriter writer, List<Long> at, 
      * @param limits as the user wrote them
      * @param byTests whether to compare the ordinary tests even if there are scenarios or tests with {@code @MessageCost}
      * @param strict whether small growth fails ordinary tests too
+     * @param requireChecked whether every changed method must run in a checked test
      * @throws ConfigurationException if its configuration is invalid
      * @throws LimitException if a limit cannot apply
      * @throws LaunchException if a side cannot be built or measured
      * @throws IOException if a file cannot be read or written
      */
-    public int compareWithCommit(String commit, List<String> limits, boolean byTests, boolean strict)
+    public int compareWithCommit(
+            String commit, List<String> limits, boolean byTests, boolean strict, boolean requireChecked)
             throws ConfigurationException, LimitException, LaunchException, IOException, InterruptedException {
         session.console().err().println("Comparing the working tree with " + commit);
         Cleanup cleanup = session.cleanup();
@@ -153,14 +156,14 @@ public record UpgradeRun(Session session, DocumentWriter writer, List<Long> at, 
         try (Checkout checkout = new Checkout(repository, folder, cleanup, activity::describe)) {
             CommitComparison comparison = new CommitComparison(checkout, base, now, cache, folder);
             UpgradeMeter meter = new UpgradeMeter(session, new RunSeries(at, false, 1), timed);
-            return write(
-                    byTests
-                            ? comparison.compareTests(limits, strict, "the build ran no tests")
-                            : comparison.compare(
-                                    meter,
-                                    limits,
-                                    strict,
-                                    typed.running("init", "--help").toString()));
+            ReportDocument report = byTests
+                    ? comparison.compareTests(limits, strict, "the build ran no tests")
+                    : comparison.compare(
+                            meter,
+                            limits,
+                            strict,
+                            typed.running("init", "--help").toString());
+            return write(new Account(report).settled(requireChecked));
         }
     }
 

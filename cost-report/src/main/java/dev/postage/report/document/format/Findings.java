@@ -9,6 +9,7 @@ import dev.postage.report.document.TestSuite;
 import dev.postage.report.document.format.Finding.Place;
 import dev.postage.report.document.section.SizeDiagnosis;
 import dev.postage.report.document.text.CauseFormatter;
+import dev.postage.report.document.text.GrowthFormatter;
 import dev.postage.report.document.text.LineFormatter;
 import dev.postage.report.document.text.MetricWords;
 import java.util.Comparator;
@@ -26,7 +27,7 @@ final class Findings {
         Map<Place, Finding> byPlace = new LinkedHashMap<>();
         Stream.concat(
                         report.measured().stream().flatMap(Findings::of),
-                        report.suites().stream().flatMap(Findings::of))
+                        report.suites().stream().flatMap(suite -> Stream.concat(of(suite), outsideRows(suite))))
                 .sorted(Comparator.comparing(finding -> finding.level() == Finding.Level.NOTICE))
                 .forEach(finding -> byPlace.merge(finding.place(), finding, Finding::plus));
         return List.copyOf(byPlace.values());
@@ -83,6 +84,22 @@ final class Findings {
                                     .toList(),
                             suite.notices().contains(cause) ? Finding.Level.NOTICE : Finding.Level.CULPRIT);
                 });
+    }
+
+    private static Stream<Finding> outsideRows(TestSuite suite) {
+        return GrowthFormatter.byPart(suite.checked().outside()).stream()
+                .flatMap(grown -> grown.get(0).site().filter(site -> site.file().isPresent()).stream()
+                        .map(site -> new Finding(
+                                new Place(
+                                        site.className(),
+                                        site.method().orElse(""),
+                                        site.file().orElseThrow(),
+                                        site.line().orElse(1)),
+                                "",
+                                List.of("the work "
+                                        + GrowthFormatter.where(grown.get(0).part())),
+                                List.of(GrowthFormatter.sentence(grown)),
+                                grown.get(0).fails() ? Finding.Level.CULPRIT : Finding.Level.NOTICE)));
     }
 
     private static Stream<String> growth(TestSuite suite, TestSuite.Cause cause) {

@@ -2,6 +2,7 @@ package dev.postage.report.document.section;
 
 import dev.postage.report.document.Measured;
 import dev.postage.report.document.ReportDocument;
+import dev.postage.report.document.TestSuite;
 import dev.postage.report.document.layout.Content;
 import dev.postage.report.document.layout.Prominence;
 import dev.postage.report.document.layout.Section;
@@ -19,6 +20,7 @@ final class GrowthSections {
     static Section notices(ReportDocument report) {
         Content content = new Content();
         report.measured().forEach(measured -> content.add(notices(measured)));
+        content.add(ofSuites(report, false));
         return content.toSection(
                         "Large growth",
                         Tone.WARNING,
@@ -28,6 +30,22 @@ final class GrowthSections {
 
     static Content notices(Measured measured) {
         return items(measured.name() + ": ", measured.metricDetails().notices());
+    }
+
+    /** The growth outside the rows of all suites that fails, or else that which does not. */
+    static Content ofSuites(ReportDocument report, boolean failing) {
+        Content content = new Content();
+        for (TestSuite suite : report.suites()) {
+            content.add(items(
+                    suite.label()
+                            .filter(any -> report.suites().size() > 1)
+                            .map(label -> label + ": ")
+                            .orElse(""),
+                    suite.checked().outside().stream()
+                            .filter(growth -> growth.fails() == failing)
+                            .toList()));
+        }
+        return content;
     }
 
     private static Content items(String label, List<LargeGrowth> all) {

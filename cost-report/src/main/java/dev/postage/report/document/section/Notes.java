@@ -34,6 +34,7 @@ final class Notes {
     static Content warnings(ReportDocument report) {
         // a failure may have room for only the first few
         return new Content()
+                .items(Tone.WARNING, AccountNotes.brief(report))
                 .items(Tone.WARNING, ofSuites(report, suite -> suite.outcome() == ExitCode.NOT_COMPARABLE))
                 .items(Tone.WARNING, report.suites().isEmpty() ? List.of() : UpgradeSections.warnings(report))
                 .items(Tone.WARNING, ofSuites(report, suite -> suite.outcome() != ExitCode.NOT_COMPARABLE))

@@ -52,6 +52,8 @@ public final class ReportSections {
         report.suites()
                 .forEach(suite -> sections.addAll(
                         new SuiteSections(suite, report.upgrade().isPresent()).sections(costs, verbosity, withRest)));
+        sections.add(AccountNotes.details(
+                report, verbosity.allTests() || verbosity.verbose() ? Prominence.FINDING : Prominence.BREAKDOWN));
         sections.addAll(StatementChanges.sections(report));
         sections.add(UpgradeSections.jars(report));
         return new Page(
@@ -112,9 +114,11 @@ public final class ReportSections {
                 + SuiteFailures.count(report);
     }
 
-    /** Whether any change made tests more expensive without failing them. */
+    /** Whether any change made a suite more expensive without failing a test. */
     public static boolean hasNotices(ReportDocument report) {
-        return SuiteNotices.count(report.suites()) > 0;
+        return report.suites().stream()
+                .anyMatch(suite ->
+                        !suite.notices().isEmpty() || !suite.checked().outside().isEmpty());
     }
 
     /** Whether the report compares the ordinary tests of two commits, and measured nothing else. */

@@ -1,8 +1,7 @@
 package dev.postage.report.document.section;
 
+import dev.postage.report.document.Account;
 import dev.postage.report.document.Judgement;
-import dev.postage.report.document.Judgement.Word;
-import dev.postage.report.document.Measured;
 import dev.postage.report.document.ReportDocument;
 import dev.postage.report.document.TestSuite;
 import dev.postage.report.document.layout.Tone;
@@ -11,29 +10,12 @@ import dev.postage.report.document.text.PlainText;
 import dev.postage.report.document.text.UncheckedLimits;
 import dev.postage.report.document.text.VerdictFormatter;
 import dev.postage.report.runs.Fingerprint;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The overall result of a report, for its headline and its last line. */
 final class ReportSummary {
-    private static final String NOT_CHECKED = "not checked";
-    private static final String UNDECIDED = "undecided";
-    private static final String FAILED = "failed";
-
-    /** The order in which the summary counts scenarios. */
-    private static final List<String> CATEGORIES = List.of(
-            category(Word.PASS),
-            NOT_CHECKED,
-            category(Word.IMPROVED),
-            category(Word.BREACH),
-            UNDECIDED,
-            category(Word.NOT_EXACT),
-            category(Word.NOT_COMPARABLE),
-            category(Word.NO_BASELINE),
-            FAILED);
-
     private ReportSummary() {}
 
     static String headline(ReportDocument report) {
@@ -52,7 +34,11 @@ final class ReportSummary {
 
     static Tone tone(ReportDocument report) {
         return switch (report.outcome()) {
-            case WITHIN_LIMITS -> anyUnchecked(report) ? Tone.WARNING : Tone.GOOD;
+            case WITHIN_LIMITS ->
+                anyUnchecked(report)
+                                || new Account(report).largeGrowth().findAny().isPresent()
+                        ? Tone.WARNING
+                        : Tone.GOOD;
             case IMPROVED -> anyUnchecked(report) ? Tone.WARNING : Tone.IMPROVED;
             case NOT_COMPARABLE -> Tone.WARNING;
             default -> Tone.BAD;
@@ -61,34 +47,36 @@ final class ReportSummary {
 
     private static boolean anyUnchecked(ReportDocument report) {
         return UncheckedLimits.any(report)
+                || !new Account(report).uncheckedMethods().isEmpty()
                 || report.suites().stream()
-                        .anyMatch(suite -> SuiteSummary.unchecked(suite) > 0
+                        .anyMatch(suite -> Account.of(suite).contains(Account.Result.NOT_CHECKED)
                                 || suite.notCompared().isPresent());
     }
 
-    /** For example {@code 3 scenarios: 2 within limits, 1 failed; 80 tests and listeners: within limits}. */
+    /** For example {@code 43 tests and listeners: 41 pass, 2 not checked; checked tests ran 5 of 6 changed methods}. */
     static String verdictCounts(ReportDocument report) {
-        Stream<String> scenarios = report.hasOnlySuites() ? Stream.empty() : Stream.of(scenarioCounts(report));
-        return Stream.concat(
-                        scenarios,
-                        Stream.of(report.suites())
-                                .filter(suites -> !suites.isEmpty())
-                                .map(SuiteSummary::of))
-                .collect(Collectors.joining("; "));
+        List<String> parts = new ArrayList<>();
+        if (!report.hasOnlySuites()) {
+            parts.add(scenarioCounts(report));
+        }
+        if (!report.suites().isEmpty()) {
+            parts.add(SuiteSummary.of(report.suites()));
+        }
+        Account account = new Account(report);
+        int changed = account.changedMethods().size();
+        if (changed > 0) {
+            parts.add("checked tests ran "
+                    + Numbers.whole(changed - account.uncheckedMethods().size()) + " of "
+                    + PlainText.counted(changed, "changed method"));
+        }
+        return String.join("; ", parts);
     }
 
     private static String scenarioCounts(ReportDocument report) {
-        if (ReportSections.comparesCommits(report)) {
-            return PlainText.counted(report.failed().size(), "test") + " failed";
-        }
-        Map<String, Long> counts = report.scenarios().stream()
-                .collect(Collectors.groupingBy(ReportSummary::category, Collectors.counting()));
-        String parts = CATEGORIES.stream()
-                .filter(counts::containsKey)
-                .map(category -> Numbers.whole(counts.get(category)) + " " + category)
-                .collect(Collectors.joining(", "));
-        return PlainText.counted(report.scenarios().size(), "scenario") + ": "
-                + (parts.isEmpty() ? "nothing measured" : parts);
+        return ReportSections.comparesCommits(report)
+                ? PlainText.counted(report.failed().size(), "test") + " failed"
+                : PlainText.counted(report.scenarios().size(), "scenario") + ": "
+                        + VerdictFormatter.sums(report.scenarios().stream().map(Account::of));
     }
 
     /** What a reader wants to know before any number. */
@@ -107,26 +95,5 @@ final class ReportSummary {
                                 .map(TestSuite.Comparison::name))
                 .map(name -> "compared with baseline " + name);
         return Stream.concat(java, baselines).distinct().toList();
-    }
-
-    private static String category(ReportDocument.Entry entry) {
-        if (!(entry instanceof Measured measured)) {
-            return FAILED;
-        }
-        if (UncheckedLimits.nothingChecked(measured)) {
-            return NOT_CHECKED;
-        }
-        return VerdictFormatter.isUndecided(measured) ? UNDECIDED : category(measured.verdict());
-    }
-
-    private static String category(Word verdict) {
-        return switch (verdict) {
-            case PASS -> "within limits";
-            case IMPROVED -> "improved";
-            case BREACH -> "over a limit";
-            case NO_BASELINE -> "without baseline";
-            case NOT_COMPARABLE -> "not comparable";
-            case NOT_EXACT -> "not exact";
-        };
     }
 }

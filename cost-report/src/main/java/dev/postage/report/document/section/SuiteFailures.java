@@ -43,6 +43,10 @@ final class SuiteFailures {
                     new SuiteStatements(suite, tables, verbosity.verbose() || verbosity.allTests()).ofBreaches());
         }
         Content content = failures.tables(report.suites()).add(statements);
+        Content remainder = GrowthSections.ofSuites(report, true);
+        if (!remainder.isEmpty()) {
+            content.gap().add(remainder);
+        }
         if (!content.isEmpty()) {
             content.gap().paragraph(Advice.toAcceptSuites(report));
         }

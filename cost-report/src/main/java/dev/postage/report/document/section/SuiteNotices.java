@@ -40,15 +40,6 @@ final class SuiteNotices {
         }
     }
 
-    /** How many different changes have a notice. */
-    static long count(List<TestSuite> suites) {
-        return suites.stream()
-                .flatMap(suite -> suite.notices().stream())
-                .map(Cause::code)
-                .distinct()
-                .count();
-    }
-
     /** One sentence for each of the first few changes, with the largest growth. An upgrade has no baseline to save. */
     Section brief(boolean upgrade) {
         Content content = new Content()

@@ -1,6 +1,7 @@
 package dev.postage.report.document.section;
 
 import dev.postage.report.cost.RowKind;
+import dev.postage.report.document.Account;
 import dev.postage.report.document.NotCompared;
 import dev.postage.report.document.TestSuite;
 import dev.postage.report.document.layout.Cell;
@@ -9,17 +10,16 @@ import dev.postage.report.document.layout.Prominence;
 import dev.postage.report.document.layout.Section;
 import dev.postage.report.document.layout.Table;
 import dev.postage.report.document.layout.Tone;
+import dev.postage.report.document.text.GrowthFormatter;
 import dev.postage.report.document.text.Numbers;
 import dev.postage.report.document.text.PlainText;
-import dev.postage.report.verdict.ExitCode;
-import dev.postage.report.verdict.LimitCheck.Outcome;
+import dev.postage.report.document.text.VerdictFormatter;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
 
@@ -64,78 +64,27 @@ final class SuiteSummary {
     }
 
     static String verdict(List<TestSuite> suites) {
-        List<String> parts = new ArrayList<>();
-        addUnlessZero(
-                parts,
-                sum(
-                        suites,
-                        suite -> suite.outcome() == ExitCode.LIMIT_BREACHED
-                                ? tests(suite, Outcome.BROKEN).size()
-                                : 0),
-                "over a limit");
-        long incomparable = suites.stream()
-                .map(TestSuite::outcome)
-                .filter(outcome -> outcome != ExitCode.LIMIT_BREACHED && outcome != ExitCode.WITHIN_LIMITS)
-                .count();
-        if (incomparable > 0) {
-            parts.add((suites.size() == 1 ? "" : PlainText.counted(incomparable, "suite") + " ") + "not comparable");
-        }
-        if (parts.isEmpty()) {
-            parts.addAll(passed(suites));
-        }
-        long notices = SuiteNotices.count(suites);
-        if (notices > 0) {
-            parts.add(PlainText.counted(notices, "notice"));
-        }
+        List<String> parts = new ArrayList<>(
+                List.of(VerdictFormatter.sums(suites.stream().flatMap(suite -> Account.of(suite).stream()))));
         addUnlessZero(parts, sum(suites, suite -> suite.leftOut().size()), "more left out");
-        addCaveats(parts, suites);
-        return String.join(", ", parts);
-    }
-
-    private static void addCaveats(List<String> parts, List<TestSuite> suites) {
-        List<NotCompared> gaps =
-                suites.stream().flatMap(suite -> suite.notCompared().stream()).toList();
-        addUnlessZero(parts, gaps.stream().mapToInt(gap -> gap.failing().size()).sum(), "now failing");
-        addUnlessZero(
-                parts, gaps.stream().mapToInt(gap -> gap.vanished().size()).sum(), "more no longer called");
+        addUnlessZero(parts, sum(suites, suite -> suite.checked().absent().size()), "more did not run");
+        addUnlessZero(parts, gaps(suites, NotCompared::failing), "now failing");
+        addUnlessZero(parts, gaps(suites, NotCompared::vanished), "more no longer called");
+        suites.stream()
+                .flatMap(suite -> suite.checked().outside().stream())
+                .map(growth ->
+                        (growth.fails() ? "too much work " : "more work ") + GrowthFormatter.where(growth.part()))
+                .distinct()
+                .forEach(parts::add);
         if (sum(suites, suite -> suite.snapshots().size()) > 0) {
             parts.add("from a snapshot");
         }
-        List<String> changes = gaps.stream()
-                .flatMap(gap -> gap.changes().stream())
-                .map(change ->
-                        change.code().className() + "." + change.code().method().orElse(""))
-                .distinct()
-                .toList();
-        if (!changes.isEmpty()) {
-            parts.add("changed code NOT CHECKED: " + PlainText.abridged(changes, ", ", 1));
-        }
+        return String.join(", ", parts);
     }
 
-    private static List<String> passed(List<TestSuite> suites) {
-        int unchecked = sum(suites, SuiteSummary::unchecked);
-        if (unchecked == 0) {
-            return List.of(sum(suites, suite -> suite.limits().size()) == 0 ? "no limits" : "within limits");
-        }
-        List<String> parts = new ArrayList<>();
-        addUnlessZero(parts, sum(suites, suite -> tests(suite, Outcome.HELD).size()), "within limits");
-        addUnlessZero(parts, unchecked, "not checked");
-        return parts;
-    }
-
-    /** How many tests have limits of which none could be checked. */
-    static int unchecked(TestSuite suite) {
-        Set<String> unchecked = tests(suite, Outcome.UNCHECKED);
-        if (!unchecked.isEmpty()) {
-            unchecked.removeAll(tests(suite, Outcome.HELD));
-        }
-        return unchecked.size();
-    }
-
-    private static Set<String> tests(TestSuite suite, Outcome outcome) {
-        return suite.limits(outcome).stream()
-                .map(check -> check.name() + check.descriptor())
-                .collect(Collectors.toCollection(HashSet::new));
+    private static int gaps(List<TestSuite> suites, Function<NotCompared, List<String>> rows) {
+        return sum(
+                suites, suite -> suite.notCompared().map(rows).orElse(List.of()).size());
     }
 
     private static int sum(List<TestSuite> suites, ToIntFunction<TestSuite> count) {

@@ -1,6 +1,7 @@
 package dev.postage.report.document.section;
 
 import dev.postage.report.cost.MetricId;
+import dev.postage.report.document.Checked;
 import dev.postage.report.document.NotCompared;
 import dev.postage.report.document.TestSuite;
 import dev.postage.report.document.TestSuite.Test;
@@ -10,6 +11,7 @@ import dev.postage.report.document.text.PlainText;
 import dev.postage.report.document.text.PlatformNotes;
 import dev.postage.report.document.text.UncountedMetrics;
 import dev.postage.report.verdict.LimitCheck.Outcome;
+import dev.postage.report.verdict.Unchecked;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -38,8 +40,19 @@ record SuiteWarnings(TestSuite suite, boolean upgrade) {
         waivedByReason()
                 .forEach((reason, checks) ->
                         addList(notes, "Grew without failing, because " + reason + ": %s.", withLargestGrowth(checks)));
+        addList(notes, "Not checked, because their code or data has changed: %s.", editedWithoutGrowth());
+        addList(notes, "In the baseline, but did not run: %s.", suite.checked().absent());
         return notes.stream()
                 .map(note -> suite.label().map(label -> label + ": ").orElse("") + note)
+                .toList();
+    }
+
+    private List<String> editedWithoutGrowth() {
+        Set<String> grown = Set.copyOf(checked(check -> check.waiver().isPresent()));
+        return suite.checked().notChecked().stream()
+                .filter(row -> row.reason() == Unchecked.EDITED || row.reason() == Unchecked.OTHER_DATA)
+                .map(Checked.Row::name)
+                .filter(name -> !grown.contains(name))
                 .toList();
     }
 
@@ -72,7 +85,7 @@ record SuiteWarnings(TestSuite suite, boolean upgrade) {
         List<String> notes = new ArrayList<>();
         addList(
                 notes,
-                "Changed code ran outside every test and request, so its cost was NOT CHECKED: %s. To count it, add the agent option delivery=package.Class#method.",
+                "Changed code ran outside every test and request, so it was NOT CHECKED on its own: %s. To give it a row, add the agent option delivery=package.Class#method.",
                 gaps.changes().stream()
                         .map(change -> CauseFormatter.name(change.code()) + " on thread '" + change.thread() + "'")
                         .toList());

@@ -1,5 +1,6 @@
 package dev.postage.report.document.text;
 
+import dev.postage.report.document.Account;
 import dev.postage.report.document.Amounts;
 import dev.postage.report.document.Judgement.Earlier;
 import dev.postage.report.document.Judgement.Word;
@@ -17,9 +18,7 @@ public final class UncheckedLimits {
 
     /** Whether the scenario passed only because none of its limits could be checked. */
     public static boolean nothingChecked(Measured measured) {
-        return measured.verdict() == Word.PASS
-                && measured.judgement().limits(Outcome.HELD).isEmpty()
-                && !unchecked(measured).isEmpty();
+        return Account.of(measured) == Account.Result.NOT_CHECKED;
     }
 
     /** Whether any scenario passed without a single limit being checked. */

@@ -1,14 +1,19 @@
 package dev.postage.report.document.text;
 
 import dev.postage.report.cost.MetricId;
-import dev.postage.report.document.Judgement.Word;
+import dev.postage.report.document.Account;
 import dev.postage.report.document.Measured;
 import dev.postage.report.verdict.LimitCheck;
 import dev.postage.report.verdict.LimitCheck.Outcome;
 import dev.postage.report.verdict.Movement;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Formats the verdict of a scenario: {@code pass (2 limits)}, {@code broke 1 limit}. */
 public final class VerdictFormatter {
@@ -26,6 +31,36 @@ public final class VerdictFormatter {
             case NO_BASELINE -> "no baseline";
             case NOT_EXACT -> isUndecided(measured) ? "undecided" : "not exact";
             case NOT_COMPARABLE -> "not comparable";
+        };
+    }
+
+    /** Counts rows by their results: {@code 41 pass, 2 not checked}. */
+    public static String sums(Stream<Account.Result> rows) {
+        Map<Account.Result, Long> counts =
+                rows.collect(Collectors.groupingBy(row -> row, TreeMap::new, Collectors.counting()));
+        if (counts.isEmpty()) {
+            return "nothing measured";
+        }
+        return counts.keySet().equals(Set.of(Account.Result.NO_LIMITS))
+                ? "no limits"
+                : counts.entrySet().stream()
+                        .map(count -> Numbers.whole(count.getValue()) + " " + afterNumber(count.getKey()))
+                        .collect(Collectors.joining(", "));
+    }
+
+    private static String afterNumber(Account.Result result) {
+        return switch (result) {
+            case PASS -> "pass";
+            case IMPROVED -> "improved";
+            case NOTICE -> "with a notice";
+            case OVER_LIMIT -> "over a limit";
+            case NOT_CHECKED -> "not checked";
+            case NO_LIMITS -> "without limits";
+            case UNDECIDED -> "undecided";
+            case NOT_EXACT -> "not exact";
+            case NOT_COMPARABLE -> "not comparable";
+            case NO_BASELINE -> "without baseline";
+            case FAILED -> "failed";
         };
     }
 
@@ -55,8 +90,7 @@ public final class VerdictFormatter {
 
     /** Whether a limit lies between the lowest and the highest measured value. */
     public static boolean isUndecided(Measured measured) {
-        return measured.verdict() == Word.NOT_EXACT
-                && measured.judgement().limits().stream().anyMatch(LimitCheck::undecided);
+        return Account.of(measured) == Account.Result.UNDECIDED;
     }
 
     private static String held(Measured measured) {

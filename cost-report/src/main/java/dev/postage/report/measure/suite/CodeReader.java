@@ -38,6 +38,7 @@ final class CodeReader {
 
     private final ProjectDigester classes = new ProjectDigester();
     private final Set<MethodCode> libraries = new LinkedHashSet<>();
+    private final Set<String> classNames = new HashSet<>();
     private final Set<MethodKey> expectingException = new HashSet<>();
     private final Map<MethodKey, Long> executed = new HashMap<>();
     private final Map<MethodKey, String> otherThreads = new HashMap<>();
@@ -47,8 +48,7 @@ final class CodeReader {
             RawCounts counts, CodeCounts code, CountsDecoder decoder) {
         code.classFiles().stream()
                 .flatMap(file -> classes.add(file.bytes(), file.ofTests()).stream())
-                .filter(MethodCode::expectsException)
-                .forEach(method -> expectingException.add(method.key()));
+                .forEach(this::add);
         addExecuted(counts);
         List<MethodKey> units = code.units().stream().map(this::key).toList();
         return (test, point) -> new TestDetails(
@@ -57,6 +57,13 @@ final class CodeReader {
                 code.classFiles().isEmpty() ? List.of() : uses(point, units),
                 point.arguments(),
                 expectingException.contains(key(test.method())));
+    }
+
+    private void add(MethodCode method) {
+        classNames.add(method.key().className());
+        if (method.expectsException()) {
+            expectingException.add(method.key());
+        }
     }
 
     private void addExecuted(RawCounts counts) {
@@ -128,5 +135,10 @@ final class CodeReader {
             rows.forEach(row -> ofBuild.of(row).ifPresent(digest -> data.put(row, digest)));
         }
         return new ProjectFiles(classes.classes(), built, data);
+    }
+
+    /** The binary names of the project's classes that the JVMs so far have loaded. */
+    Set<String> classNames() {
+        return classNames;
     }
 }

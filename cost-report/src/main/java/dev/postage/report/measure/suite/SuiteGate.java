@@ -20,6 +20,8 @@ import dev.postage.report.verdict.LimitException;
 import dev.postage.report.verdict.Rerun;
 import dev.postage.report.verdict.ScopedLimit;
 import dev.postage.report.verdict.SuiteJudge;
+import dev.postage.report.verdict.account.OutsideGrowth;
+import dev.postage.report.verdict.account.SuiteBooks;
 import dev.postage.report.verdict.cause.GateRule;
 import dev.postage.report.verdict.cause.RenewalPlanner;
 import java.io.IOException;
@@ -69,10 +71,30 @@ public record SuiteGate(
         Optional<SavedSuite> recorded = readBaseline().map(saved -> saved.renamedFor(suite));
         JudgedSuite checked =
                 check(recorded.map(saved -> saved.comparable(suite)).orElse(suite), recorded);
-        return recorded.map(saved -> new GateRule(
+        JudgedSuite judged = recorded.map(saved -> new GateRule(
                                 saved, strict.orElse(saved.strict()), new Rerun(rerun.map(saved::comparable)))
                         .apply(checked))
                 .orElse(checked);
+        return new SuiteBooks(judged, recorded.filter(any -> judged.isCompared()), isStrict(recorded)).close();
+    }
+
+    private boolean isStrict(Optional<SavedSuite> saved) {
+        return strict.or(() -> saved.map(SavedSuite::strict)).orElse(false);
+    }
+
+    /**
+     * Checks that the baseline can tell every changed method of a suite.
+     *
+     * @throws IOException if there is none, or if it or the suite knows only the classes that the tests loaded
+     */
+    public void requireAllCode(SuiteCost suite) throws IOException {
+        if (!suite.code().files().isComplete()
+                || readBaseline()
+                        .filter(saved -> saved.code().inventory().complete())
+                        .isEmpty()) {
+            throw new IOException(
+                    "--require-checked needs a baseline that lists all of the project's classes. Save and check it with the counts files inside the build's folder, such as target/postage");
+        }
     }
 
     /** Counts that are left over from before a change would clear every regression. */
@@ -113,7 +135,8 @@ public record SuiteGate(
                     judged.causes(),
                     judged.notices(),
                     judged.gaps(),
-                    judged.platform());
+                    judged.platform(),
+                    judged.account());
         }
         return judged;
     }
@@ -128,13 +151,21 @@ public record SuiteGate(
         Optional<SuiteBaseline> target =
                 savedBaseline.filter(name -> suite.isComplete()).map(this::named);
         if (target.isPresent()) {
-            target.get().save(suite, renewal(suite, target.get().read().map(saved -> saved.renamedFor(suite))));
+            Optional<SavedSuite> earlier = target.get().read().map(saved -> saved.renamedFor(suite));
+            target.get()
+                    .save(
+                            suite,
+                            renewal(suite, earlier)
+                                    .with(
+                                            earlier.isEmpty()
+                                                    ? suite.outside()
+                                                    : OutsideGrowth.renewed(earlier.get(), suite)));
         }
         return target.map(SuiteBaseline::file);
     }
 
     private Renewal renewal(SuiteCost suite, Optional<SavedSuite> earlier) throws IOException {
-        boolean strictly = strict.or(() -> earlier.map(SavedSuite::strict)).orElse(false);
+        boolean strictly = isStrict(earlier);
         if (earlier.isEmpty() || earlier.get().released() || earlier.get().strict() != strictly) {
             return Renewal.complete(strictly);
         }

@@ -6,6 +6,7 @@ import dev.postage.agent.counts.CountsReader;
 import dev.postage.agent.counts.PointCounts;
 import dev.postage.agent.counts.RawCounts;
 import dev.postage.report.cost.MetricId;
+import dev.postage.report.cost.OutsideWork;
 import dev.postage.report.cost.ProcessCost;
 import dev.postage.report.cost.SuiteCost;
 import dev.postage.report.cost.TestCost;
@@ -58,6 +59,7 @@ public final class SuiteReader {
     private final CallTreeBuilder paths = new CallTreeBuilder();
     private final Map<MethodKey, Long> runsInPaths = new HashMap<>();
     private final List<ProcessCost> processes = new ArrayList<>();
+    private final List<OutsideWork> outside = new ArrayList<>();
     private final List<String> snapshots = new ArrayList<>();
     private final Set<String> libraryWarnings = new TreeSet<>();
 
@@ -131,6 +133,7 @@ public final class SuiteReader {
         CountsDecoder decoder = new CountsDecoder(counts);
         List<TestCost> rows = addRows(counts, decoder);
         counts.service().ifPresent(service -> processes.add(ServiceReader.process(service, rows, decoder)));
+        new OutsideReader(counts, decoder, rows).read(code.classNames()).ifPresent(outside::add);
         if (ServiceReader.isSnapshot(counts)) {
             snapshots.add(file.getFileName().toString());
         }
@@ -234,7 +237,8 @@ public final class SuiteReader {
                         .filter(any -> tests.values().stream()
                                 .anyMatch(test -> test.row().isRequest())),
                 List.copyOf(snapshots),
-                List.copyOf(libraryWarnings));
+                List.copyOf(libraryWarnings),
+                outside.stream().reduce(OutsideWork::plus).filter(all -> all.jvms() == files.size()));
     }
 
     /** A missing class is an error only if no JVM has it. */

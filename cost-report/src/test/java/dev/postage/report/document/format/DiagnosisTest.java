@@ -26,7 +26,7 @@ final class DiagnosisTest {
     @Test
     void aChangedStatementIsShownEvenIfAllCountsAreEqual() throws Exception {
         assertThat(text(running(UNLIMITED).after(running(LIMITED))))
-                .contains(UNLIMITED + ": removed 'limit ?'", "1 within limits");
+                .contains(UNLIMITED + ": removed 'limit ?'", "1 pass");
     }
 
     @Test

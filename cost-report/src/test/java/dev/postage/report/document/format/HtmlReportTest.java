@@ -27,7 +27,7 @@ final class HtmlReportTest {
     void startsWithTheVerdict() throws Exception {
         assertThat(page(SampleReports.breaches()))
                 .contains("<h1>A message costs more than its limit</h1>")
-                .contains("5 scenarios: 1 within limits, 1 improved, 3 over a limit");
+                .contains("5 scenarios: 1 pass, 1 improved, 3 over a limit");
         assertThat(page(SampleReports.loops())).contains("<h1>All limits are met</h1>");
         assertThat(page(new Report(List.of(), false))).contains("<h1>Nothing was measured</h1>");
     }

@@ -32,7 +32,7 @@ final class ManyModulesTest {
         String text = TerminalReport.render(report(0), false);
         assertThat(text.lines()).hasSizeLessThanOrEqualTo(25);
         assertThat(text)
-                .containsPattern("23 other modules +23 +2,300 +6,900 +\\+200.0 % +within limits")
+                .containsPattern("23 other modules +23 +2,300 +6,900 +\\+200.0 % +23 pass")
                 .contains("A test timed out.", "27 further notes");
     }
 

@@ -111,7 +111,7 @@ final class TimeReportTest {
                                 + " estimated time clearly fell, from about 100 ns to 40 ns."));
         assertThat(TerminalReport.render(report, false))
                 .containsOnlyOnce("; instructions grew, estimated time fell")
-                .endsWith("1 within limits (exit code 0)\n");
+                .endsWith("1 with a notice (exit code 0)\n");
         assertThat(report.json()).contains("is waived, because the estimated time fell by 10 % or more.");
         assertThat(ReportDocument.read(report.json()).measured().get(0).metricDetails())
                 .isEqualTo(report.measured().get(0).metricDetails());

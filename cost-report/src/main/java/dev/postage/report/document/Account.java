@@ -1,0 +1,151 @@
+package dev.postage.report.document;
+
+import dev.postage.report.cost.BackgroundCost;
+import dev.postage.report.verdict.ExitCode;
+import dev.postage.report.verdict.LargeGrowth;
+import dev.postage.report.verdict.LimitCheck;
+import dev.postage.report.verdict.LimitCheck.Outcome;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** Adds up what a report has checked, for scenarios, services and suites alike, and keeps it from passing if that is too little. */
+public record Account(ReportDocument report) {
+    /** How a row ends, in the order in which the last line counts them. */
+    public enum Result {
+        PASS,
+        IMPROVED,
+        NOTICE,
+        OVER_LIMIT,
+        NOT_CHECKED,
+        NO_LIMITS,
+        UNDECIDED,
+        NOT_EXACT,
+        NOT_COMPARABLE,
+        NO_BASELINE,
+        FAILED
+    }
+
+    /**
+     * The same report, with exit code 4 if it would pass although nothing was checked.
+     *
+     * @param allChanges whether that also applies if any changed method was not checked
+     */
+    public ReportDocument settled(boolean allChanges) {
+        boolean tooLittle = report.outcome() == ExitCode.WITHIN_LIMITS
+                && (checkedNothing() || (allChanges && !uncheckedMethods().isEmpty()));
+        int exitCode = tooLittle ? ExitCode.NOT_COMPARABLE.code() : report.exitCode();
+        List<TestSuite> suites = report.suites().stream()
+                .map(suite -> suite.with(
+                        suite.label(),
+                        tooLittle ? exitCode : suite.exitCode(),
+                        suite.account().map(own -> own.requiring(allChanges && tooLittle))))
+                .toList();
+        return new ReportDocument(
+                report.schema(),
+                exitCode,
+                report.fingerprint(),
+                report.scenarios(),
+                report.surcharges(),
+                report.upgrade(),
+                suites,
+                report.timings());
+    }
+
+    /** Whether a check was asked for, and no row has a result. */
+    public boolean checkedNothing() {
+        boolean asked = report.upgrade().isPresent()
+                || report.measured().stream()
+                        .anyMatch(measured -> measured.judgement().baseline().isPresent())
+                || report.suites().stream().anyMatch(suite -> !suite.limits().isEmpty());
+        return asked
+                && report.scenarios().stream().allMatch(entry -> of(entry) == Result.NOT_CHECKED)
+                && report.suites().stream().noneMatch(suite -> suite.checked().conclusive());
+    }
+
+    /** The changed methods of all suites. */
+    public List<ChangedCode> changedMethods() {
+        return methods(method -> true);
+    }
+
+    /** Those that no checked row of any suite ran. */
+    public List<ChangedCode> uncheckedMethods() {
+        Set<ChangedCode> checked = Set.copyOf(methods(Checked.Method::checked));
+        return methods(method -> !checked.contains(method.code()));
+    }
+
+    private List<ChangedCode> methods(Predicate<Checked.Method> chosen) {
+        return report.suites().stream()
+                .flatMap(suite -> suite.checked().changedMethods().stream())
+                .filter(chosen)
+                .map(Checked.Method::code)
+                .distinct()
+                .toList();
+    }
+
+    /** The large growth that no row's limits have caught. */
+    public Stream<LargeGrowth> largeGrowth() {
+        return Stream.concat(
+                report.measured().stream().flatMap(measured -> measured.metricDetails().notices().stream()),
+                report.suites().stream().flatMap(suite -> suite.checked().outside().stream()));
+    }
+
+    /** How a scenario, a cost test or a row of a service ends. */
+    public static Result of(ReportDocument.Entry entry) {
+        if (!(entry instanceof Measured measured)) {
+            return Result.FAILED;
+        }
+        return switch (measured.verdict()) {
+            case PASS, IMPROVED -> withinLimits(measured);
+            case BREACH -> Result.OVER_LIMIT;
+            case NO_BASELINE -> Result.NO_BASELINE;
+            case NOT_COMPARABLE -> Result.NOT_COMPARABLE;
+            case NOT_EXACT ->
+                measured.judgement().limits().stream().anyMatch(LimitCheck::undecided)
+                        ? Result.UNDECIDED
+                        : Result.NOT_EXACT;
+        };
+    }
+
+    private static Result withinLimits(Measured measured) {
+        List<LimitCheck> checks = measured.judgement().limits();
+        if (!checks.isEmpty() && measured.judgement().limits(Outcome.HELD).isEmpty()) {
+            return Result.NOT_CHECKED;
+        }
+        MetricDetails details = measured.metricDetails();
+        if (!details.notices().isEmpty()
+                || checks.stream().anyMatch(check -> check.waiver().isPresent())
+                || details.movement()
+                        .filter(moved -> moved.higher().contains(BackgroundCost.METRIC))
+                        .isPresent()) {
+            return Result.NOTICE;
+        }
+        if (measured.verdict() == Judgement.Word.IMPROVED) {
+            return Result.IMPROVED;
+        }
+        return checks.isEmpty() ? Result.NO_LIMITS : Result.PASS;
+    }
+
+    /** How each of a suite's rows ends. A later result overrides an earlier one. */
+    public static Collection<Result> of(TestSuite suite) {
+        Map<TestSuite.TestName, Result> rows = new HashMap<>();
+        suite.tests()
+                .forEach(test -> rows.put(
+                        new TestSuite.TestName(test.name(), test.method().descriptor()), Result.NO_LIMITS));
+        suite.limits(Outcome.UNCHECKED).forEach(check -> rows.put(check.test(), Result.NOT_CHECKED));
+        suite.limits(Outcome.HELD).forEach(check -> rows.put(check.test(), Result.PASS));
+        suite.notices().forEach(notice -> notice.tests().forEach(test -> rows.put(test, Result.NOTICE)));
+        if (suite.outcome() == ExitCode.NOT_COMPARABLE && !suite.checked().required()) {
+            rows.replaceAll((test, result) -> Result.NOT_COMPARABLE);
+        }
+        suite.checked()
+                .notChecked()
+                .forEach(row -> rows.put(new TestSuite.TestName(row.name(), row.descriptor()), Result.NOT_CHECKED));
+        suite.limits(Outcome.BROKEN).forEach(check -> rows.put(check.test(), Result.OVER_LIMIT));
+        return rows.values();
+    }
+}

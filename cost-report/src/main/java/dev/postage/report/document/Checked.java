@@ -1,0 +1,64 @@
+package dev.postage.report.document;
+
+import dev.postage.report.cost.TestCost;
+import dev.postage.report.runs.MethodKey;
+import dev.postage.report.verdict.JudgedSuite;
+import dev.postage.report.verdict.LargeGrowth;
+import dev.postage.report.verdict.SuiteAccount;
+import dev.postage.report.verdict.Unchecked;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * What the check of a suite covered.
+ *
+ * @param conclusive whether any row has a result that a verdict can rest on
+ * @param notChecked the rows that neither pass nor fail
+ * @param absent the names of the baseline's tests that did not run
+ * @param changedMethods the methods of the main code that are new or have changed, as far as the baseline can tell
+ * @param outside the large growth of startup and of the remainder
+ * @param required whether the exit code is 4 because the user requires every changed method to be checked
+ */
+public record Checked(
+        boolean conclusive,
+        @OmittedIfEmpty List<Row> notChecked,
+        @OmittedIfEmpty List<String> absent,
+        @OmittedIfEmpty List<Method> changedMethods,
+        @OmittedIfEmpty List<LargeGrowth> outside,
+        boolean required) {
+    /** Stands in for the account that JSON of earlier releases lacks. */
+    static final Checked UNKNOWN = new Checked(true, List.of(), List.of(), List.of(), List.of(), false);
+
+    /** A row that was not checked. */
+    public record Row(String name, String descriptor, Unchecked reason) {}
+
+    /**
+     * A changed method.
+     *
+     * @param checked whether a checked row ran it
+     */
+    public record Method(ChangedCode code, boolean checked) {}
+
+    static Checked of(JudgedSuite judged) {
+        SuiteAccount account = judged.account();
+        Set<MethodKey> ran = account.changed().isEmpty() ? Set.of() : account.checkedCode(judged.tests());
+        return new Checked(
+                account.isConclusive(judged.tests()),
+                account.unchecked().entrySet().stream()
+                        .sorted(Map.Entry.comparingByKey())
+                        .map(row -> new Row(
+                                TestCost.nameOf(row.getKey()), row.getKey().descriptor(), row.getValue()))
+                        .toList(),
+                account.absent(),
+                account.changed().stream()
+                        .map(change -> new Method(ChangedCode.of(change), ran.contains(change.key())))
+                        .toList(),
+                account.outside(),
+                false);
+    }
+
+    Checked requiring(boolean allChanges) {
+        return new Checked(conclusive, notChecked, absent, changedMethods, outside, allChanges);
+    }
+}

@@ -1,0 +1,94 @@
+package dev.postage.report.document.section;
+
+import dev.postage.report.document.Account;
+import dev.postage.report.document.ReportDocument;
+import dev.postage.report.document.TestSuite;
+import dev.postage.report.document.layout.Cell;
+import dev.postage.report.document.layout.Content;
+import dev.postage.report.document.layout.Prominence;
+import dev.postage.report.document.layout.Section;
+import dev.postage.report.document.layout.Table;
+import dev.postage.report.document.layout.Text;
+import dev.postage.report.document.layout.Tone;
+import dev.postage.report.document.text.CauseFormatter;
+import dev.postage.report.document.text.PlainText;
+import dev.postage.report.verdict.Unchecked;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** Says what a report has not checked. Rows that are new, failing or waived have notes in {@link SuiteWarnings}. */
+final class AccountNotes {
+    private static final int MAX_NAMED = 3;
+
+    private AccountNotes() {}
+
+    /** The notes that a reader must see first, because they may be the reason for the exit code. */
+    static List<String> brief(ReportDocument report) {
+        Account account = new Account(report);
+        List<String> notes = new ArrayList<>();
+        if (account.checkedNothing()
+                && report.suites().stream()
+                        .anyMatch(suite -> !suite.checked().notChecked().isEmpty())) {
+            notes.add("NOTHING WAS CHECKED, because every test is " + reasons(report) + ".");
+        }
+        Set<String> onOtherThreads = report.suites().stream()
+                .flatMap(suite -> suite.notCompared().stream())
+                .flatMap(gaps -> gaps.changes().stream())
+                .map(change -> CauseFormatter.name(change.code()))
+                .collect(Collectors.toSet());
+        List<String> methods = methods(report).stream()
+                .filter(name -> !onOtherThreads.contains(name))
+                .toList();
+        if (!methods.isEmpty()) {
+            notes.add("Changed, but NOT CHECKED, because no checked test ran "
+                    + (methods.size() == 1 ? "it: " : "them: ") + PlainText.abridged(methods, "; ", MAX_NAMED) + ".");
+        }
+        return notes;
+    }
+
+    private static String reasons(ReportDocument report) {
+        return report.suites().stream()
+                .flatMap(suite -> suite.checked().notChecked().stream())
+                .map(row -> word(row.reason()))
+                .distinct()
+                .collect(Collectors.joining(" or "));
+    }
+
+    /** Every row that was not checked, with its reason, and every changed method that no other row ran. */
+    static Section details(ReportDocument report, Prominence prominence) {
+        Table rows = Table.light();
+        rows.header().text("test or listener").text("reason");
+        for (TestSuite suite : report.suites()) {
+            suite.checked()
+                    .notChecked()
+                    .forEach(row -> rows.row().add(Cell.code(row.name())).text(word(row.reason())));
+            suite.checked()
+                    .absent()
+                    .forEach(name -> rows.row().add(Cell.code(name)).text("did not run"));
+        }
+        return new Content()
+                .labelled(
+                        "Changed methods that no checked test ran:",
+                        new Content()
+                                .items(methods(report).stream().map(Text::code).toList()))
+                .labelled("", rows)
+                .toSection("Not checked", Tone.WARNING, prominence);
+    }
+
+    private static List<String> methods(ReportDocument report) {
+        return new Account(report)
+                .uncheckedMethods().stream().map(CauseFormatter::name).toList();
+    }
+
+    private static String word(Unchecked reason) {
+        return switch (reason) {
+            case FAILING -> "failing";
+            case NEW -> "new";
+            case OTHER_DATA -> "other test data";
+            case EDITED -> "edited";
+            case WAIVED -> "grew without a known cause";
+        };
+    }
+}

@@ -1,0 +1,64 @@
+package dev.postage.report.verdict;
+
+import dev.postage.report.cost.SuiteCost;
+import dev.postage.report.cost.TestCost;
+import dev.postage.report.cost.code.CodeChange;
+import dev.postage.report.runs.MethodKey;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * What the check of a suite covered.
+ *
+ * @param unchecked the rows that neither pass nor fail
+ * @param tolerated the reasons that may apply to every row without making the check worthless
+ * @param absent the names of the baseline's tests that did not run
+ * @param changed the methods of the main code that are new or have changed, as far as the baseline can tell
+ * @param outside the large growth of startup and of the remainder
+ */
+public record SuiteAccount(
+        Map<MethodKey, Unchecked> unchecked,
+        Set<Unchecked> tolerated,
+        List<String> absent,
+        List<CodeChange> changed,
+        List<LargeGrowth> outside) {
+    static final SuiteAccount NONE = new SuiteAccount(Map.of(), Set.of(), List.of(), List.of(), List.of());
+
+    /** The same account, in which these rows are failing too. */
+    public SuiteAccount withFailing(List<MethodKey> rows) {
+        Map<MethodKey, Unchecked> all = new HashMap<>(unchecked);
+        rows.forEach(row -> all.put(row, Unchecked.FAILING));
+        return new SuiteAccount(all, tolerated, absent, changed, outside);
+    }
+
+    /** The same account for other changes, such as those of all modules. */
+    public SuiteAccount withChanged(List<CodeChange> methods) {
+        return new SuiteAccount(unchecked, tolerated, absent, methods, outside);
+    }
+
+    /** Whether any of these rows has a result that a verdict can rest on. */
+    public boolean isConclusive(List<JudgedTest> rows) {
+        return rows.stream()
+                .anyMatch(row -> Optional.ofNullable(unchecked.get(row.cost().method()))
+                        .map(reason -> tolerated.contains(reason)
+                                || (reason == Unchecked.FAILING && failsOnlySometimes(row.cost())))
+                        .orElse(!row.checks().isEmpty()));
+    }
+
+    private static boolean failsOnlySometimes(TestCost row) {
+        return row.thrown() > 0 && row.thrown() < row.allRuns().runs();
+    }
+
+    /** The methods that ran in those of these rows that were compared with the baseline and checked. */
+    public Set<MethodKey> checkedCode(List<JudgedTest> rows) {
+        return SuiteCost.methodCosts(rows.stream()
+                        .filter(row -> row.runsBefore() > 0
+                                && !unchecked.containsKey(row.cost().method()))
+                        .map(JudgedTest::cost)
+                        .toList())
+                .keySet();
+    }
+}

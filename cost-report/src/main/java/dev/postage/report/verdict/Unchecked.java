@@ -1,0 +1,15 @@
+package dev.postage.report.verdict;
+
+/** Why a row of a suite was not checked. */
+public enum Unchecked {
+    /** It ended with an unexpected exception, now or at the base. */
+    FAILING,
+    /** The baseline has no comparable entry for it. */
+    NEW,
+    /** Its test data has changed. */
+    OTHER_DATA,
+    /** It ran test code that has changed. */
+    EDITED,
+    /** It grew beyond its limits, but no change in the code explains that. */
+    WAIVED
+}

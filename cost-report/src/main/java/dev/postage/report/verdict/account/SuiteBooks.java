@@ -1,0 +1,104 @@
+package dev.postage.report.verdict.account;
+
+import dev.postage.report.baseline.SavedSuite;
+import dev.postage.report.cost.RowKind;
+import dev.postage.report.cost.SuiteCost;
+import dev.postage.report.cost.TestCost;
+import dev.postage.report.cost.TestDetails;
+import dev.postage.report.cost.code.ChangedMethods;
+import dev.postage.report.cost.code.CodeChange;
+import dev.postage.report.runs.MethodKey;
+import dev.postage.report.verdict.JudgedSuite;
+import dev.postage.report.verdict.JudgedTest;
+import dev.postage.report.verdict.LimitCheck;
+import dev.postage.report.verdict.SuiteAccount;
+import dev.postage.report.verdict.Unchecked;
+import dev.postage.report.verdict.Waiver;
+import dev.postage.report.verdict.WideLimits;
+import java.util.Collection;
+import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Accounts for the rows, the changed code and the remaining work of a suite, once the gate has judged its rows.
+ *
+ * @param baseline empty unless the suite was compared with one
+ * @param strict whether small growth fails too
+ */
+public record SuiteBooks(JudgedSuite judged, Optional<SavedSuite> baseline, boolean strict) {
+    /** The same suite with its account. */
+    public JudgedSuite close() {
+        SuiteCost suite = judged.cost();
+        Map<MethodKey, Unchecked> unchecked = new HashMap<>();
+        judged.tests()
+                .forEach(row -> unchecked(row)
+                        .ifPresent(reason -> unchecked.put(row.cost().method(), reason)));
+        List<CodeChange> changed = baseline.map(saved -> ChangedMethods.between(saved.code(), suite.code()))
+                .orElse(List.of());
+        return judged.with(new SuiteAccount(
+                unchecked,
+                tolerated(changed),
+                baseline.map(saved -> saved.absentTests(suite)).orElse(List.of()),
+                withoutStartup(changed, List.of(suite)),
+                baseline.map(saved -> OutsideGrowth.of(judged, saved)).orElse(List.of())));
+    }
+
+    /** Leaves out the static initialisers that ran. They are compared as startup, and can never be part of a row. */
+    public static List<CodeChange> withoutStartup(List<CodeChange> changed, Collection<SuiteCost> suites) {
+        return changed.stream()
+                .filter(change -> !change.key().name().equals("<clinit>")
+                        || suites.stream()
+                                .noneMatch(suite -> suite.code().executed().containsKey(change.key())))
+                .toList();
+    }
+
+    private Optional<Unchecked> unchecked(JudgedTest row) {
+        if (row.checks().isEmpty()
+                || row.checks().stream().anyMatch(check -> check.outcome() == LimitCheck.Outcome.BROKEN)) {
+            return Optional.empty();
+        }
+        if (isFailing(row.cost())) {
+            return Optional.of(Unchecked.FAILING);
+        }
+        return baseline.flatMap(saved -> notCompared(row, saved));
+    }
+
+    /** A request that fails has a row of its own, and a listener may well be sent a bad message. */
+    private static boolean isFailing(TestCost row) {
+        return row.row().kind() == RowKind.TEST
+                && row.thrown() > 0
+                && row.details().filter(TestDetails::expectsException).isEmpty();
+    }
+
+    private Optional<Unchecked> notCompared(JudgedTest row, SavedSuite saved) {
+        if (row.checks().stream().allMatch(check -> check.before().isEmpty())) {
+            return Optional.of(Unchecked.NEW);
+        }
+        if (saved.hasOtherData(row.cost(), judged.cost())) {
+            return Optional.of(Unchecked.OTHER_DATA);
+        }
+        return row.edited()
+                ? Optional.of(Unchecked.EDITED)
+                : Optional.of(Unchecked.WAIVED).filter(any -> isWaived(row));
+    }
+
+    /** Whether only a waiver keeps it from failing. Growth that is too small to fail has been checked, whatever its cause. */
+    private boolean isWaived(JudgedTest row) {
+        return !EnumSet.of(Waiver.SMALL, Waiver.PASSED_RERUN, Waiver.BUYS_SPEED).containsAll(row.waivers())
+                && (strict
+                        || !WideLimits.check(row, judged.cost().metrics())
+                                .grown()
+                                .isEmpty());
+    }
+
+    /** Chance and test data must not fail a build, and nor must an edit to the tests alone. An older baseline keeps its verdict. */
+    private Set<Unchecked> tolerated(List<CodeChange> changed) {
+        return changed.isEmpty() || baseline.filter(SavedSuite::followsTests).isEmpty()
+                ? EnumSet.of(Unchecked.WAIVED, Unchecked.OTHER_DATA, Unchecked.EDITED)
+                : EnumSet.of(Unchecked.WAIVED, Unchecked.OTHER_DATA);
+    }
+}
