@@ -7,6 +7,7 @@ import dev.postage.report.cost.RowKind;
 import dev.postage.report.cost.SuiteCost;
 import dev.postage.report.cost.TestCost;
 import dev.postage.report.cost.code.SavedCode;
+import dev.postage.report.cost.code.TestData;
 import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.Fingerprint;
 import dev.postage.report.runs.MethodKey;
@@ -192,14 +193,15 @@ public record SavedSuite(
     public boolean hasOtherData(TestCost test, SuiteCost suite) {
         return followsTests()
                 && test.row().kind() == RowKind.TEST
-                && (hasOtherRuns(test) || hasOtherDigest(test, suite));
+                && (hasOtherRuns(test) || hasOtherSources(test, suite));
     }
 
-    private boolean hasOtherDigest(TestCost test, SuiteCost suite) {
+    private boolean hasOtherSources(TestCost test, SuiteCost suite) {
+        TestData.Sources now = suite.code().files().data().get(test.method());
         return findAsWritten(test, Phase.COLD)
                 .flatMap(Entry::details)
                 .flatMap(Details::data)
-                .filter(saved -> !saved.equals(suite.code().files().data().getOrDefault(test.method(), saved)))
+                .filter(saved -> now != null && now.differFrom(saved, code))
                 .isPresent();
     }
 

@@ -10,6 +10,7 @@ import dev.postage.report.cost.SuiteCost;
 import dev.postage.report.cost.TestCost;
 import dev.postage.report.cost.code.MethodCode;
 import dev.postage.report.cost.code.SavedCode;
+import dev.postage.report.cost.code.TestData;
 import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.Fingerprint;
 import dev.postage.report.runs.MethodKey;
@@ -123,8 +124,9 @@ final class SuiteUpdate {
             case KEEP -> {}
         }
         if (suite.code().files().isComplete()) {
-            Optional<String> data =
-                    Optional.ofNullable(suite.code().files().data().get(test.method()));
+            Optional<String> data = Optional.ofNullable(
+                            suite.code().files().data().get(test.method()))
+                    .map(TestData.Sources::digest);
             details.computeIfPresent(key(test.method(), Phase.COLD), (name, known) -> known.withData(data));
         }
     }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.postage.report.baseline.SavedSuite;
 import dev.postage.report.cost.SuiteCost;
+import dev.postage.report.cost.code.CodeDiff;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,7 +16,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Which tests count as having run with other data. */
 final class ReadTestDataTest extends BuiltProjectFixture {
-    private static final String MAIN = "class Sku { static void check(Object text) {} }";
+    private static final String MAIN =
+            "class Sku { static void check(Object text) {} static String few() { return null; } static String few0() { return null; } }";
     private static final String TESTS = """
             import org.junit.jupiter.api.*;
             import org.junit.jupiter.params.*;
@@ -28,9 +30,9 @@ final class ReadTestDataTest extends BuiltProjectFixture {
               static final Object SMALL = Samples.load("small");
               static final Object LARGE = Samples.load("large");
               Object order;
-              static String[] local() { return new String[] {"AB-1"}; }
+              static String[] local() { return new String[] {"AB-1", Sku.few()}; }
               @BeforeEach void prepare() { order = Samples.load("order"); }
-              @Test void plain() { Sku.check("large"); }
+              @Test void plain() { Sku.check(new java.io.File("large")); }
               @Test void main() { Sku.check(Sku.class.getResource("/rates.txt")); }
               @Test void ofSmall() { Sku.check(SMALL); }
               @Test void ofLarge() { Sku.check(LARGE); }
@@ -89,11 +91,13 @@ final class ReadTestDataTest extends BuiltProjectFixture {
     }
 
     @ParameterizedTest
-    @CsvSource({"12, provided", "AB-1, local", "CD-1, inline"})
+    @CsvSource({"12, provided", "AB-1, local", "few, local", "CD-1, inline"})
     void anArgumentAffectsOnlyTheTestThatGetsIt(String value, String test) throws IOException {
         buildWithResources(MAIN, TESTS.replace(value, value + "0"));
 
         assertThat(withOtherData()).containsExactly(test);
+        assertThat(CodeDiff.between(baseline().code(), suite().code()))
+                .allMatch(change -> change.key().name().equals("inline"));
     }
 
     @Test

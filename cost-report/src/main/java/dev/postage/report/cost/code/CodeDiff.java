@@ -56,6 +56,9 @@ public final class CodeDiff {
                 changes.add(ofClass(topLevel.get(0), false));
             }
         });
+        // a provider is the data of its own tests, and says nothing about the others in its class
+        changes.removeIf(change ->
+                before.inventory().complete() && now.files().providers().contains(change.key()));
         return withoutRedundant(changes);
     }
 

@@ -4,6 +4,7 @@ import dev.postage.report.runs.MethodKey;
 import dev.postage.report.runs.SourceNames;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -29,7 +30,7 @@ public record ProjectCode(
 
     /** The classes of a build, none of which has been loaded. */
     public static ProjectCode ofBuild(List<CompiledClass> built) {
-        return new ProjectCode(List.of(), Map.of(), Map.of(), new ProjectFiles(List.of(), built, Map.of()));
+        return new ProjectCode(List.of(), Map.of(), Map.of(), new ProjectFiles(List.of(), built, Map.of(), Set.of()));
     }
 
     /** The methods by the {@linkplain SourceNames stable} name of their class. */

@@ -3,6 +3,7 @@ package dev.postage.report.cost.code;
 import dev.postage.report.runs.MethodKey;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -12,10 +13,15 @@ import java.util.stream.Stream;
  *
  * @param loaded the classes that its JVMs loaded, which may include those of other modules
  * @param built all classes that its build compiled; empty if the build's folders were not found
- * @param data the digest of each test's {@link TestData}, for the tests that have any
+ * @param data that of each test that has any
+ * @param providers as in {@link TestData#providers}
  */
-public record ProjectFiles(List<CompiledClass> loaded, List<CompiledClass> built, Map<MethodKey, String> data) {
-    static final ProjectFiles NONE = new ProjectFiles(List.of(), List.of(), Map.of());
+public record ProjectFiles(
+        List<CompiledClass> loaded,
+        List<CompiledClass> built,
+        Map<MethodKey, TestData.Sources> data,
+        Set<MethodKey> providers) {
+    static final ProjectFiles NONE = new ProjectFiles(List.of(), List.of(), Map.of(), Set.of());
 
     /** Whether it also has the classes that nothing loaded. */
     public boolean isComplete() {

@@ -7,6 +7,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
@@ -52,7 +53,26 @@ final class RenamedClasses {
         finder.pair(topLevel, SourceNames::withoutPackage);
         finder.pair(topLevel, name -> "");
         finder.pair(name -> SourceNames.stable(name).equals(name) && !name.endsWith("$N"), name -> "");
+        finder.pairPackages();
         return new ClassNames(finder.oldNames);
+    }
+
+    /** The annotations of a package that is gone follow its classes, even if there are none and so no class file. */
+    private void pairPackages() {
+        Set<String> present = classes.keySet().stream()
+                .map(RenamedClasses::packageInfo)
+                .collect(Collectors.toCollection(HashSet::new));
+        new TreeMap<>(oldNames).forEach((name, old) -> {
+            if (!saved.containsKey(packageInfo(name))
+                    && !oldNames.containsValue(packageInfo(old))
+                    && present.add(packageInfo(old))) {
+                oldNames.putIfAbsent(packageInfo(name), packageInfo(old));
+            }
+        });
+    }
+
+    private static String packageInfo(String className) {
+        return className.substring(0, className.lastIndexOf('.') + 1) + ProjectDigester.PACKAGE_INFO;
     }
 
     private void addUses(CompiledClass type) {

@@ -126,6 +126,12 @@ public record SavedCode(SortedMap<String, List<SavedMethod>> classes, Inventory 
         return classes.containsKey(topLevel(className));
     }
 
+    boolean hasOtherVersionOf(MethodCode method) {
+        List<SavedMethod> saved =
+                classes.getOrDefault(SourceNames.stable(method.key().className()), List.of());
+        return !saved.isEmpty() && saved.stream().map(CodeDiff::identity).noneMatch(CodeDiff.identity(method)::equals);
+    }
+
     /** What a method and its overloads cost in all tests, without their callees; zero if the baseline does not say. */
     public Counts costOf(MethodKey method) {
         String name = SourceNames.stable(method.name());

@@ -11,6 +11,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -49,7 +50,7 @@ final class TestCode {
 
     /** The test, its helpers and its set-up. */
     Set<TestFragment> usedBy(MethodKey test) {
-        return reach(test.className(), test.name(), TestFragment.SHARED);
+        return reach(test.className(), test.name() + test.descriptor(), TestFragment.SHARED);
     }
 
     /** The annotations and the providers that make its arguments. */
@@ -86,8 +87,9 @@ final class TestCode {
                 file.name(), Stream.concat(file.parents(), Stream.of(enclosing)).toList());
         fragment(type, TestFragment.SHARED).addValue(type.visibleAnnotations);
         type.fields.forEach(field -> fragment(type, field.name).addValue(field.visibleAnnotations));
-        for (MethodNode method : type.methods) {
-            addMethod(type, method);
+        for (int i = 0; i < type.methods.size(); i++) {
+            MethodNode method = type.methods.get(i);
+            addMethod(type, method, file.methods().get(i));
             addArguments(type, method);
             if (method.name.matches("<(cl)?init>|setUp")
                     || !annotations(method, SET_UP).isEmpty()) {
@@ -96,10 +98,15 @@ final class TestCode {
         }
     }
 
-    private void addMethod(ClassNode type, MethodNode method) {
+    private void addMethod(ClassNode type, MethodNode method, MethodCode code) {
         TestFragment body = fragment(type, method.name);
         body.addValue(method.visibleAnnotations);
         method.instructions.forEach(body::add);
+        body.method = Optional.of(code);
+        file(new Member(type.name, method.name + method.desc), body);
+        if (method.desc.startsWith("()")) {
+            file(new Member(type.name, method.name + "()"), body);
+        }
         file(new Member(type.name, TestFragment.ALL), body);
         if (!annotations(method, PARAMETERS).isEmpty()) {
             file(new Member(type.name, TestFragment.PARAMETERS), body);
@@ -121,8 +128,13 @@ final class TestCode {
             arguments.uses.add(new Member(names.length == 1 ? type.name : names[0], names[names.length - 1]));
         }
         if (sources.stream().anyMatch(source -> source.values == null && source.desc.endsWith("Source;"))) {
-            arguments.uses.add(new Member(type.name, test.name));
+            // by default, the provider is the overload without parameters
+            arguments.uses.add(new Member(type.name, test.name + (hasField(type, test.name) ? "" : "()")));
         }
+    }
+
+    private static boolean hasField(ClassNode type, String name) {
+        return type.fields.stream().anyMatch(field -> field.name.equals(name));
     }
 
     /** From the first local variable on, the statements depend on each other, and so count as one. */

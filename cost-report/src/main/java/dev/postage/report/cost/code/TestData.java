@@ -23,7 +23,7 @@ import java.util.stream.Stream;
 public final class TestData {
     private static final Pattern SEPARATOR = Pattern.compile("[\\s,;|'\"]+");
     private static final Pattern ROOT =
-            Pattern.compile("^(classpath\\*?:|file:)?[./]*(.*src/test/(resources(/|$))?|target/test-classes/)?");
+            Pattern.compile("^(classpath\\*?:|file:)?(\\.*/)*(.*src/test/(resources(/|$))?|target/test-classes/)?");
 
     /** The variable parts of a concatenation, a format or a glob. */
     private static final Pattern GAP = Pattern.compile("(?:[\\x01*]|%\\d*[sd])++");
@@ -35,11 +35,23 @@ public final class TestData {
     private final ToLongFunction<String> checksum;
     private final Map<String, Long> checksums = new HashMap<>();
 
-    /** The resources by each ending of their path, with and without their extension. */
+    /** The resources by each ending of their path. */
     private final Map<String, Set<String>> byName = new HashMap<>();
 
     /** The resources by the folders above them, and by the patterns that have been looked up. */
     private final Map<String, Set<String>> byGroup = new HashMap<>();
+
+    /**
+     * The data of one test.
+     *
+     * @param providers the methods that make its arguments
+     */
+    public record Sources(String digest, List<MethodCode> providers) {
+        /** Whether a baseline with this digest and this code had other data. */
+        public boolean differFrom(String savedDigest, SavedCode saved) {
+            return !digest.equals(savedDigest) || providers.stream().anyMatch(saved::hasOtherVersionOf);
+        }
+    }
 
     /**
      * Indexes the test code and the test resources of a build.
@@ -53,7 +65,7 @@ public final class TestData {
         this.checksum = checksum;
         for (String path : resources) {
             index(byName, path, path);
-            index(byName, path.replaceFirst("\\.[^/]*$", ""), path);
+
             for (int end = path.lastIndexOf('/'); end > 0; end = path.lastIndexOf('/', end - 1)) {
                 index(byGroup, path.substring(0, end), path);
             }
@@ -67,9 +79,9 @@ public final class TestData {
         }
     }
 
-    /** The digest of a test's data; empty if it has none. A dynamic test has the data of its factory. */
-    public Optional<String> of(MethodKey row) {
-        MethodKey test = new MethodKey(row.className(), row.name().replaceFirst(" -- .*", ""), "");
+    /** A test's data; empty if it has none. A dynamic test has the data of its factory. */
+    public Optional<Sources> of(MethodKey row) {
+        MethodKey test = methodOf(row);
         Set<TestFragment> arguments = code.argumentsOf(test);
         Set<TestFragment> all = new HashSet<>(code.usedBy(test));
         all.addAll(arguments);
@@ -80,7 +92,26 @@ public final class TestData {
                 .mapToLong(path -> checksums.computeIfAbsent(path, checksum::applyAsLong))
                 .sorted()
                 .forEach(digest::add);
-        return arguments.isEmpty() && files.isEmpty() ? Optional.empty() : Optional.of(digest.shortHex());
+        return arguments.isEmpty() && files.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new Sources(digest.shortHex(), methods(arguments).toList()));
+    }
+
+    /** The methods that make arguments for some of these tests, and that no test or set-up uses otherwise. */
+    public Set<MethodKey> providers(Set<MethodKey> rows) {
+        Set<TestFragment> providers = new HashSet<>();
+        rows.forEach(row -> providers.addAll(code.argumentsOf(methodOf(row))));
+        rows.forEach(row -> providers.removeAll(code.usedBy(methodOf(row))));
+        return methods(providers).map(MethodCode::key).collect(Collectors.toSet());
+    }
+
+    private static MethodKey methodOf(MethodKey row) {
+        int end = row.name().indexOf(" -- ");
+        return end < 0 ? row : new MethodKey(row.className(), row.name().substring(0, end), "");
+    }
+
+    private static Stream<MethodCode> methods(Set<TestFragment> fragments) {
+        return fragments.stream().flatMap(fragment -> fragment.method.stream());
     }
 
     /** A plain word, such as the test's own name, is only taken for a file if the test reads files. */
@@ -105,13 +136,24 @@ public final class TestData {
                 .sorted(Comparator.comparingInt(Set::size))
                 .toList();
         Set<String> files = new HashSet<>();
-        names.forEach(name -> files.addAll(files(name, groups)));
+        for (String ending : endings(names)) {
+            names.forEach(name -> files.addAll(files(name + ending, groups)));
+        }
         for (Set<String> group : groups) {
             if (Collections.disjoint(group, files)) {
                 files.addAll(group);
             }
         }
         return files;
+    }
+
+    /** What the test may append to a name, such as {@code .json}, or nothing. */
+    private static Set<String> endings(Set<String> names) {
+        Stream<String> appended = names.stream()
+                .filter(name -> name.startsWith(".") || GAP.matcher(name).find())
+                .map(name -> GAP.split(name, -1))
+                .map(parts -> parts[parts.length - 1]);
+        return Stream.concat(Stream.of(""), appended).collect(Collectors.toSet());
     }
 
     /** Of several files with this name, those in the smallest group that has any. */

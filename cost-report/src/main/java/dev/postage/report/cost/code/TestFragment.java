@@ -3,6 +3,7 @@ package dev.postage.report.cost.code;
 import dev.postage.report.runs.SourceNames;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -36,6 +37,9 @@ final class TestFragment {
     final Digest values = new Digest();
 
     boolean readsFiles;
+
+    /** Empty unless it is a whole method. */
+    Optional<MethodCode> method = Optional.empty();
 
     /** A field, or a method with its overloads. */
     record Member(String className, String name) {

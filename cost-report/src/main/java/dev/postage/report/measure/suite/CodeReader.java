@@ -126,15 +126,17 @@ final class CodeReader {
 
     private ProjectFiles files(Set<BuildFolders> builds, Set<MethodKey> rows) throws IOException {
         List<CompiledClass> built = new ArrayList<>();
-        Map<MethodKey, String> data = new HashMap<>();
+        Set<MethodKey> providers = new HashSet<>();
+        Map<MethodKey, TestData.Sources> data = new HashMap<>();
         for (BuildFolders build : builds) {
             List<CompiledClass> tests = build.classes(true);
             built.addAll(build.classes(false));
             built.addAll(tests);
             TestData ofBuild = build.testData(tests);
-            rows.forEach(row -> ofBuild.of(row).ifPresent(digest -> data.put(row, digest)));
+            rows.forEach(row -> ofBuild.of(row).ifPresent(sources -> data.put(row, sources)));
+            providers.addAll(ofBuild.providers(rows));
         }
-        return new ProjectFiles(classes.classes(), built, data);
+        return new ProjectFiles(classes.classes(), built, data, providers);
     }
 
     /** The binary names of the project's classes that the JVMs so far have loaded. */
