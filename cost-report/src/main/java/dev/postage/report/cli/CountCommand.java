@@ -82,7 +82,7 @@ final class CountCommand extends LaunchingCommand {
         Baselines baselines = new Baselines(console.directory().resolve("baselines"));
         return reporting
                 .gate(jvmOptions.session(console, cleanup), baselines, List.of(plan))
-                .measure(plan, expectation(), program.at());
+                .measure(plan, expectation(), program.messages());
     }
 
     private Expectation expectation() {

@@ -31,7 +31,8 @@ final class JvmOptions {
     @Option(
             names = "--time-limit",
             paramLabel = "TIME",
-            description = "The timeout for each run, such as 500ms, 60s or 5min.")
+            description = "The timeout for each run, such as 500ms, 60s or 5min. Default: 10min for a program"
+                    + " after '--', and the timeLimit in postage.yaml for a scenario.")
     private Optional<Duration> timeLimit = Optional.empty();
 
     @Option(

@@ -13,6 +13,7 @@ import dev.postage.report.launch.Secrets;
 import dev.postage.report.launch.Sizes;
 import dev.postage.report.launch.classpath.IndirectOptions;
 import dev.postage.report.launch.classpath.JavaArguments;
+import dev.postage.report.measure.MessageCount;
 import dev.postage.report.runs.ThreadFilter;
 import java.lang.reflect.Field;
 import java.util.ArrayList;
@@ -21,7 +22,6 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.Spec;
 
 /** The options for running and counting a program that is given after {@code --}. */
@@ -38,8 +38,8 @@ final class ProgramOptions {
             split = ",",
             description = "The number of messages in each run, as two or more ascending numbers. The first run gives"
                     + " the cold cost; the difference between the last two gives the cost per message."
-                    + " Default: 1,1000,2000.")
-    private List<Long> at = USUAL;
+                    + " Default: 1,1000,2000; count and upgrade use 1,100,200 if messages are expensive.")
+    private List<Long> givenAt = new ArrayList<>();
 
     @Option(
             names = "--sizes",
@@ -100,9 +100,23 @@ final class ProgramOptions {
             description = "A file that each run reads as its standard input. Default: none.")
     private Optional<String> standardInput = Optional.empty();
 
-    /** The sizes of the runs; {@link #plan} validates them. */
-    List<Long> at() {
-        return at;
+    /** The sizes of the runs; {@link #plan} validates them. Only the default of a program that is not a service may be lowered. */
+    MessageCount messages() {
+        return isGiven("--at") || isGiven("--load") ? MessageCount.exactly(at()) : MessageCount.atMost(at());
+    }
+
+    private List<Long> at() {
+        if (isGiven("--at")) {
+            return givenAt;
+        }
+        if (isGiven("--load")) {
+            return Requests.deliveries(Load.MESSAGES);
+        }
+        return sizes.isEmpty() ? USUAL : Requests.deliveries(Sizes.MESSAGES);
+    }
+
+    private boolean isGiven(String option) {
+        return command.commandLine().getParseResult().hasMatchedOption(option);
     }
 
     /**
@@ -119,9 +133,6 @@ final class ProgramOptions {
     private ScenarioPlan withSizes(ScenarioPlan plan) {
         if (sizes.isEmpty() && predicted.isPresent()) {
             throw new UsageException("--predict needs measurements to predict from: add --sizes 10,20,40,80");
-        }
-        if (!sizes.isEmpty() && !command.commandLine().getParseResult().hasMatchedOption("--at")) {
-            at = Requests.deliveries(Sizes.MESSAGES);
         }
         try {
             Sizes given = sizes.isEmpty()
@@ -169,20 +180,19 @@ final class ProgramOptions {
     }
 
     private ScenarioPlan service(String name, Program program, Load load) {
-        ParseResult given = command.commandLine().getParseResult();
         for (String option : List.of("--inside", "--follow", "--threads", "--clock")) {
-            if (given.hasMatchedOption(option)) {
+            if (isGiven(option)) {
                 throw new UsageException(
                         option
                                 + " cannot be combined with --load: a service runs on the real clock, and each request is counted in full");
             }
         }
-        at = given.hasMatchedOption("--at") ? at : Requests.deliveries(Load.MESSAGES);
         return ScenarioPlan.ofService(name, program, deliveryPoints, excluded, load);
     }
 
     /** N, for runs whose last two sizes must be N and 2N. Call {@link #plan} first. */
     long middle() {
+        List<Long> at = at();
         long smaller = at.get(at.size() - 2);
         if (at.get(at.size() - 1) != 2 * smaller) {
             throw new UsageException(
@@ -240,7 +250,7 @@ final class ProgramOptions {
 
     private void checkInputs(ScenarioPlan plan, Console console) {
         plan.sizes().smaller().forEach(size -> checkInputs(plan.atSize(size), console));
-        for (long number : at) {
+        for (long number : at()) {
             Inputs inputs = plan.programFor(number).inputs();
             try {
                 inputs.environment(console.environment());
@@ -252,6 +262,7 @@ final class ProgramOptions {
     }
 
     private void checkAscending() {
+        List<Long> at = at();
         boolean ascending = at.size() >= 2 && at.get(0) >= 1;
         for (int i = 1; i < at.size(); i++) {
             ascending &= at.get(i - 1) < at.get(i);

@@ -172,7 +172,7 @@ final class UpgradeCommand extends LaunchingCommand {
         Secrets secrets = Secrets.inCommandLine(all, console.directory());
         Invocation typed = new Invocation(all.stream().map(secrets::hideIn).toList());
         UpgradeRun run =
-                new UpgradeRun(jvmOptions.session(console, cleanup), writer, program.at(), timed.isSet(), typed);
+                new UpgradeRun(jvmOptions.session(console, cleanup), writer, program.messages(), timed.isSet(), typed);
         if (base.isPresent()) {
             return compareWithCommit(run, base.get());
         }

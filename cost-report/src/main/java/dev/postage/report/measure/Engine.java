@@ -69,13 +69,18 @@ public final class Engine implements AutoCloseable {
      */
     public Report report(Request request, BiFunction<Cost, List<Limit>, Judged> judge, Listener listener)
             throws LaunchException, InterruptedException {
+        return report(request, judge, RunCheck.NONE, listener);
+    }
+
+    Report report(Request request, BiFunction<Cost, List<Limit>, Judged> judge, RunCheck check, Listener listener)
+            throws LaunchException, InterruptedException {
         begin(request.plans(), request.runs(), listener);
         PartialResults finished = new PartialResults(request);
         try (Cleanup.Held<Cleanup> call = cleanup.hold(Cleanup::new, Cleanup::close)) {
             Optional<Request> programs = request.withoutServices();
             if (programs.isPresent()) {
                 Scheduler schedule = new Scheduler(
-                        programs.get(), judge, listener, result -> closed ? result : finished.add(result));
+                        programs.get(), judge, check, listener, result -> closed ? result : finished.add(result));
                 withLines(programs.get(), schedule.results(workers(programs.get(), call.value())), judge, listener)
                         .forEach(finished::add);
             }

@@ -51,6 +51,15 @@ record NotifyingRunner(ScenarioRunner runner, ScenarioPlan plan, Listener listen
         return run;
     }
 
+    /**
+     * Runs it once on the side. Neither its output nor its instrumented classes become part of the measurement.
+     *
+     * @throws LaunchException if the run fails
+     */
+    Run trial(long deliveries) throws LaunchException, InterruptedException {
+        return new NotifyingRunner(runner.anotherWithoutOutput(), plan, listener).run(deliveries, Start.FRESH);
+    }
+
     private String subject() {
         return plan.name()
                 + (plan.sizes().isEmpty() ? "" : " at size " + plan.sizes().largest());

@@ -63,6 +63,11 @@ public record Request(
         return new Request(scenarios, series, most, owners, judge, ratchet, false);
     }
 
+    /** A copy with runs of other sizes. */
+    Request at(List<Long> deliveries) {
+        return new Request(scenarios, series.at(deliveries), jobs, owners, judge, ratchet, independent);
+    }
+
     /** How many scenarios are actually measured at once. */
     int workers() {
         return Math.min(jobs, scenarios.size());

@@ -63,6 +63,11 @@ public record RunSeries(
         return new RunSeries(deliveries, prove, measurements, oneJvm, confirmed, retained || asked, lines);
     }
 
+    /** The same series with runs of other sizes. */
+    RunSeries at(List<Long> others) {
+        return new RunSeries(others, prove, measurements, oneJvm, confirmed, retained, lines);
+    }
+
     /** The same series with another rule for measuring by source line. */
     public RunSeries withLines(LineRun when) {
         return new RunSeries(deliveries, prove, measurements, oneJvm, confirmed, retained, when);

@@ -32,6 +32,7 @@ record ScenarioMeasurement(
         Request request,
         PlannedScenario planned,
         BiFunction<Cost, List<Limit>, Judged> judge,
+        RunCheck check,
         Listener listener) {
 
     /** A failure is a result too, so that the other scenarios are still measured. */
@@ -91,8 +92,10 @@ record ScenarioMeasurement(
         NotifyingRunner runs = new NotifyingRunner(runner, planned.plan(), listener);
         RunStrategy.Step step = strategy.next(made);
         try {
+            check.check(made, runs::trial);
             while (step instanceof RunStrategy.Next next) {
                 made.add(runs.run(next, strategy.following(made)));
+                check.check(made, runs::trial);
                 step = strategy.next(made);
             }
         } finally {

@@ -22,6 +22,7 @@ import java.util.function.UnaryOperator;
 final class Scheduler {
     private final Request request;
     private final BiFunction<Cost, List<Limit>, Judged> judge;
+    private final RunCheck check;
     private final Listener listener;
     private final UnaryOperator<ScenarioResult> finished;
     private final AtomicInteger begun = new AtomicInteger();
@@ -30,10 +31,12 @@ final class Scheduler {
     Scheduler(
             Request request,
             BiFunction<Cost, List<Limit>, Judged> judge,
+            RunCheck check,
             Listener listener,
             UnaryOperator<ScenarioResult> finished) {
         this.request = request;
         this.judge = judge;
+        this.check = check;
         this.listener = listener;
         this.finished = finished;
     }
@@ -87,7 +90,7 @@ final class Scheduler {
         begin(planned);
         return runner.withOneDate(
                         planned.plan(),
-                        new ScenarioMeasurement(runner, request, planned, judge, listener)::resultIfExact)
+                        new ScenarioMeasurement(runner, request, planned, judge, check, listener)::resultIfExact)
                 .map(finished);
     }
 
@@ -108,7 +111,7 @@ final class Scheduler {
 
     private ScenarioResult measured(ScenarioRunner runner, PlannedScenario planned) throws InterruptedException {
         return finished.apply(runner.withOneDate(
-                planned.plan(), new ScenarioMeasurement(runner, request, planned, judge, listener)::result));
+                planned.plan(), new ScenarioMeasurement(runner, request, planned, judge, check, listener)::result));
     }
 
     private void begin(PlannedScenario planned) {

@@ -13,6 +13,7 @@ import dev.postage.report.launch.ScenarioPlan;
 import dev.postage.report.measure.Broker;
 import dev.postage.report.measure.Engine;
 import dev.postage.report.measure.LineRun;
+import dev.postage.report.measure.MessageCount;
 import dev.postage.report.measure.PlannedScenario;
 import dev.postage.report.measure.Request;
 import dev.postage.report.measure.RunSeries;
@@ -57,21 +58,31 @@ public record Gate(
     /**
      * Measures a program from the command line.
      *
-     * @param deliveries the sizes of its runs
      * @throws LaunchException if the JVM cannot be measured
      * @throws IOException if a file cannot be written
      */
-    public WrittenReport measure(ScenarioPlan plan, Expectation expectation, List<Long> deliveries)
+    public WrittenReport measure(ScenarioPlan plan, Expectation expectation, MessageCount messages)
             throws LaunchException, IOException, InterruptedException {
         PlannedScenario scenario = new PlannedScenario(Scenario.of(plan.name(), expectation), plan, List.of());
         Request request = new Request(
                 List.of(adapted(scenario, Optional.empty())),
-                series(deliveries),
+                series(messages.deliveries()),
                 1,
                 Owners.standard(),
                 judge(),
                 ratchet);
-        return measure(request, Session.PROGRAM_TIME_LIMIT, Optional.empty());
+        writer.requireWritable();
+        constrain(messages, plan.name());
+        return measure(request, messages, Session.PROGRAM_TIME_LIMIT, Optional.empty());
+    }
+
+    private void constrain(MessageCount messages, String scenario) throws IOException {
+        baseline.flatMap(file -> file.scenario(scenario).entry()).ifPresent(messages::follow);
+        writer.replaced(scenario).ifPresent(messages::keepFor);
+        messages.fixFor(limits);
+        if (prove) {
+            messages.fix();
+        }
     }
 
     /**
@@ -90,16 +101,17 @@ public record Gate(
         RunSeries series = series(Requests.deliveries(messages.orElse(configuration.messages())));
         Request request =
                 selection.request(each -> adapted(each.planned(), each.clock()), series, jobs, judge(), ratchet);
-        return measure(request, configuration.timeLimit(), selection.brokerIfNeeded(broker));
+        Optional<Broker> needed = selection.brokerIfNeeded(broker);
+        writer.requireWritable();
+        return measure(request, MessageCount.exactly(series.deliveries()), configuration.timeLimit(), needed);
     }
 
-    private WrittenReport measure(Request request, Duration timeLimit, Optional<Broker> broker)
+    private WrittenReport measure(Request request, MessageCount messages, Duration timeLimit, Optional<Broker> broker)
             throws LaunchException, IOException, InterruptedException {
-        writer.requireWritable();
         Engine engine = session.engine(timeLimit, broker, request.judge().condition(Fingerprint.MODE));
         Report report;
         try {
-            report = withUnmatchedLimits(session.report(engine, request));
+            report = withUnmatchedLimits(session.report(engine, request, messages, () -> {}));
         } catch (StoppedException e) {
             // the scenarios that are done are written like a complete report, and the signal decides the exit code
             return writer.write(e.report());

@@ -2,6 +2,7 @@ package dev.postage.report.cli.session;
 
 import dev.postage.report.baseline.BaselineFile;
 import dev.postage.report.baseline.Baselines;
+import dev.postage.report.baseline.Recorded;
 import dev.postage.report.cost.Cost;
 import dev.postage.report.document.Account;
 import dev.postage.report.document.ReportDocument;
@@ -41,6 +42,13 @@ public record ReportWriter(DocumentWriter writer, Baselines baselines, Optional<
             baselines.requireWritable(name);
         }
         writer.requireWritable();
+    }
+
+    /** The entry that saving a scenario will replace. */
+    Optional<Recorded> replaced(String scenario) throws IOException {
+        return baseline.isPresent()
+                ? baselines.read(baseline.get()).scenario(scenario).entry()
+                : Optional.empty();
     }
 
     /**

@@ -9,6 +9,7 @@ import dev.postage.report.launch.Processes;
 import dev.postage.report.launch.ScenarioPlan;
 import dev.postage.report.measure.Broker;
 import dev.postage.report.measure.Engine;
+import dev.postage.report.measure.MessageCount;
 import dev.postage.report.measure.Request;
 import dev.postage.report.measure.Setting;
 import dev.postage.report.verdict.Report;
@@ -80,6 +81,24 @@ public record Session(JvmSettings settings, Console console, Cleanup cleanup) {
     public Report report(Engine engine, Request request) throws LaunchException, InterruptedException {
         try (ConsoleProgress progress = progress()) {
             return engine.report(request, progress);
+        }
+    }
+
+    /**
+     * The same with a number of messages that may be lowered.
+     *
+     * @param beforeRestart runs if the measurement starts again with fewer messages
+     * @throws LaunchException if something that all scenarios need fails
+     */
+    public Report report(Engine engine, Request request, MessageCount messages, Runnable beforeRestart)
+            throws LaunchException, InterruptedException {
+        try (ConsoleProgress progress = progress()) {
+            Optional<Report> report = messages.measure(engine, request, progress);
+            if (report.isPresent()) {
+                return report.get();
+            }
+            beforeRestart.run();
+            return messages.measure(engine, request, progress).orElseThrow();
         }
     }
 

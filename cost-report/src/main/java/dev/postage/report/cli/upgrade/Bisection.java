@@ -54,6 +54,7 @@ public final class Bisection {
      * @throws LaunchException if the first or last release cannot be measured, or if they cost the same
      */
     public Found among(List<String> all, Optional<MetricId> asked) throws LaunchException, InterruptedException {
+        releases.chooseMessages(all.get(0), all.get(all.size() - 1));
         MeasuredRelease lowest = releases.release(all.get(0));
         MeasuredRelease highest = releases.release(all.get(all.size() - 1));
         MetricId metric = asked.orElseGet(() -> MostChanged.between(lowest.cost(), highest.cost()));

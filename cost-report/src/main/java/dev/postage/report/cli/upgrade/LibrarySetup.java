@@ -10,6 +10,7 @@ import dev.postage.report.launch.Cleanup;
 import dev.postage.report.launch.LaunchException;
 import dev.postage.report.launch.ScenarioPlan;
 import dev.postage.report.launch.TempFolder;
+import dev.postage.report.measure.MessageCount;
 import dev.postage.report.measure.RunSeries;
 import java.util.List;
 import java.util.Optional;
@@ -26,7 +27,8 @@ import java.util.function.Function;
 public record LibrarySetup(String name, List<String> others, List<String> sources, Optional<String> preparation) {
 
     /** @param named the releases that the user named, which are validated here */
-    ReleaseMeasurements releases(List<String> named, ScenarioPlan plan, RunSeries series, Session session)
+    ReleaseMeasurements releases(
+            List<String> named, ScenarioPlan plan, RunSeries series, MessageCount messages, Session session)
             throws LaunchException {
         Library library = parsed(name, Library::parse);
         named.forEach(release -> parsed(release, text -> Dependency.release(library, text)));
@@ -40,7 +42,7 @@ public record LibrarySetup(String name, List<String> others, List<String> source
         return new ReleaseMeasurements(
                 new ClientProgram(library, session.timed(plan), sources, preparation),
                 new Repositories(library, dependencies, maven, TempFolder.make(cleanup), cleanup),
-                new UpgradeMeter(session, series, false),
+                new UpgradeMeter(session, series, messages, false),
                 TempFolder.make(cleanup),
                 cleanup);
     }

@@ -38,6 +38,7 @@ record ReleaseComparison(MeasuredRelease before, MeasuredRelease after, ReportDo
         // report a missing release before spending time on the other one
         releases.jars(before);
         releases.jars(after);
+        releases.chooseMessages(before, after);
         ThreadScope threads = ThreadScope.choose(
                 releases.release(before),
                 releases.release(after),

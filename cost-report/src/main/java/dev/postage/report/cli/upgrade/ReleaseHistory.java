@@ -30,6 +30,10 @@ final class ReleaseHistory {
         for (String version : versions) {
             try {
                 MeasuredRelease release = releases.release(version);
+                if (before.isPresent() && !releases.isCurrent(before.get())) {
+                    // the number of messages is only lowered once
+                    return of(releases, versions);
+                }
                 results.add(compared(before, release));
                 before = Optional.of(release);
             } catch (LaunchException e) {

@@ -19,8 +19,6 @@ import dev.postage.report.verdict.ScenarioResult;
 import dev.postage.report.verdict.Verdict;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.OutputStream;
-import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -93,12 +91,29 @@ public final class ReleaseMeasurements {
     }
 
     /**
+     * Measures two releases, and keeps the number of messages that suits both for all further measurements.
+     *
+     * @throws LaunchException as {@link #release}
+     */
+    void chooseMessages(String first, String last) throws LaunchException, InterruptedException {
+        release(first);
+        release(last);
+        meter.messages().fix();
+    }
+
+    /** Whether a release was measured with the current number of messages, which an expensive release may have lowered since. */
+    boolean isCurrent(MeasuredRelease release) {
+        List<Long> deliveries = meter.messages().deliveries();
+        return release.cost().runs().upper().n() == deliveries.get(deliveries.size() - 1);
+    }
+
+    /**
      * What a message costs with a release.
      *
      * @throws LaunchException if it cannot be downloaded, or the program cannot be measured with it
      */
     public MeasuredRelease release(String version) throws LaunchException, InterruptedException {
-        if (!measured.containsKey(version)) {
+        if (!measured.containsKey(version) || !isCurrent(measured.get(version))) {
             measured.put(version, measure(version));
         }
         return measured.get(version);
@@ -127,7 +142,7 @@ public final class ReleaseMeasurements {
     Optional<MeasuredRelease> onAllThreads(MeasuredRelease release) throws LaunchException, InterruptedException {
         prepare(release.version());
         ScenarioPlan plan = release.plan().counting(ThreadFilter.standard());
-        PrintStream ignored = new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8);
+        ByteArrayOutputStream ignored = new ByteArrayOutputStream();
         return meter.measure(plan, ignored) instanceof Judged all
                 ? Optional.of(
                         new MeasuredRelease(release.version(), release.jars(), plan, all.cost(), release.printed()))
@@ -141,7 +156,7 @@ public final class ReleaseMeasurements {
      */
     BlockedTime blockedAgain(MeasuredRelease release) throws LaunchException, InterruptedException {
         prepare(release.version());
-        PrintStream ignored = new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8);
+        ByteArrayOutputStream ignored = new ByteArrayOutputStream();
         ScenarioResult result =
                 meter.quickest(release.plan()).measure(release.plan().atLargestSize(), ignored);
         return BlockedTime.of(succeeded(result, release.version()).cost());
@@ -158,7 +173,7 @@ public final class ReleaseMeasurements {
         List<Jar> jars = jars(version);
         ScenarioPlan plan = plan(program.with(version(version)), jars, version);
         ByteArrayOutputStream printed = new ByteArrayOutputStream();
-        ScenarioResult result = meter.measure(plan, new PrintStream(printed, true, StandardCharsets.UTF_8));
+        ScenarioResult result = meter.measure(plan, printed);
         Judged judged = succeeded(result, version);
         if (judged.verdict() instanceof Verdict.NotComparable) {
             throw LaunchException.notComparable(

@@ -14,6 +14,7 @@ import dev.postage.report.launch.LaunchException;
 import dev.postage.report.launch.ScenarioPlan;
 import dev.postage.report.measure.Engine;
 import dev.postage.report.measure.LineRun;
+import dev.postage.report.measure.MessageCount;
 import dev.postage.report.measure.PlannedScenario;
 import dev.postage.report.measure.Request;
 import dev.postage.report.measure.RunSeries;
@@ -26,7 +27,9 @@ import dev.postage.report.verdict.Judged;
 import dev.postage.report.verdict.Report;
 import dev.postage.report.verdict.ScenarioResult;
 import dev.postage.report.verdict.Verdict;
+import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -37,9 +40,10 @@ import java.util.Optional;
  * Measures either side of an upgrade with the user's settings. Each measurement gets its own engine.
  *
  * @param series the runs of a program from the command line
+ * @param messages the sizes of those runs
  * @param timed whether the scenarios of a project are also timed
  */
-record UpgradeMeter(Session session, RunSeries series, boolean timed) {
+record UpgradeMeter(Session session, RunSeries series, MessageCount messages, boolean timed) {
 
     /**
      * Measures without checking any limit.
@@ -47,9 +51,10 @@ record UpgradeMeter(Session session, RunSeries series, boolean timed) {
      * @param printed gets what the program prints
      * @throws LaunchException when nothing can be measured; a program that fails is a result
      */
-    ScenarioResult measure(ScenarioPlan plan, PrintStream printed) throws LaunchException, InterruptedException {
-        try (Engine engine = session.engine(printed)) {
-            return session.report(engine, Request.unjudged(plan, series))
+    ScenarioResult measure(ScenarioPlan plan, ByteArrayOutputStream printed)
+            throws LaunchException, InterruptedException {
+        try (Engine engine = session.engine(new PrintStream(printed, true, StandardCharsets.UTF_8))) {
+            return session.report(engine, Request.unjudged(plan, series), messages, printed::reset)
                     .results()
                     .get(0);
         }
@@ -146,7 +151,7 @@ record UpgradeMeter(Session session, RunSeries series, boolean timed) {
 
     /** A meter that measures this program in as few JVMs as possible. */
     UpgradeMeter quickest(ScenarioPlan plan) {
-        return new UpgradeMeter(session, quickestSeries(plan, series.deliveries()), timed);
+        return new UpgradeMeter(session, quickestSeries(plan, messages.deliveries()), messages, timed);
     }
 
     /** With a delivery point one JVM is enough, as long as the segments of its run agree. */

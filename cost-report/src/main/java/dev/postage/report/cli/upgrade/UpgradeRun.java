@@ -20,6 +20,7 @@ import dev.postage.report.launch.LaunchException;
 import dev.postage.report.launch.ScenarioPlan;
 import dev.postage.report.launch.TempFolder;
 import dev.postage.report.measure.Engine;
+import dev.postage.report.measure.MessageCount;
 import dev.postage.report.measure.RunSeries;
 import dev.postage.report.measure.TreeShape;
 import dev.postage.report.measure.timing.SecondOpinion;
@@ -36,11 +37,12 @@ import java.util.stream.Stream;
 /**
  * The three kinds of upgrade reports. Each method measures, writes the result, and returns the exit code.
  *
- * @param at the sizes of a program's runs
+ * @param messages the sizes of a program's runs
  * @param timed whether both sides of a comparison are also timed, uncounted
  * @param typed the user's command, from which follow-up commands are derived
  */
-public record UpgradeRun(Session session, DocumentWriter writer, List<Long> at, boolean timed, Invocation typed) {
+public record UpgradeRun(
+        Session session, DocumentWriter writer, MessageCount messages, boolean timed, Invocation typed) {
     /** How many minor releases a history shows by default. */
     private static final int MINORS = 10;
 
@@ -65,10 +67,12 @@ public record UpgradeRun(Session session, DocumentWriter writer, List<Long> at, 
         List<String> ends = range ? RangeSearch.ends(versions.get(0)) : versions;
         List<MetricId> asked =
                 Stream.concat(bisected.stream(), limited(limits).stream()).toList();
+        messages.fixFor(limits);
         ReleaseMeasurements releases = library.releases(
                 ends,
                 plan.withMetrics(MetricId.requested(asked)),
-                new RunSeries(at, false, 1).measuring(asked),
+                new RunSeries(messages.deliveries(), false, 1).measuring(asked),
+                messages,
                 session);
         List<String> pair = ends;
         Optional<MetricId> drawn = bisected;
@@ -107,7 +111,7 @@ public record UpgradeRun(Session session, DocumentWriter writer, List<Long> at, 
     }
 
     private Subject subject(ReleaseMeasurements releases, MeasuredRelease release) {
-        return new Subject(release.plan(), at.get(0), () -> releases.prepare(release.version()));
+        return new Subject(release.plan(), messages.deliveries().get(0), () -> releases.prepare(release.version()));
     }
 
     /**
@@ -124,7 +128,11 @@ public record UpgradeRun(Session session, DocumentWriter writer, List<Long> at, 
         ScenarioPlan counting =
                 plan.atLargestSize().called(ClientProgram.VERSION).withMetrics(MetricId.requested(metrics));
         ReleaseMeasurements releases = library.releases(
-                named, counting, UpgradeMeter.quickestSeries(plan, at).measuring(metrics), session);
+                named,
+                counting,
+                UpgradeMeter.quickestSeries(plan, messages.deliveries()).measuring(metrics),
+                messages,
+                session);
         ReportDocument document = ReleaseHistory.of(releases, named.isEmpty() ? releases.minors(MINORS) : named);
         writer.writeHistory(library.name().replaceFirst("[^:]*:", ""), document);
         return document.exitCode();
@@ -155,7 +163,8 @@ public record UpgradeRun(Session session, DocumentWriter writer, List<Long> at, 
         SuiteCache cache = new SuiteCache(repository, session.console().environment(), session.console()::note);
         try (Checkout checkout = new Checkout(repository, folder, cleanup, activity::describe)) {
             CommitComparison comparison = new CommitComparison(checkout, base, now, cache, folder);
-            UpgradeMeter meter = new UpgradeMeter(session, new RunSeries(at, false, 1), timed);
+            UpgradeMeter meter =
+                    new UpgradeMeter(session, new RunSeries(messages.deliveries(), false, 1), messages, timed);
             ReportDocument report = byTests
                     ? comparison.compareTests(limits, strict, "the build ran no tests")
                     : comparison.compare(
@@ -197,6 +206,7 @@ public record UpgradeRun(Session session, DocumentWriter writer, List<Long> at, 
 
     private RecordedTree tree(ReleaseMeasurements releases, MeasuredRelease release, boolean superlinear)
             throws LaunchException, InterruptedException {
+        List<Long> at = messages.deliveries();
         releases.prepare(release.version());
         try (Engine engine = session.engine();
                 ConsoleProgress progress = session.progress()) {
@@ -208,6 +218,7 @@ public record UpgradeRun(Session session, DocumentWriter writer, List<Long> at, 
 
     /** A flame graph needs runs of N and 2N messages. */
     private Invocation withFlame(Invocation command) {
+        List<Long> at = messages.deliveries();
         long smaller = Math.max(2, at.get(at.size() - 2));
         boolean doubles = at.get(at.size() - 1) == 2 * at.get(at.size() - 2);
         return (doubles ? command : command.with("--at", "1," + smaller + "," + 2 * smaller))

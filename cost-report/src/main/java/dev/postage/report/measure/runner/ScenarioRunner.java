@@ -82,6 +82,15 @@ public final class ScenarioRunner {
         return new ScenarioRunner(shared, launcher, copy, TempFolder.make(launcher.cleanup()));
     }
 
+    /**
+     * The same, discarding what the programs print.
+     *
+     * @throws LaunchException if its folder cannot be created
+     */
+    public ScenarioRunner anotherWithoutOutput() throws LaunchException {
+        return new ScenarioRunner(shared, launcher, Processes.discarding(), TempFolder.make(launcher.cleanup()));
+    }
+
     /** Allows JVMs to start while the previous run is still going. To be called before the first run. */
     public void startAhead() {
         startsAhead = true;

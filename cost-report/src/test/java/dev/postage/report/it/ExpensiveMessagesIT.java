@@ -1,0 +1,124 @@
+package dev.postage.report.it;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.postage.report.document.ReportDocument;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import javax.tools.ToolProvider;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** How many messages are measured if the user does not say. */
+@Tag("ci")
+final class ExpensiveMessagesIT {
+    private static final String LOWERED = "measuring 100 messages, because each takes over 500,000 instructions";
+
+    /** Its messages are expensive, and leak, if the file {@code version} says 2.2. */
+    private static final String SOURCE = """
+            import java.nio.file.*;
+            public class Sum {
+                static Object[] kept;
+                static long total;
+                static void add(boolean expensive) {
+                    for (int i = expensive ? 150_000 : 10; i > 0; i--) total += i;
+                    if (expensive) kept = new Object[] {kept};
+                }
+                public static void main(String[] arguments) throws Exception {
+                    boolean expensive = Files.readString(Path.of("version")).startsWith("2.2");
+                    for (int n = Integer.parseInt(arguments[0]); n > 0; n--) add(expensive);
+                    System.out.println(arguments[0]);
+                }
+            }
+            """;
+
+    @TempDir
+    private Path folder;
+
+    @TempDir
+    private Path home;
+
+    @BeforeEach
+    void compile() throws IOException {
+        String source = Files.writeString(folder.resolve("Sum.java"), SOURCE).toString();
+        assertThat(ToolProvider.getSystemJavaCompiler()
+                        .run(
+                                null,
+                                null,
+                                null,
+                                "-proc:none",
+                                "-d",
+                                folder.resolve("classes").toString(),
+                                source))
+                .isZero();
+    }
+
+    @Test
+    void checksALoweredBaselineWithItsNumber() throws Exception {
+        assertThat(count("2.2", "--save-baseline main").ends(0).err()).containsOnlyOnce(LOWERED);
+
+        count("2.1", "--baseline main").ends(0);
+        assertThat(messages()).containsExactly(100L);
+    }
+
+    @Test
+    void keepsTheNumberOfABaselineThatWasCheap() throws Exception {
+        assertThat(count("2.1", "--save-baseline main").ends(0).err()).doesNotContain(LOWERED);
+
+        count("2.2", "--baseline main").ends(3);
+        assertThat(messages()).containsExactly(1_000L);
+    }
+
+    @Test
+    void keepsTheNumberThatALimitOnTheWholeRunIsMeantFor() throws Exception {
+        count("2.2", "--limit *:run.instructions<=1000000000").ends(3);
+    }
+
+    @Test
+    void lowersBothSidesIfOnlyTheNewOneIsExpensive() throws Exception {
+        CommandLineRun run = upgrade("org.yaml:snakeyaml 2.1 2.2", "").ends(3);
+
+        assertThat(run.err()).containsOnlyOnce(LOWERED);
+        assertThat(run.out()).contains("Sum.kept").doesNotContain("output differs");
+        assertThat(messages()).containsExactly(100L);
+    }
+
+    @Test
+    void lowersAllReleasesOfAHistory() throws Exception {
+        upgrade("--history org.yaml:snakeyaml 2.1,2.2", "").ends(0);
+
+        assertThat(messages()).containsExactly(100L, 100L);
+    }
+
+    @Test
+    void givesAnUpgradeWithSizesItsOwnDefault() throws Exception {
+        upgrade("--sizes 1,2,3,4 --history org.yaml:snakeyaml 2.1", " {size}").ends(0);
+
+        assertThat(messages()).containsExactly(200L);
+    }
+
+    private CommandLineRun count(String version, String options) throws IOException {
+        Files.writeString(folder.resolve("version"), version);
+        return run("count --no-lines " + options, "", Map.of());
+    }
+
+    private CommandLineRun upgrade(String options, String arguments) throws IOException {
+        return run("upgrade --prepare echo\t{version}\t>version " + options, arguments, RememberingMaven.install(home));
+    }
+
+    private CommandLineRun run(String command, String arguments, Map<String, String> variables) throws IOException {
+        String line = command + " --json result.json --delivery Sum#add -- -cp classes Sum {n}" + arguments;
+        return CommandLineRun.of(folder, variables, console -> console.execute(line.split(" ", -1)));
+    }
+
+    private List<Long> messages() throws Exception {
+        return ReportDocument.read(Files.readString(folder.resolve("result.json"))).measured().stream()
+                .map(measured -> measured.costs().messages())
+                .toList();
+    }
+}
