@@ -10,7 +10,7 @@ import shark.HeapObject.HeapClass;
 final class Containers {
     private static final Pattern CONTAINER =
             Pattern.compile("java\\.(util(\\.concurrent(\\.\\w+)?|\\.function)?|lang\\.ref|nio|io|math|beans)\\.[^.]+"
-                    + "|java\\.lang\\.(String|AbstractStringBuilder|ThreadLocal\\$.*)|jdk\\.internal\\.ref\\..*"
+                    + "|java\\.lang\\.(String|AbstractStringBuilder|ThreadLocal\\$.*|ClassValue.*)|jdk\\.internal\\.ref\\..*"
                     + "|(.*google\\.common\\.(collect|cache)|.*\\.(caffeine|jctools|fastutil|hppc)"
                     + "|(scala|kotlinx?|io\\.vavr|org\\.(eclipse|agrona|apache\\.commons))\\.collection(s4?)?)\\..*");
     private static final Set<String> COLLECTIONS = Set.of("java.util.AbstractMap", "java.util.AbstractCollection");

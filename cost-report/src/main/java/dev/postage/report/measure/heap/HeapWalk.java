@@ -36,6 +36,7 @@ final class HeapWalk {
     private final HeapGraph graph;
     private final Containers containers;
     private final RetainedTypes types;
+    private final ClassValues classValues;
     private final FieldTree tree = new FieldTree();
     private final Map<Long, ClassLayout> layouts = new HashMap<>();
     private final Deque<HeapObject> pending = new ArrayDeque<>();
@@ -51,6 +52,7 @@ final class HeapWalk {
         this.graph = graph;
         this.containers = containers;
         this.types = types;
+        this.classValues = new ClassValues(graph);
     }
 
     /** May modify the file. Shark may throw any runtime exception for a damaged dump. */
@@ -77,12 +79,18 @@ final class HeapWalk {
             }
             roots.of(rank).forEach(root -> reach(root.objectId(), object -> tree.enter(root.link())));
             drain();
+            if (rank.compareTo(Rank.OTHER) >= 0) {
+                followLateReferences();
+            }
         }
+        return tree;
+    }
+
+    private void followLateReferences() throws InterruptedException {
         while (!late.isEmpty()) {
             late.remove().run();
             drain();
         }
-        return tree;
     }
 
     private void reach(long id, Function<HeapObject, Node> place) {
@@ -130,6 +138,7 @@ final class HeapWalk {
                     node, instance.get("java.nio.Buffer", "capacity").getValue().getAsInt());
         }
         reach(instance.getInstanceClassId(), type -> node);
+        classValues.entriesOf(instance).forEach(id -> reach(id, entry -> node));
         ByteBuffer values = ByteBuffer.wrap(instance.readRecord().getFieldValues());
         for (Slot slot : layout.slots()) {
             long id = values.getLong(slot.offset());

@@ -29,8 +29,6 @@ public final class LeakFinder {
 
     private static final String MORE_MEMORY =
             "Use fewer messages, or give Postage more memory with -Xmx in JAVA_TOOL_OPTIONS";
-    private static final String NOT_ON_HEAP =
-            "no field accounts for the growth. It may belong to generated classes, or to native code as after Unsafe.allocateMemory";
 
     private final long messages;
     private final long maxDumpBytes;
@@ -87,7 +85,20 @@ public final class LeakFinder {
         Collection<Grown> fields = trees.byField();
         fields.forEach(grown -> grown.sizes().replaceAll(types::capped));
         // the baseline explains nothing if it broke the limit too
-        return largest(fields, baseline).or(() -> largest(fields, Map.of())).orElse(Leaks.failed(NOT_ON_HEAP));
+        return largest(fields, baseline).or(() -> largest(fields, Map.of())).orElseGet(this::notFound);
+    }
+
+    /** Adds only what the counts show. */
+    private Leaks notFound() {
+        String problem = "no field accounts for the growth";
+        if (broken.contains(MetricType.RETAINED_DIRECT)) {
+            return Leaks.failed(problem + ". Of the memory off the heap, a dump shows only that of direct buffers");
+        }
+        boolean keepsClasses = types.sizes()
+                        .getOrDefault(Class.class.getName(), RetainedTypes.NONE)
+                        .objects()
+                > 0;
+        return Leaks.failed(keepsClasses ? problem + ", which includes newly loaded classes" : problem);
     }
 
     private Optional<Leaks> largest(Collection<Grown> fields, Map<String, Size> before) {

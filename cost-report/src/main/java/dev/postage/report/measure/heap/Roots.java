@@ -20,6 +20,8 @@ final class Roots {
     static final Link THREADS = new Link(Kind.THREAD, "", "");
     private static final Link NATIVE = new Link(Kind.NATIVE, "", "");
     private static final Link ENDED_MAIN = new Link(Kind.LOCAL, "", "main");
+    private static final Link LOADERS = new Link(Kind.FIELD, "java.lang.Class", "classLoader");
+    private static final Link CLASS_VALUES = new Link(Kind.FIELD, "java.lang.Class", "classValueMap");
 
     private final HeapGraph graph;
     private final Containers containers;
@@ -33,7 +35,11 @@ final class Roots {
         LOCAL_CONTAINER,
         JDK_STATIC,
         THREAD,
-        OTHER
+        OTHER,
+        /** What the JVM keeps for a class: its constants, call sites and loader. */
+        CLASS,
+        /** Values that outlive all references to their {@code ClassValue}. */
+        CLASS_VALUE
     }
 
     record Root(Link link, long objectId) {}
@@ -43,6 +49,7 @@ final class Roots {
         this.containers = containers;
         // in the same order in both dumps, so that a shared object gets the same holder
         classes.stream().sorted(Comparator.comparing(HeapClass::getName)).forEach(this::addStatics);
+        classes.forEach(this::addFieldsOfClass);
         graph.getGcRoots().stream()
                 .sorted(Comparator.comparingInt(Roots::outermostFirst))
                 .forEach(root -> addRoot(root, stacks));
@@ -60,8 +67,7 @@ final class Roots {
         String name = GeneratedClassNames.normalised(type.getName());
         for (HeapField field : SequencesKt.asIterable(type.readStaticFields())) {
             Long id = field.getValue().getAsNonNullObjectId();
-            // the JVM adds fields of its own, such as <resolved_references>
-            if (id == null || field.getName().startsWith("<")) {
+            if (id == null) {
                 continue;
             }
             if (name.equals("java.lang.PostageMainLocals") && field.getName().equals("kept")) {
@@ -69,11 +75,25 @@ final class Roots {
                     addLocal(ENDED_MAIN, variable);
                 }
             } else {
-                add(
-                        Containers.isJdk(name) ? Rank.JDK_STATIC : Rank.STATIC,
-                        new Link(Kind.STATIC, name, field.getName()),
-                        id);
+                add(rankOfStatic(name, field.getName()), new Link(Kind.STATIC, name, field.getName()), id);
             }
+        }
+    }
+
+    private static Rank rankOfStatic(String className, String field) {
+        // the JVM adds fields of its own, such as <resolved_references>
+        if (field.startsWith("<")) {
+            return Rank.CLASS;
+        }
+        return Containers.isJdk(className) ? Rank.JDK_STATIC : Rank.STATIC;
+    }
+
+    /** A dump leaves out the fields of {@code Class} objects, so nothing in it may refer to their values. */
+    private void addFieldsOfClass(HeapClass type) {
+        add(Rank.CLASS, LOADERS, type.readRecord().getClassLoaderId());
+        if (type.getName().equals("java.lang.ClassValue$ClassValueMap")) {
+            SequencesKt.asIterable(type.getDirectInstances())
+                    .forEach(map -> add(Rank.CLASS_VALUE, CLASS_VALUES, map.getObjectId()));
         }
     }
 
