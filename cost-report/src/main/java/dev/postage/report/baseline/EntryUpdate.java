@@ -1,7 +1,7 @@
 package dev.postage.report.baseline;
 
+import static dev.postage.report.runs.NoiseThresholds.BUILT_IN_NOISE_PERCENT;
 import static dev.postage.report.runs.NoiseThresholds.RARE_ITEM_FACTOR;
-import static dev.postage.report.runs.NoiseThresholds.WHOLE_RUN_BUILT_IN_DIVISOR;
 import static dev.postage.report.runs.NoiseThresholds.WHOLE_RUN_DIVISOR;
 
 import dev.postage.report.cost.Figures;
@@ -178,7 +178,7 @@ record EntryUpdate(Recorded earlier, Recorded now) {
                 && MetricLines.builtIn(now).stream()
                         .filter(metric -> !metric.type().isWaiting())
                         .allMatch(metric -> Math.abs(metric.of(after) - metric.of(before))
-                                <= metric.of(before) / WHOLE_RUN_BUILT_IN_DIVISOR);
+                                <= metric.of(before) * BUILT_IN_NOISE_PERCENT / 100);
         return exact.plus((same ? before : after).builtInPart());
     }
 

@@ -94,7 +94,7 @@ final class Noise {
                 && base + gap <= SLOWER_MACHINE_FACTOR * base
                 && !ServiceRow.of(lower.fingerprint()).orElseThrow().isEndpoint();
         return ofTimers
-                || 100 * gap <= NoiseThresholds.ENDPOINT_NOISE_PERCENT * base
+                || 100 * gap <= NoiseThresholds.SINGLE_JVM_NOISE_PERCENT * base
                 || lower.defaultLimits().stream()
                         .noneMatch(limit -> limit.metric().equals(measure.id()));
     }

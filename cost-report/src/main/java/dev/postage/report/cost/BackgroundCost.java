@@ -1,7 +1,7 @@
 package dev.postage.report.cost;
 
-import static dev.postage.report.runs.NoiseThresholds.BACKGROUND_WORK_DIVISOR;
 import static dev.postage.report.runs.NoiseThresholds.HOUSEKEEPING_DIVISOR;
+import static dev.postage.report.runs.NoiseThresholds.START_AND_END_DIVISOR;
 import static dev.postage.report.runs.NoiseThresholds.TIMER_INSTRUCTIONS_PER_MICRO;
 
 import dev.postage.report.runs.Counts;
@@ -115,7 +115,7 @@ public final class BackgroundCost {
                     - Collections.max(totals(runs.repeated(smaller), instructions));
             least = Math.min(least, scaled(more, larger.n() - smaller.n()));
         }
-        return least > Math.max(0, counted) / BACKGROUND_WORK_DIVISOR ? least : 0;
+        return least > Math.max(0, counted) / START_AND_END_DIVISOR ? least : 0;
     }
 
     private static List<Long> totals(List<Run> runs, ToLongBiFunction<String, Counts> instructions) {

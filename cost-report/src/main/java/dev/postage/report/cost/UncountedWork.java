@@ -1,7 +1,7 @@
 package dev.postage.report.cost;
 
-import static dev.postage.report.runs.NoiseThresholds.BACKGROUND_WORK_DIVISOR;
 import static dev.postage.report.runs.NoiseThresholds.HOUSEKEEPING_DIVISOR;
+import static dev.postage.report.runs.NoiseThresholds.START_AND_END_DIVISOR;
 
 import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.Run;
@@ -33,7 +33,7 @@ final class UncountedWork {
         others.replaceAll((pool, none) -> {
             Counts wholeRuns = inWholeRuns(runs, pool);
             Counts middle = inTheMiddle(runs, pool);
-            Counts work = wholeRuns.instructions() > counted.instructions() / BACKGROUND_WORK_DIVISOR
+            Counts work = wholeRuns.instructions() > counted.instructions() / START_AND_END_DIVISOR
                             && wholeRuns.instructions() > middle.instructions()
                     ? wholeRuns
                     : middle;

@@ -91,7 +91,7 @@ record RetryUntilDecided(
     private static boolean isBeyondNoise(LimitCheck check, Cost cost) {
         Amount lowest = cost.lowest(check.limit().measure());
         long noise = cost.highest(check.limit().measure()).minus(lowest).difference()
-                + lowest.difference() * NoiseThresholds.ENDPOINT_NOISE_PERCENT / 100;
+                + lowest.difference() * NoiseThresholds.SINGLE_JVM_NOISE_PERCENT / 100;
         return check.allowed()
                 .filter(allowed -> !allowed.permits(new Amount(lowest.difference() - noise, lowest.messages())))
                 .isPresent();

@@ -1,6 +1,6 @@
 package dev.postage.report.runs;
 
-import static dev.postage.report.runs.NoiseThresholds.END_OF_RUN_DIVISOR;
+import static dev.postage.report.runs.NoiseThresholds.START_AND_END_DIVISOR;
 
 import java.util.Collections;
 import java.util.SortedMap;
@@ -30,6 +30,6 @@ public record Middle(
     public boolean goesOn() {
         double inMiddle = (double) tally.total().instructions() / messages;
         double atEnd = (double) end.instructions() / endMessages;
-        return Math.abs(atEnd - inMiddle) <= inMiddle / END_OF_RUN_DIVISOR;
+        return Math.abs(atEnd - inMiddle) <= inMiddle / START_AND_END_DIVISOR;
     }
 }

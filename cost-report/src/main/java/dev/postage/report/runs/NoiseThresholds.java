@@ -11,6 +11,36 @@ package dev.postage.report.runs;
  * <p>A {@code DIVISOR} of 50 means one fiftieth, and a {@code FACTOR} of 4 means four times.
  */
 public final class NoiseThresholds {
+    // Any count
+
+    /**
+     * A count that moves by less may only have met other hash codes, or another order of class loading. Observed:
+     * identity hash codes move a Spring test by about 0.1 %, and another agent moves startup by a few hundredths of a
+     * percent.
+     */
+    public static final int JITTER_PERCENT = 1;
+
+    /**
+     * How far a count may move if it comes from one JVM, like that of a line or an endpoint, and so has no spread
+     * between JVMs. Observed: under 1 % for the endpoints of a Spring service.
+     */
+    public static final int SINGLE_JVM_NOISE_PERCENT = 2;
+
+    /** How far a varying built-in metric may move, because a few JVMs do not show its whole range. */
+    public static final int BUILT_IN_NOISE_PERCENT = 5;
+
+    /**
+     * If a test moves by more, it has probably swapped work with other tests, such as filling a cache. Observed:
+     * earlier tests move a Spring test by about 1 %.
+     */
+    public static final int TEST_ORDER_PERCENT = 5;
+
+    /**
+     * The share of messages that may meet a rare event, such as an idle timeout or a stray allocation. It is well
+     * below one, so that one more of anything in each message still counts.
+     */
+    public static final int RARE_EVENT_DIVISOR = 10;
+
     // Retained memory
 
     /** Linking a call site or loading a few classes is assumed to leave fewer live objects of one type than this. */
@@ -30,14 +60,8 @@ public final class NoiseThresholds {
 
     // The cost of a scenario
 
-    /** The last messages may differ from the middle ones by this share, because they include the final flush. */
-    public static final int END_OF_RUN_DIVISOR = 10;
-
-    /**
-     * Whole runs include startup noise, so the difference between them is only attributed to an uncounted thread if it
-     * exceeds this share of the steady cost.
-     */
-    public static final int BACKGROUND_WORK_DIVISOR = 10;
+    /** The share of the steady cost by which a count may be off if it includes startup or the final flush. */
+    public static final int START_AND_END_DIVISOR = 10;
 
     /** Uncounted threads may do this share of the steady cost, because timers and housekeeping are never idle. */
     public static final int HOUSEKEEPING_DIVISOR = 100;
@@ -45,46 +69,18 @@ public final class NoiseThresholds {
     /** Work after the last message may reach this share of the steady cost, to flush buffers and close connections. */
     public static final int SHUTDOWN_WORK_DIVISOR = 4;
 
-    /** Lines are counted in one JVM and have no spread, so a line must grow by this share to "run more often". */
-    public static final int LINE_GROWTH_DIVISOR = 50;
-
     /** A line with a smaller share of the growth is not blamed, because it is probably noise or a side effect. */
     public static final int MIN_CULPRIT_PERCENT = 2;
 
     // Comparing a scenario with its baseline
 
-    /**
-     * A spread up to this share of the baseline is added to a limit on growth. Otherwise the slightest jitter would
-     * leave a limit of +0 % undecided.
-     */
-    public static final int NARROW_SPREAD_DIVISOR = 100;
-
-    /** The same in objects per message. It is well below one, so that one more object per message still fails. */
-    public static final int NARROW_OBJECT_SPREAD_DIVISOR = 10;
-
-    /**
-     * The share of the cold start by which whole runs may exceed a baseline from another release of Postage. Observed:
-     * another agent changes the order of class loading, which moves startup by a few hundredths of a percent.
-     */
-    public static final int RELEASE_DRIFT_DIVISOR = 100;
-
     /** The time estimate uses an approximate instruction mix, so it only counts as changed if it moves this much. */
     public static final int CLEAR_TIME_PERCENT = 10;
-
-    /**
-     * A varying built-in metric may move this far beyond its spread, because a few JVMs do not show its whole range.
-     */
-    public static final int BUILT_IN_NOISE_PERCENT = 5;
 
     /**
      * A percentage is useless near zero, so a built-in metric may also move by this share of its default limit's floor.
      */
     public static final int LIMIT_FLOOR_DIVISOR = 4;
-
-    /**
-     * How much rare events, such as idle timeouts, may add per message to a built-in metric without a default limit.
-     */
-    public static final int RARE_EVENT_DIVISOR = 10;
 
     /** A change within those allowances can still count if it is this many times the two spreads together. */
     public static final int CERTAIN_CHANGE_FACTOR = 10;
@@ -123,40 +119,15 @@ public final class NoiseThresholds {
     /** Each JVM starts a little differently, so a whole run keeps its saved totals if they are within this share. */
     public static final int WHOLE_RUN_DIVISOR = 1_000;
 
-    /** The same for built-in metrics, whose totals are so small that one more lock or read moves them further. */
-    public static final int WHOLE_RUN_BUILT_IN_DIVISOR = 20;
-
     /** An item up to this many times its metric's noise, such as a pool's test query, may appear or disappear. */
     public static final int RARE_ITEM_FACTOR = 4;
 
-    // Tests in a shared JVM
-
-    /** How far totals may move between shared JVMs. Observed: identity hash codes move a Spring test by about 0.1 %. */
-    public static final int SHARED_JVM_NOISE_PERCENT = 1;
-
-    /** How much further a built-in metric may move per message, because rare events vary by more than a percentage. */
-    public static final int SHARED_JVM_RARE_EVENT_DIVISOR = 10;
-
-    /**
-     * If a shared JVM differs from the test's own by more than this, other tests have done part of its work. Observed:
-     * earlier tests move a Spring test by about 1 %.
-     */
-    public static final int SHARED_JVM_OFFSET_PERCENT = 5;
-
-    // Services under load
-
-    /** How far an endpoint's counts may move between JVMs, beyond the spread of one JVM's rounds. Observed: under 1 % in a Spring service. */
-    public static final int ENDPOINT_NOISE_PERCENT = 2;
+    // Retained memory of a service
 
     /** How much a service's arrays of one type may grow in every round. Observed: 16 KB of bytes in a Spring service without a leak. */
     public static final int SERVICE_BUFFER_BYTES = 64 * 1024;
 
     // Test suites
-
-    /**
-     * The least growth allowed for a test's first run, because the order of the tests decides which one fills a cache.
-     */
-    public static final int FIRST_RUN_PERCENT = 5;
 
     /** A test may always grow by this many instructions, because one null check can be over 5 % of a tiny test. */
     public static final int TEST_INSTRUCTIONS_FLOOR = 50;
@@ -173,9 +144,6 @@ public final class NoiseThresholds {
      */
     public static final int PARTIAL_SUITE_NOISE_PERCENT = 2;
 
-    /** A test that moves by less is ignored as jitter. From here on it counts as evidence, even within its limits. */
-    public static final int SLIGHT_CHANGE_PERCENT = 1;
-
     /** A test can inherit work from several others, so it must grow by this many times the largest saving. */
     public static final int INHERITED_WORK_FACTOR = 4;
 
@@ -191,20 +159,16 @@ public final class NoiseThresholds {
      */
     public static final int MODERATE_GROWTH_PERCENT = 25;
 
-    /** Growth by this multiple of a test's cost is only excused if the baseline's tests already did that work. */
+    /**
+     * Growth by this multiple of a test's cost needs only weak evidence, such as a static field that the test reads.
+     */
     public static final int LARGE_GROWTH_FACTOR = 10;
 
-    /** Growth by this multiple is only excused by more one-time work, or if another test saved a similar amount. */
+    /** Growth by this multiple is not excused by an edit of the test, nor by a saving of another size elsewhere. */
     public static final int HUGE_GROWTH_FACTOR = 100;
 
     /** A change with no visible link to a test is a weak lead, so the test must have grown by this multiple. */
     public static final int UNLINKED_GROWTH_FACTOR = 1;
-
-    /** The same for a weaker lead: a change that other tests ran, in a class whose static fields the test reads. */
-    public static final int SHARED_STATE_GROWTH_FACTOR = 10;
-
-    /** The same for a test that was edited too, and so may well do several times as much on purpose. */
-    public static final int EDITED_TEST_GROWTH_FACTOR = 100;
 
     // Requests in test suites
 
@@ -213,9 +177,6 @@ public final class NoiseThresholds {
 
     /** What a rare event on a connection may add to one request. Observed: ten messages with one SQL statement each cost up to 30,000 instructions, 40 objects and 1,900 bytes more in one JVM than in another. */
     public static final Counts CONNECTION_EVENT = new Counts(60_000, 100, 5_000);
-
-    /** A row may have one such event, and another for each this many requests. */
-    public static final int REQUESTS_PER_CONNECTION_EVENT = 10;
 
     /** How far timing may move even the cheapest request that uses a socket. Observed: 600 instructions. */
     public static final Counts SOCKET_JITTER = new Counts(2_000, 0, 0);

@@ -1,8 +1,7 @@
 package dev.postage.report.verdict;
 
-import static dev.postage.report.runs.NoiseThresholds.NARROW_OBJECT_SPREAD_DIVISOR;
-import static dev.postage.report.runs.NoiseThresholds.NARROW_SPREAD_DIVISOR;
-import static dev.postage.report.runs.NoiseThresholds.RELEASE_DRIFT_DIVISOR;
+import static dev.postage.report.runs.NoiseThresholds.JITTER_PERCENT;
+import static dev.postage.report.runs.NoiseThresholds.RARE_EVENT_DIVISOR;
 
 import dev.postage.report.baseline.Recorded;
 import dev.postage.report.cost.Amount;
@@ -83,7 +82,7 @@ final class LimitChecker {
     private static long releaseDrift(Measure measure, Recorded baseline, Cost cost) {
         boolean drifts = measure.phase() != Phase.STEADY
                 && baseline.fingerprint().isFromOtherRelease(cost.runs().fingerprint());
-        return drifts ? measure.id().of(baseline.figures().cold()) / RELEASE_DRIFT_DIVISOR : 0;
+        return drifts ? measure.id().of(baseline.figures().cold()) * JITTER_PERCENT / 100 : 0;
     }
 
     static LimitCheck decided(Limit limit, Amount actual, Optional<Amount> before, Allowance allowed) {
@@ -134,9 +133,9 @@ final class LimitChecker {
         long width = Math.max(
                 cost.highest(measure).difference() - cost.lowest(measure).difference(),
                 before.highest(measure).difference() - before.lowest(measure).difference());
-        long narrow = Math.abs(before.highest(measure).difference()) / NARROW_SPREAD_DIVISOR;
+        long narrow = Math.abs(before.highest(measure).difference()) * JITTER_PERCENT / 100;
         if (measure.equals(BLOCKS)) {
-            narrow = Math.max(narrow, cost.figures().messages() / NARROW_OBJECT_SPREAD_DIVISOR);
+            narrow = Math.max(narrow, cost.figures().messages() / RARE_EVENT_DIVISOR);
         }
         boolean requiresImprovement = ((Bound.Growth) limit.bound()).percent().signum() < 0;
         if (strict == Outcome.HELD || width == 0 || requiresImprovement || width > narrow) {

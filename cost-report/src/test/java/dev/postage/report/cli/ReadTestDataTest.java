@@ -101,6 +101,16 @@ final class ReadTestDataTest extends BuiltProjectFixture {
     }
 
     @Test
+    void otherDataExcusesAnyGrowthButOnlyInItsOwnTest() throws IOException {
+        instructions *= 1_000;
+        buildWithResources(MAIN.replace("{}", "{ text.hashCode(); }"), TESTS);
+        resource("numbers.csv", "2\n");
+
+        assertThat(read(3, counts(), "--baseline", "main", "--verbose").out())
+                .contains("has changed, and 9 tests", "data has changed");
+    }
+
+    @Test
     void ignoresRenamesLineEndsAndOtherResources() throws IOException {
         buildWithResources(
                 MAIN.replace("Sku", "Article"), TESTS.replace("Sku", "Article").replace("Samples", "Examples"));

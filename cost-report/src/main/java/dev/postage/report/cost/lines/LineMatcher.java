@@ -1,6 +1,6 @@
 package dev.postage.report.cost.lines;
 
-import static dev.postage.report.runs.NoiseThresholds.LINE_GROWTH_DIVISOR;
+import static dev.postage.report.runs.NoiseThresholds.SINGLE_JVM_NOISE_PERCENT;
 
 import dev.postage.report.lines.RecordedLine;
 import dev.postage.report.runs.Counts;
@@ -49,7 +49,7 @@ final class LineMatcher {
 
         boolean runsMoreOften() {
             long then = past.instructions();
-            return now.recorded().instructions() > then + then / LINE_GROWTH_DIVISOR;
+            return now.recorded().instructions() > then + then * SINGLE_JVM_NOISE_PERCENT / 100;
         }
 
         LineCost growth(ToDoubleFunction<Counts> weight) {

@@ -1,8 +1,8 @@
 package dev.postage.report.measure.junit;
 
-import static dev.postage.report.runs.NoiseThresholds.SHARED_JVM_NOISE_PERCENT;
-import static dev.postage.report.runs.NoiseThresholds.SHARED_JVM_OFFSET_PERCENT;
-import static dev.postage.report.runs.NoiseThresholds.SHARED_JVM_RARE_EVENT_DIVISOR;
+import static dev.postage.report.runs.NoiseThresholds.JITTER_PERCENT;
+import static dev.postage.report.runs.NoiseThresholds.RARE_EVENT_DIVISOR;
+import static dev.postage.report.runs.NoiseThresholds.TEST_ORDER_PERCENT;
 
 import dev.postage.report.baseline.Recorded;
 import dev.postage.report.cost.Amount;
@@ -102,7 +102,7 @@ record SharedCounts(String ownCode, SortedMap<String, Range> ranges) {
                 && MetricId.standard().stream().allMatch(metric -> {
                     long expected = metric.of(baseline.figures().steady());
                     long distance = Math.abs(metric.of(cost.figures().steady()) - expected);
-                    return distance <= expected * SHARED_JVM_NOISE_PERCENT / 100
+                    return distance <= expected * JITTER_PERCENT / 100
                             && holds(
                                     shared,
                                     metric,
@@ -122,7 +122,7 @@ record SharedCounts(String ownCode, SortedMap<String, Range> ranges) {
                 && MetricId.standard().stream().allMatch(metric -> {
                     long expected = metric.of(alone.figures().steady());
                     return Math.abs(metric.of(shared.figures().steady()) - expected)
-                            <= expected * SHARED_JVM_OFFSET_PERCENT / 100;
+                            <= expected * TEST_ORDER_PERCENT / 100;
                 });
     }
 
@@ -139,8 +139,8 @@ record SharedCounts(String ownCode, SortedMap<String, Range> ranges) {
     /** Noise, but no more than the test could grow by without breaking a limit. */
     private static long tolerance(MetricId metric, Judged alone) {
         Amount highest = alone.cost().highest(Measure.steady(metric));
-        long tolerance = Math.abs(highest.difference()) * SHARED_JVM_NOISE_PERCENT / 100
-                + (metric.type().isBuiltIn() ? highest.messages() / SHARED_JVM_RARE_EVENT_DIVISOR : 0);
+        long tolerance = Math.abs(highest.difference()) * JITTER_PERCENT / 100
+                + (metric.type().isBuiltIn() ? highest.messages() / RARE_EVENT_DIVISOR : 0);
         while (tolerance > 0
                 && !holds(alone, metric, new Amount(highest.difference() + tolerance, highest.messages()))) {
             tolerance /= 2;

@@ -87,7 +87,7 @@ final class EntryOnPlatform {
         return knownCode
                 && (changes.isEmpty() || entry.inJdk().isPresent())
                 && changes.stream().noneMatch(CodeChange::callsMore)
-                && !programGrewBy(NoiseThresholds.FIRST_RUN_PERCENT);
+                && !programGrewBy(NoiseThresholds.TEST_ORDER_PERCENT);
     }
 
     /** If so, the program is a far likelier cause of more work in the JDK than the platform. */

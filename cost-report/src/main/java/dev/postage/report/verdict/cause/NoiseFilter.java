@@ -1,8 +1,8 @@
 package dev.postage.report.verdict.cause;
 
+import static dev.postage.report.runs.NoiseThresholds.JITTER_PERCENT;
 import static dev.postage.report.runs.NoiseThresholds.PARTIAL_SUITE_NOISE_PERCENT;
 import static dev.postage.report.runs.NoiseThresholds.SIGNIFICANCE_PERCENT;
-import static dev.postage.report.runs.NoiseThresholds.SLIGHT_CHANGE_PERCENT;
 
 import dev.postage.report.cost.MetricId;
 import java.util.List;
@@ -62,7 +62,7 @@ record NoiseFilter(List<OwnGrowth> unaffected, boolean wholeSuite) {
         double most = MetricId.standard().stream()
                 .mapToDouble(test::relativeGrowth)
                 .reduce(0, (one, other) -> Math.abs(one) >= Math.abs(other) ? one : other);
-        return Math.abs(most) < SLIGHT_CHANGE_PERCENT / 100.0 ? 0 : (int) Math.signum(most);
+        return Math.abs(most) < JITTER_PERCENT / 100.0 ? 0 : (int) Math.signum(most);
     }
 
     /**

@@ -2,10 +2,10 @@ package dev.postage.report.verdict.cause;
 
 import static dev.postage.report.runs.NoiseThresholds.HUGE_GROWTH_FACTOR;
 import static dev.postage.report.runs.NoiseThresholds.INHERITED_WORK_FACTOR;
+import static dev.postage.report.runs.NoiseThresholds.JITTER_PERCENT;
 import static dev.postage.report.runs.NoiseThresholds.LARGE_GROWTH_FACTOR;
 import static dev.postage.report.runs.NoiseThresholds.MODERATE_GROWTH_PERCENT;
 import static dev.postage.report.runs.NoiseThresholds.SIMILAR_WORK_FACTOR;
-import static dev.postage.report.runs.NoiseThresholds.SLIGHT_CHANGE_PERCENT;
 
 import dev.postage.report.baseline.SavedSuite;
 import dev.postage.report.cost.MetricId;
@@ -117,7 +117,7 @@ final class NoiseLevel {
     private DoubleStream savings(MetricId metric) {
         DoubleStream falls = compared.stream()
                 // the jitter of one huge test would otherwise cover for all the others
-                .filter(test -> test.knows(metric) && test.relativeGrowth(metric) <= -SLIGHT_CHANGE_PERCENT / 100.0)
+                .filter(test -> test.knows(metric) && test.relativeGrowth(metric) <= -JITTER_PERCENT / 100.0)
                 .mapToDouble(test -> -test.growth(metric) * test.runs());
         return DoubleStream.concat(falls, absent.values().stream().mapToDouble(metric::of));
     }

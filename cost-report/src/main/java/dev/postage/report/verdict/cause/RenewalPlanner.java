@@ -193,7 +193,7 @@ public final class RenewalPlanner {
     /** Users may check with tighter limits than the default ones. */
     private boolean grewSlightly(SavedSuite.Entry entry, TestCost test) {
         Counts now = test.own(test.available(Phase.STEADY));
-        double factor = strict ? 1 : 1 + NoiseThresholds.SLIGHT_CHANGE_PERCENT / 100.0;
+        double factor = strict ? 1 : 1 + NoiseThresholds.JITTER_PERCENT / 100.0;
         return entry.runs() == test.runs(Phase.STEADY).runs()
                 && MetricId.standard().stream()
                         .anyMatch(metric -> (double) metric.of(now) > factor * (double) metric.of(entry.own()));

@@ -1,11 +1,11 @@
 package dev.postage.report.verdict.cause;
 
 import static dev.postage.report.runs.NoiseThresholds.CONNECTION_EVENT;
-import static dev.postage.report.runs.NoiseThresholds.FIRST_RUN_PERCENT;
 import static dev.postage.report.runs.NoiseThresholds.MIN_WARM_REQUESTS;
-import static dev.postage.report.runs.NoiseThresholds.REQUESTS_PER_CONNECTION_EVENT;
+import static dev.postage.report.runs.NoiseThresholds.RARE_EVENT_DIVISOR;
 import static dev.postage.report.runs.NoiseThresholds.SIMILAR_WORK_FACTOR;
 import static dev.postage.report.runs.NoiseThresholds.SOCKET_JITTER;
+import static dev.postage.report.runs.NoiseThresholds.TEST_ORDER_PERCENT;
 
 import dev.postage.report.baseline.SavedSuite;
 import dev.postage.report.baseline.SuiteLimits;
@@ -118,7 +118,7 @@ final class RequestNoise {
     }
 
     private static boolean mayBeTiming(OwnGrowth row, MetricId metric) {
-        long events = usesSockets(row) ? 1 + row.runs() / REQUESTS_PER_CONNECTION_EVENT : 0;
+        long events = usesSockets(row) ? 1 + row.runs() / RARE_EVENT_DIVISOR : 0;
         return row.growth(metric) * row.runs() <= events * (double) metric.of(CONNECTION_EVENT);
     }
 
@@ -150,6 +150,6 @@ final class RequestNoise {
                         .details()
                         .map(details -> metric.of(details.firstOneTime()))
                         .orElse(0L);
-        return row.cost().first().runs() > 0 && before - now > before / 100 * FIRST_RUN_PERCENT ? before - now : 0;
+        return row.cost().first().runs() > 0 && before - now > before / 100 * TEST_ORDER_PERCENT ? before - now : 0;
     }
 }
