@@ -183,6 +183,7 @@ public enum LimitProfile {
             exceptions.frames        +200%+100
             native.calls             +200%+100
             bytes.copied             +200%+10000
+            bytes.processed          +200%+10000
             """),
 
     /** Changing these would change old verdicts. */

@@ -35,6 +35,9 @@ abstract class BuiltProjectFixture extends ReadCommandFixture {
 
     int runs = 1;
 
+    /** How many of those runs fail. */
+    int thrown;
+
     /** The folder of the latest build. */
     Path module;
 
@@ -64,7 +67,7 @@ abstract class BuiltProjectFixture extends ReadCommandFixture {
                 test.className(),
                 test,
                 runs,
-                0,
+                thrown,
                 run,
                 new PointCounts.Cost((runs - 1) * instructions, 0, 0),
                 later,

@@ -74,6 +74,20 @@ final class ServerGateIT {
     }
 
     @Test
+    void muchMoreWorkOutsideEveryRowIsNamedWithItsLine() throws Exception {
+        run(
+                "busier",
+                source -> source.replace("paper = \"swept\"", "for (int i = 0; i < 500_000; i++) paper = new Object()")
+                        .replace("\"opened\"", "new byte[50_000_000]"));
+
+        assertThat(CommandLineRun.of(folder, "read", "busier.counts", "--baseline", "main", "--verbose")
+                        .ends(3)
+                        .out())
+                .containsPattern("on background threads: instructions .*Kiosk.sweep\\(Kiosk.java:17\\)")
+                .containsPattern("at startup: bytes .*Kiosk.main\\(Kiosk.java:21\\)");
+    }
+
+    @Test
     void harmlessEditsPassButOneOnABackgroundThreadIsNamed() throws Exception {
         run(
                 "reworded",
@@ -93,7 +107,7 @@ final class ServerGateIT {
                 .ends(0);
 
         assertThat(result.err())
-                .contains("NOT CHECKED on its own: Kiosk.sweep", "ran 0 of 1 changed method (exit code 0)");
+                .contains("NOT CHECKED on its own: Kiosk.sweep", "ran 1 of 3 changed methods (exit code 0)");
         assertThat(Files.readString(folder.resolve("result.md"))).contains("Kiosk.sweep(Kiosk.java:17)", "sweeper");
         assertThat(new ObjectMapper()
                         .readTree(result.out())

@@ -92,6 +92,9 @@ final class ScenarioOnPlatformTest {
                 .contains("Baseline main comes from another platform (Linux, ")
                 .containsPattern("NOT CHECKED.*: file.writes\\.")
                 .contains("-550,000.0 instructions");
+        ReportDocument older = ReportDocument.read(saved.json().replace("otherPlatform", "unknownToOlderReleases"));
+        assertThat(PlatformNotes.notes(older))
+                .containsExactly("Baseline main comes from another platform (Java 17.0.15+6).");
     }
 
     private static Judged judged(String callee, Cost now) throws Exception {

@@ -12,6 +12,7 @@ import dev.postage.report.verdict.BaselineUpdate;
 import dev.postage.report.verdict.Judged;
 import dev.postage.report.verdict.Report;
 import dev.postage.report.verdict.Verdict;
+import dev.postage.report.verdict.account.ScenarioBooks;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Path;
@@ -67,7 +68,10 @@ public record ReportWriter(DocumentWriter writer, Baselines baselines, Optional<
      */
     public WrittenReport write(Report report, List<Timing> timings) throws IOException {
         ReportDocument result = ReportDocument.of(report).withTimings(timings);
-        ReportDocument document = baseline.isPresent() ? result : new Account(result).settled(false);
+        ReportDocument document =
+                baseline.isPresent() || report.judged().stream().anyMatch(ScenarioBooks::keepsOldVerdict)
+                        ? result
+                        : new Account(result).settled(false);
 
         writer.print(document, false);
         PrintStream table = writer.terminal();

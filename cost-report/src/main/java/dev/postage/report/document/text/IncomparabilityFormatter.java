@@ -42,8 +42,11 @@ public final class IncomparabilityFormatter {
         if (obstacle instanceof Obstacle.OtherFingerprint other) {
             return PlatformChange.obstaclesAmong(other.differences()).isEmpty()
                     ? List.of(
-                            reason(
-                                    "A limit on growth cannot be checked, because either your change or the platform may have moved the cost."),
+                            new Reason(
+                                    "A limit on growth cannot be checked, because either your change or the platform may have moved the cost:",
+                                    other.differences().stream()
+                                            .map(IncomparabilityFormatter::difference)
+                                            .toList()),
                             reason("Check the change on the platform of baseline " + baseline
                                     + ", and then renew it here, or keep a baseline for each platform."))
                     : conditions(other.differences(), baseline);

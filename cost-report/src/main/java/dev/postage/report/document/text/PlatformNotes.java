@@ -2,11 +2,13 @@ package dev.postage.report.document.text;
 
 import dev.postage.report.cost.Amount;
 import dev.postage.report.cost.MetricId;
+import dev.postage.report.document.Judgement;
 import dev.postage.report.document.Measured;
 import dev.postage.report.document.ReportDocument;
 import dev.postage.report.runs.Counts;
 import dev.postage.report.verdict.PlatformEffect;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Says that a baseline comes from another platform, and what that has left unchecked. */
@@ -20,7 +22,7 @@ public final class PlatformNotes {
         List<String> adjusted =
                 report.measured().stream().flatMap(PlatformNotes::adjustment).toList();
         Stream<String> general = report.measured().stream()
-                .flatMap(measured -> measured.metricDetails().otherPlatform().stream()
+                .flatMap(measured -> effect(measured).stream()
                         .flatMap(effect -> notes(
                                 effect,
                                 measured.comesFromTest()
@@ -31,6 +33,17 @@ public final class PlatformNotes {
                         general.distinct(),
                         listed("Put down to the platform, and left out of the check: ", adjusted, "."))
                 .toList();
+    }
+
+    /** JSON of earlier releases has only the baseline's JDK. */
+    private static Optional<PlatformEffect> effect(Measured measured) {
+        return measured.metricDetails()
+                .otherPlatform()
+                .or(() -> measured.judgement()
+                        .baseline()
+                        .flatMap(Judgement.Earlier::otherBuild)
+                        .map(build -> new PlatformEffect(
+                                "Java " + build.java(), List.of(), Optional.empty(), List.of(), List.of())));
     }
 
     private static Stream<String> adjustment(Measured measured) {

@@ -84,7 +84,7 @@ public final class OutsideGrowth {
     private Stream<LargeGrowth> startup() {
         Counts expected = before.scaledTo(now).startup();
         int platformPercent = judged.platform().isPresent() ? NoiseThresholds.PLATFORM_PERCENT : 0;
-        Optional<Site> cause = cause(method -> true);
+        Optional<Site> cause = cause(method -> !code.otherThreads().containsKey(method));
         return grown(LimitProfile.STARTUP, expected.map(total -> total + total / 100 * platformPercent), now.startup())
                 .stream()
                 .map(metric -> new LargeGrowth(

@@ -10,6 +10,7 @@ import dev.postage.report.cost.Phase;
 import dev.postage.report.runs.MethodKey;
 import dev.postage.report.runs.NoiseThresholds;
 import dev.postage.report.runs.Observations;
+import dev.postage.report.runs.PlatformChange;
 import dev.postage.report.runs.ServiceRow;
 import dev.postage.report.verdict.Culprits;
 import dev.postage.report.verdict.Judged;
@@ -46,6 +47,13 @@ public final class ScenarioBooks {
                 .map(before -> new ScenarioBooks(judged, before))
                 .flatMap(books -> Stream.concat(books.perMessage(), books.oneTime().stream()))
                 .toList();
+    }
+
+    /** Whether its baseline comes from a release that passed a scenario without checking it. Those did not record the system. */
+    public static boolean keepsOldVerdict(Judged judged) {
+        return judged.comparable()
+                .filter(entry -> !entry.fingerprint().entries().containsKey(PlatformChange.SYSTEM))
+                .isPresent();
     }
 
     /** The metrics in which its startup has a notice. */

@@ -88,7 +88,8 @@ public record SuiteBooks(JudgedSuite judged, Optional<SavedSuite> baseline, bool
 
     /** Whether only a waiver keeps it from failing. Growth that is too small to fail has been checked, whatever its cause. */
     private boolean isWaived(JudgedTest row) {
-        return !EnumSet.of(Waiver.SMALL, Waiver.PASSED_RERUN, Waiver.BUYS_SPEED).containsAll(row.waivers())
+        return !EnumSet.of(Waiver.SMALL, Waiver.PASSED_RERUN, Waiver.BUYS_SPEED, Waiver.OUTWEIGHED)
+                        .containsAll(row.waivers())
                 && (strict
                         || !WideLimits.check(row, judged.cost().metrics())
                                 .grown()

@@ -1,0 +1,83 @@
+package dev.postage.report.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** What the last line says was checked, and when that is too little for a pass. */
+final class ReadAccountTest extends BuiltProjectFixture {
+    private static final String MAIN =
+            "class Sku { static int weigh() { return 1; } }\nclass Unused { int tax() { return 19; } }";
+    private static final String HEAVIER = MAIN.replace("1;", "2;");
+    private static final String TESTS = """
+            import org.junit.jupiter.api.Test;
+            class SkuTest {
+                @Test void one() { int one = Sku.weigh() + 100; }
+                @Test void two() { int two = Sku.weigh() + 200; }
+            }
+            """;
+    private static final String ALL_EDITED = TESTS.replace("00", "01");
+
+    @BeforeEach
+    void saveBaseline() throws IOException {
+        build(MAIN, TESTS);
+        save();
+    }
+
+    private String check(int exitCode, String... options) {
+        return read(
+                        exitCode,
+                        Stream.concat(Stream.of(counts(), "--baseline", "main"), Stream.of(options))
+                                .toArray(String[]::new))
+                .out()
+                .replaceAll("\\s+", " ");
+    }
+
+    @Test
+    void namesWhatWasNotCheckedAndFailsOnlyOnRequest() throws IOException {
+        build(HEAVIER.replace("19", "7"), TESTS.replace("200", "201"));
+        String sums = "1 pass, 1 not checked; checked tests ran 1 of 2 changed methods";
+
+        assertThat(check(0))
+                .contains(sums, "no checked test ran it: Unused.tax(Main.java:2)", "has changed: SkuTest.two");
+        assertThat(check(4, "--require-checked", "--json", "x.json")).contains(sums);
+        assertThat(run(4, "merge", "x.json").out()).contains(sums);
+
+        build(HEAVIER, TESTS);
+        assertThat(check(0, "--require-checked")).contains("2 pass; checked tests ran 1 of 1 changed method");
+    }
+
+    @Test
+    void editedTestsAloneCannotPassChangedCode() throws IOException {
+        build(MAIN, ALL_EDITED);
+        check(0);
+
+        build(HEAVIER, ALL_EDITED);
+        assertThat(check(4)).contains("NOTHING WAS CHECKED", "2 not checked; checked tests ran 0 of 1");
+
+        turnIntoVersion5();
+        assertThat(check(0)).contains("2 not checked");
+        assertThat(read(1, counts(), "--baseline", "main", "--require-checked").err())
+                .contains("needs a baseline that lists all");
+    }
+
+    @Test
+    void failingTestsPassNoLimit() throws IOException {
+        thrown = 1;
+        build(MAIN, TESTS);
+
+        assertThat(check(4)).contains("because every test is failing", "2 not checked");
+        read(4, counts(), "--limit", "*:objects<=1");
+        read(0, counts());
+    }
+
+    @Test
+    void namesATestThatNoLongerRuns() throws IOException {
+        build(MAIN, TESTS.replace("@Test void two", "void two"));
+
+        assertThat(check(0)).contains("did not run: SkuTest.two", "1 pass, 1 more did not run");
+    }
+}

@@ -1,0 +1,84 @@
+package dev.postage.report.verdict.account;
+
+import dev.postage.agent.counts.CountsWriter;
+import dev.postage.report.baseline.BaselineFile;
+import dev.postage.report.baseline.Recorded;
+import dev.postage.report.cost.Cost;
+import dev.postage.report.cost.SuiteCost;
+import dev.postage.report.document.DocumentException;
+import dev.postage.report.document.ReportDocument;
+import dev.postage.report.document.format.TerminalReport;
+import dev.postage.report.measure.suite.SuiteGate;
+import dev.postage.report.measure.suite.SuiteReader;
+import dev.postage.report.sample.Sources;
+import dev.postage.report.sample.Workload;
+import dev.postage.report.sample.Workload.Place;
+import dev.postage.report.verdict.Judge;
+import dev.postage.report.verdict.LimitException;
+import dev.postage.report.verdict.Report;
+import dev.postage.report.verdict.ScenarioResult;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+
+/** Compares two versions of a program, a service or a suite. Each report has been through its JSON form. */
+final class Comparisons {
+    private static final String SHOP = "class Shop {\nvoid sell() {}\nvoid open() {}\nvoid ship() {} }";
+    private static final Map<String, byte[]> COMPILED = new ConcurrentHashMap<>();
+
+    private Comparisons() {}
+
+    /** @param old whether the baseline has no default limits, like the background in one of an earlier release */
+    static ReportDocument of(List<Cost> before, List<Cost> now, boolean old) throws DocumentException {
+        TreeMap<String, Recorded> entries =
+                new TreeMap<>(BaselineFile.of("main", before).scenarios());
+        if (old) {
+            entries.replaceAll((name, entry) -> new Recorded(
+                    entry.figures(),
+                    entry.coverage(),
+                    entry.fingerprint(),
+                    entry.methods(),
+                    entry.types(),
+                    entry.spread(),
+                    List.of()));
+        }
+        Judge judge = new Judge(Optional.of(new BaselineFile("main", true, entries)), List.of());
+        List<ScenarioResult> results = now.stream()
+                .<ScenarioResult>map(cost -> judge.judge(cost, List.of()))
+                .toList();
+        return ReportDocument.read(ReportDocument.of(new Report(results, false)).json());
+    }
+
+    /** Saves the baseline of a suite, and returns its text. */
+    static String save(Path folder, Workload work, Optional<Place> edited) throws IOException {
+        SuiteGate gate = new SuiteGate(folder, List.of(), Optional.empty(), Optional.of("main"), Optional.empty());
+        return Files.readString(gate.save(suite(folder, work, edited)).orElseThrow());
+    }
+
+    static ReportDocument check(Path folder, Workload work, Optional<Place> edited)
+            throws IOException, LimitException, DocumentException {
+        SuiteGate gate = new SuiteGate(folder, List.of(), Optional.of("main"), Optional.empty(), Optional.empty());
+        return ReportDocument.read(ReportDocument.of(gate.judge(suite(folder, work, edited)), false)
+                .json());
+    }
+
+    /** What a terminal shows, on one line. */
+    static String text(ReportDocument report) {
+        return TerminalReport.render(report, false).replaceAll("\\s+", " ");
+    }
+
+    private static SuiteCost suite(Path folder, Workload work, Optional<Place> edited) throws IOException {
+        String source = edited.map(place -> SHOP.replace(place.method() + "() {", place.method() + "() { new Shop();"))
+                .orElse(SHOP);
+        if (!COMPILED.containsKey(source)) {
+            COMPILED.put(source, Sources.classFiles(folder, "Shop", source).get(0));
+        }
+        CountsWriter.write(work.ofSuite(COMPILED.get(source)), folder.resolve("shop.counts"));
+        return SuiteReader.read(folder, List.of("shop.counts"));
+    }
+}
