@@ -3,6 +3,7 @@ package dev.postage.report.cli.upgrade;
 import dev.postage.report.baseline.Recorded;
 import dev.postage.report.cost.Cost;
 import dev.postage.report.cost.Measure;
+import dev.postage.report.cost.size.SizeSample;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -30,8 +31,8 @@ final class UpgradeWarnings {
      */
     List<String> sentences(boolean reported) {
         List<String> all = new ArrayList<>();
-        List<String> more = without(after.printed(), before.printed());
-        List<String> less = without(before.printed(), after.printed());
+        List<String> more = without(comparableOutput(after), before.printed());
+        List<String> less = without(comparableOutput(before), after.printed());
         if (!more.isEmpty() || !less.isEmpty()) {
             all.add("The program's output differs, so it may do different work: "
                     + Stream.of(quoted(less, before), quoted(more, after))
@@ -46,6 +47,19 @@ final class UpgradeWarnings {
                     "No count per message has grown. If the new release is slower anyway, check it with --timed or a sampling profiler.");
         }
         return all;
+    }
+
+    /** If a smaller size needed more messages with one release, only the first line is known to come from the same run. */
+    private List<String> comparableOutput(MeasuredRelease release) {
+        return messagesBySize(before).equals(messagesBySize(after))
+                ? release.printed()
+                : release.printed().stream().limit(1).toList();
+    }
+
+    private static List<Long> messagesBySize(MeasuredRelease release) {
+        return release.cost().sizes().samples().stream()
+                .map(SizeSample::messages)
+                .toList();
     }
 
     private static List<String> without(List<String> some, List<String> others) {
