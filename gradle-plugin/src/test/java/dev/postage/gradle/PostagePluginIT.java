@@ -125,7 +125,7 @@ final class PostagePluginIT {
                 .contains(
                         "\n::error ",
                         "Till.add(Till.java:1) allocates byte[]: +1 object",
-                        "Broken limits",
+                        ": each message allocates ",
                         "A message costs more than its limit");
         assertThat(report()).contains("112.0");
 

@@ -1,5 +1,7 @@
 package dev.postage.report.cost;
 
+import dev.postage.report.cost.lines.CallSites;
+import dev.postage.report.cost.lines.CallTrees;
 import dev.postage.report.cost.lines.LineCollector;
 import dev.postage.report.cost.lines.MeasuredLine;
 import dev.postage.report.lines.RecordedLine;
@@ -23,6 +25,7 @@ import java.util.Optional;
  * @param leaks what holds the retained memory; empty unless a limit on it is broken
  * @param smallerSizes the lines at each size but the largest, over the messages of its sample; empty unless they explain a curve
  * @param system the {@link SystemWork} in the steady cost
+ * @param calls the trees that the lines come from, to compare with those of another version
  */
 public record LineCosts(
         List<MeasuredLine> lines,
@@ -31,7 +34,8 @@ public record LineCosts(
         Optional<String> problem,
         Optional<Leaks> leaks,
         Map<Long, List<MeasuredLine>> smallerSizes,
-        Counts system) {
+        Counts system,
+        CallTrees calls) {
     /** The run was not made. */
     public static final LineCosts NONE = new LineCosts(List.of(), Map.of(), List.of(), Optional.empty());
 
@@ -44,7 +48,7 @@ public record LineCosts(
     /** Lines without the holders of a leak. */
     public LineCosts(
             List<MeasuredLine> lines, Map<String, Counts> owners, List<MeasuredLine> cold, Optional<String> problem) {
-        this(lines, owners, cold, problem, Optional.empty(), Map.of(), Counts.ZERO);
+        this(lines, owners, cold, problem, Optional.empty(), Map.of(), Counts.ZERO, CallTrees.NONE);
     }
 
     /** The lines of a steady cost that was counted with the agent's option {@code lines}. */
@@ -56,22 +60,39 @@ public record LineCosts(
                 Optional.empty(),
                 Optional.empty(),
                 Map.of(),
-                SystemWork.in(tree));
+                SystemWork.in(tree),
+                CallTrees.NONE);
     }
 
     /** These lines, and those of a cold start that was counted in the same way. */
     public LineCosts withCold(CallTree tree) {
-        return new LineCosts(lines, owners, LineCollector.linesOf(tree), problem, leaks, smallerSizes, system);
+        return new LineCosts(lines, owners, LineCollector.linesOf(tree), problem, leaks, smallerSizes, system, calls);
+    }
+
+    /** These lines, and their call trees. */
+    public LineCosts withCalls(CallSites steady, CallSites start) {
+        return with(new CallTrees(steady, start, calls.earlier()));
+    }
+
+    /** These lines, and the call trees of an earlier version. */
+    public LineCosts after(LineCosts earlier) {
+        return earlier.calls.equals(CallTrees.NONE)
+                ? this
+                : with(new CallTrees(calls.steady(), calls.cold(), Optional.of(earlier.calls)));
+    }
+
+    private LineCosts with(CallTrees trees) {
+        return new LineCosts(lines, owners, cold, problem, leaks, smallerSizes, system, trees);
     }
 
     /** These lines, and the holders of the retained memory. */
     public LineCosts withLeaks(Leaks found) {
-        return new LineCosts(lines, owners, cold, problem, Optional.of(found), smallerSizes, system);
+        return new LineCosts(lines, owners, cold, problem, Optional.of(found), smallerSizes, system, calls);
     }
 
     /** These lines, and those at the smaller sizes. */
     public LineCosts withSmallerSizes(Map<Long, List<MeasuredLine>> bySize) {
-        return new LineCosts(lines, owners, cold, problem, leaks, bySize, system);
+        return new LineCosts(lines, owners, cold, problem, leaks, bySize, system, calls);
     }
 
     /** The run failed for this reason. */

@@ -30,6 +30,7 @@ import dev.postage.report.cost.MetricId;
 import dev.postage.report.cost.RowKind;
 import dev.postage.report.cost.RunCosts;
 import dev.postage.report.cost.code.CodeChange;
+import dev.postage.report.cost.lines.LineCost;
 import dev.postage.report.cost.size.Complexity;
 import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.Coverage;
@@ -69,6 +70,7 @@ final class JsonMixIns {
             Map.entry(Counts.class, CountsShape.class),
             Map.entry(Allowance.class, AllowanceShape.class),
             Map.entry(MethodKey.class, MethodShape.class),
+            Map.entry(LineCost.class, SourceLineShape.class),
             Map.entry(MethodGrowth.class, GrowthShape.class),
             Map.entry(MethodSpread.class, SpreadShape.class),
             Map.entry(MethodChange.class, ChangeShape.class),
@@ -158,6 +160,17 @@ final class JsonMixIns {
             @JsonProperty("class") String className,
             @JsonProperty("method") String name,
             String descriptor) {}
+
+    private record SourceLineShape(
+            String className,
+            String method,
+            String file,
+            int line,
+            String description,
+            Counts counts,
+            Optional<LineCost> mostlyAt,
+            @OmittedIfEmpty List<String> callers,
+            @OmittedIfEmpty List<String> callees) {}
 
     private record GrowthShape(
             @JsonUnwrapped @JsonProperty(METHOD) MethodKey method,

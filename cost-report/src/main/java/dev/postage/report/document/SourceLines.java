@@ -4,10 +4,13 @@ import dev.postage.report.cost.Cost;
 import dev.postage.report.cost.Leaks;
 import dev.postage.report.cost.LineCosts;
 import dev.postage.report.cost.Metric;
+import dev.postage.report.cost.MetricId;
 import dev.postage.report.cost.lines.LineCost;
 import dev.postage.report.runs.Counts;
 import dev.postage.report.verdict.Culprits;
 import dev.postage.report.verdict.Judged;
+import dev.postage.report.verdict.account.ScenarioBooks;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -22,6 +25,7 @@ import java.util.Optional;
  * @param oldBaseline whether the scenario is compared with a baseline that has no lines
  * @param problem why the lines could not be measured
  * @param leaks what holds the retained memory; empty unless a limit on it is broken
+ * @param startup the lines behind a cold start that has a notice, or that broke a limit along with the steady cost
  */
 public record SourceLines(
         Culprits culprits,
@@ -29,7 +33,8 @@ public record SourceLines(
         Map<String, Counts> ownersByCaller,
         boolean oldBaseline,
         Optional<String> problem,
-        Optional<Leaks> leaks) {
+        Optional<Leaks> leaks,
+        Optional<Culprits> startup) {
     private static final int MAX_BY_INSTRUCTIONS = 10;
     private static final int MAX_BY_OTHER_METRIC = 3;
 
@@ -43,7 +48,7 @@ public record SourceLines(
             Map<String, Counts> ownersByCaller,
             boolean oldBaseline,
             Optional<String> problem) {
-        this(culprits, costliest, ownersByCaller, oldBaseline, problem, Optional.empty());
+        this(culprits, costliest, ownersByCaller, oldBaseline, problem, Optional.empty(), Optional.empty());
     }
 
     /** Empty unless the lines were measured, or that was tried. */
@@ -59,7 +64,16 @@ public record SourceLines(
                                 .filter(before -> before.lines().isEmpty())
                                 .isPresent(),
                         lines.problem(),
-                        lines.leaks()));
+                        lines.leaks(),
+                        startup(judged)));
+    }
+
+    private static Optional<Culprits> startup(Judged judged) {
+        List<MetricId> metrics =
+                new ArrayList<>(Culprits.mayExplain(judged) ? Culprits.brokenAtStartup(judged) : List.of());
+        metrics.addAll(ScenarioBooks.grownAtStartup(judged));
+        return Optional.of(Culprits.atStartup(judged, metrics))
+                .filter(found -> !found.lines().isEmpty());
     }
 
     private static List<LineCost> costliest(Cost cost) {

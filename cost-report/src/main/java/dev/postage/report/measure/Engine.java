@@ -143,15 +143,20 @@ public final class Engine implements AutoCloseable {
                         judged,
                         judge)
                 : judged;
-        if (!when.isForColdStartOf(steady)) {
-            return when.isFor(judged) ? withLeaks(steady, plan, listener) : steady;
-        }
+        Judged all = when.isForColdStartOf(steady)
+                ? steady.withLines(StartupLines.measure(this, plan, steady.cost(), List.of(), listener))
+                : steady;
+        return when.isFor(judged) ? withLeaks(all, plan, listener) : all;
+    }
+
+    LineCosts coldLines(ScenarioPlan plan, Cost cost, List<String> classes, Listener listener)
+            throws InterruptedException {
         try (Cleanup.Held<Cleanup> call = cleanup.hold(Cleanup::new, Cleanup::close)) {
             ScenarioRunner runner = runners.byPath(plan, new TreeShape(true, false, false), call.value());
-            return steady.withLines(new LineMeasurement(new NotifyingRunner(runner, plan, listener), request.owners())
-                    .withCold(steady.cost()));
+            return new LineMeasurement(new NotifyingRunner(runner, plan, listener), Owners.standard())
+                    .withCold(cost, classes);
         } catch (LaunchException e) {
-            return judged.withLines(LineCosts.failed(e.getMessage()));
+            return LineCosts.failed(e.getMessage());
         }
     }
 

@@ -3,6 +3,7 @@ package dev.postage.report.measure;
 import dev.postage.report.cost.Cost;
 import dev.postage.report.cost.LineCosts;
 import dev.postage.report.cost.Owners;
+import dev.postage.report.cost.lines.CallSites;
 import dev.postage.report.cost.lines.LineCollector;
 import dev.postage.report.cost.lines.MeasuredLine;
 import dev.postage.report.cost.size.SizeSample;
@@ -45,6 +46,7 @@ record LineMeasurement(NotifyingRunner runs, Owners owners) {
         try {
             CallTree tree = tree(cost, cost.figures().messages(), classes);
             return LineCosts.of(tree, owners.with(OwnCode.of(cost.runs().fingerprint())))
+                    .withCalls(CallSites.of(tree, classes), CallSites.NONE)
                     .withSmallerSizes(smallerSizes(cost, classes));
         } catch (LaunchException e) {
             runs.listener().warning("The source lines could not be measured: " + e.getMessage());
@@ -53,15 +55,18 @@ record LineMeasurement(NotifyingRunner runs, Owners owners) {
     }
 
     /** Adds the lines of the cold start to those that the cost has. If the run fails, it has only those. */
-    LineCosts withCold(Cost cost) throws InterruptedException {
+    LineCosts withCold(Cost cost, List<String> classes) throws InterruptedException {
         try {
             CallTree tree = runs.runner()
                     .withOneDate(
                             runs.plan(),
-                            () -> runs.runByLine(cost.runs().cold().n(), ownCode(cost), 0)
+                            () -> runs.runByLine(cost.runs().cold().n(), classes, 0)
                                     .paths()
                                     .whole(false));
-            return cost.lines().withCold(tree.map((method, counts) -> TimeEstimate.withoutWork(counts)));
+            CallTree counted = tree.map((method, counts) -> TimeEstimate.withoutWork(counts));
+            return cost.lines()
+                    .withCold(counted)
+                    .withCalls(cost.lines().calls().steady(), CallSites.of(counted, classes));
         } catch (LaunchException e) {
             runs.listener().warning("The source lines of the cold start could not be measured: " + e.getMessage());
             return cost.lines();

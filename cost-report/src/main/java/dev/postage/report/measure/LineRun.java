@@ -33,6 +33,6 @@ public enum LineRun {
 
     /** Whether the cold start gets such a run too. */
     boolean isForColdStartOf(Judged judged) {
-        return this != NEVER && Culprits.areInColdStart(judged);
+        return this != NEVER && StartupLines.areNeededFor(judged);
     }
 }

@@ -117,7 +117,10 @@ record ServiceMeasurement(RunnerFactory runners, Cleanup call, ScenarioPlan plan
     /** One further JVM gives the lines of all rows. If it fails, the verdicts stand without them. */
     private List<Judged> withLines(List<Judged> rows, Request request, Function<Cost, Judged> judge)
             throws InterruptedException {
-        Predicate<Judged> wanted = request.series().lines()::isFor;
+        LineRun when = request.series().lines();
+        Predicate<Judged> wanted = row -> when.isFor(row)
+                || (when.isForColdStartOf(row)
+                        && !row.cost().serviceRow().orElseThrow().isEndpoint());
         if (rows.stream().noneMatch(wanted)) {
             return rows;
         }
@@ -128,9 +131,7 @@ record ServiceMeasurement(RunnerFactory runners, Cleanup call, ScenarioPlan plan
                     byPath(any.runs().lower().n(), any.figures().messages(), LineMeasurement.ownCode(any), sizes);
             Owners owners = request.owners().with(OwnCode.of(any.runs().fingerprint()));
             return rows.stream()
-                    .map(row -> wanted.test(row)
-                            ? LineRun.apply(lines(row.cost().serviceRow().orElseThrow(), rounds, owners), row, judge)
-                            : row)
+                    .map(row -> wanted.test(row) ? LineRun.apply(lines(row, rounds, owners), row, judge) : row)
                     .toList();
         } catch (LaunchException e) {
             listener.warning("The source lines could not be measured: " + e.getMessage());
@@ -140,9 +141,13 @@ record ServiceMeasurement(RunnerFactory runners, Cleanup call, ScenarioPlan plan
         }
     }
 
-    private static LineCosts lines(ServiceRow row, Counted<LoadRound> rounds, Owners owners) {
-        return lines(row, rounds.largest(), owners)
+    private static LineCosts lines(Judged judged, Counted<LoadRound> rounds, Owners owners) {
+        ServiceRow row = judged.cost().serviceRow().orElseThrow();
+        LineCosts steady = lines(row, rounds.largest(), owners)
                 .withSmallerSizes(rounds.smaller().lines(row));
+        return !row.isEndpoint() && StartupLines.areNeededFor(judged)
+                ? steady.withCold(rounds.largest().startup())
+                : steady;
     }
 
     static LineCosts lines(ServiceRow row, LoadRound round, Owners owners) {

@@ -3,10 +3,13 @@ package dev.postage.report.verdict;
 import static dev.postage.report.runs.NoiseThresholds.MIN_CULPRIT_PERCENT;
 
 import dev.postage.report.baseline.Recorded;
+import dev.postage.report.cost.Figures;
 import dev.postage.report.cost.Metric;
 import dev.postage.report.cost.MetricId;
 import dev.postage.report.cost.MetricType;
 import dev.postage.report.cost.lines.Actions;
+import dev.postage.report.cost.lines.CallGrowth;
+import dev.postage.report.cost.lines.CallTrees;
 import dev.postage.report.cost.lines.LineCost;
 import dev.postage.report.cost.lines.LineGrowth;
 import dev.postage.report.cost.lines.MeasuredLine;
@@ -15,8 +18,13 @@ import dev.postage.report.runs.Items;
 import dev.postage.report.runs.RetainedMemory;
 import dev.postage.report.runs.SourceNames;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -24,6 +32,12 @@ import java.util.stream.Stream;
 /** Ranks the source lines of a scenario that broke limits, by their share in the metrics of those limits. */
 final class CulpritSearch {
     private static final int MAX_LINES = 5;
+
+    /** So many of them go to the worst metric, before each other metric gets one. */
+    private static final int LEADING_LINES = 2;
+
+    /** A line costs "as much as" a growth if they differ by less than one part in this many. */
+    private static final int SIMILAR_DIVISOR = 5;
 
     private final Judged judged;
     private final List<MeasuredLine> lines;
@@ -39,6 +53,55 @@ final class CulpritSearch {
     }
 
     Culprits culprits() {
+        return inCallTrees(false).orElseGet(() -> lines.isEmpty() ? Culprits.NONE : inLines());
+    }
+
+    Culprits inColdStart() {
+        return inCallTrees(true)
+                .orElseGet(() -> judged.cost().lines().cold().isEmpty() ? Culprits.NONE : inColdLines());
+    }
+
+    /** Empty unless both versions were measured by call path, and a line has grown. */
+    private Optional<Culprits> inCallTrees(boolean cold) {
+        Function<Figures, Counts> phase = cold ? Figures::cold : Figures::steady;
+        return judged.comparable()
+                .flatMap(before -> judged.cost()
+                        .lines()
+                        .calls()
+                        .growth(cold ? CallTrees::cold : CallTrees::steady)
+                        .map(calls -> parted(
+                                calls,
+                                phase.apply(judged.cost().figures()).minus(phase.apply(before.figures())),
+                                cold)))
+                .filter(found -> !found.lines().isEmpty());
+    }
+
+    private Culprits parted(CallGrowth calls, Counts growth, boolean cold) {
+        List<MetricId> metrics = broken.isEmpty() ? List.of(Metric.BYTES, Metric.INSTRUCTIONS) : broken;
+        List<LineCost> all = calls.lines();
+        Map<LineCost, MetricId> chosen = new LinkedHashMap<>();
+        BiConsumer<MetricId, Integer> choose = (metric, most) -> first(
+                        all.stream()
+                                .sorted(Comparator.comparingLong(line -> -metric.of(line.counts())))
+                                .limit(most),
+                        shareOf(growth, List.of(metric)))
+                .forEach(line -> chosen.putIfAbsent(line, metric));
+        choose.accept(metrics.get(0), LEADING_LINES);
+        metrics.forEach(metric -> choose.accept(metric, 1));
+        choose.accept(metrics.get(0), MAX_LINES);
+        List<LineCost> named = chosen.keySet().stream()
+                .limit(MAX_LINES)
+                .map(line -> calls.explained(line, chosen.get(line)::of))
+                .toList();
+        return new Culprits(named, true, missesMost(all, growth, broken), cold);
+    }
+
+    private static boolean missesMost(List<LineCost> lines, Counts growth, List<MetricId> metrics) {
+        ToDoubleFunction<Counts> share = shareOf(growth, metrics);
+        return 2 * lines.stream().map(LineCost::counts).mapToDouble(share).sum() < share.applyAsDouble(growth);
+    }
+
+    private Culprits inLines() {
         return ScenarioOnPlatform.of(judged)
                 .map(ScenarioOnPlatform::baseline)
                 .or(judged::comparable)
@@ -52,15 +115,28 @@ final class CulpritSearch {
                         () -> new Culprits(broken.isEmpty() ? allocatingRetainedTypes() : costliest(), false, false));
     }
 
-    /** A baseline has no lines of the cold start, so these are the most expensive ones. Shares are of all lines, without the JVM's start. */
-    Culprits inColdStart() {
+    /**
+     * A baseline has only the totals of the cold start. A line that costs as much as their growth is probably new, and precedes the most
+     * expensive ones. Shares are of all lines, without the JVM's start.
+     */
+    private Culprits inColdLines() {
         List<MeasuredLine> cold = judged.cost().lines().cold();
         Counts total = cold.stream().map(line -> line.recorded().total()).reduce(Counts.ZERO, Counts::plus);
         ToDoubleFunction<Counts> share = shareOf(total, broken);
         Stream<LineCost> ranked = cold.stream()
                 .map(line -> line.cost(share))
-                .sorted(Comparator.comparingDouble(line -> -share.applyAsDouble(line.counts())));
+                .sorted(Comparator.comparing((LineCost line) -> !matchesColdGrowth(line))
+                        .thenComparingDouble(line -> -share.applyAsDouble(line.counts())));
         return new Culprits(first(ranked, share), false, false, true);
+    }
+
+    private boolean matchesColdGrowth(LineCost line) {
+        MetricId metric = broken.get(0);
+        return judged.comparable()
+                .map(before -> metric.of(
+                        judged.cost().figures().cold().minus(before.figures().cold())))
+                .filter(growth -> Math.abs(metric.of(line.counts()) - growth) < growth / SIMILAR_DIVISOR)
+                .isPresent();
     }
 
     private Culprits grown(Recorded before) {
@@ -73,16 +149,14 @@ final class CulpritSearch {
         Counts growth = judged.cost().figures().steady().minus(before.figures().steady());
         ToDoubleFunction<Counts> share = shareOf(growth, ranked);
         List<LineCost> all = LineGrowth.between(before.lines(), lines, share);
-        double explained = all.stream()
-                .mapToDouble(line -> share.applyAsDouble(line.counts()))
-                .sum();
+
         List<String> labels = shared.stream().map(MetricId::label).toList();
         return new Culprits(
                 first(all.stream(), share).stream()
                         .map(line -> line.retaining(labels))
                         .toList(),
                 true,
-                !comparable.isEmpty() && 2 * explained < share.applyAsDouble(growth));
+                missesMost(all, growth, comparable));
     }
 
     /** Keeping an object takes far less work than a service's other lines vary by, so only new calls and allocations are suspects. */

@@ -1,6 +1,5 @@
 package dev.postage.report.verdict;
 
-import dev.postage.report.cost.LineCosts;
 import dev.postage.report.cost.Measure;
 import dev.postage.report.cost.MetricId;
 import dev.postage.report.cost.MetricType;
@@ -35,25 +34,26 @@ public record Culprits(List<LineCost> lines, boolean compared, boolean incomplet
         return !brokenMetrics(judged, false).isEmpty();
     }
 
-    /** Whether limits are broken, and all of them are on the cold start. */
-    public static boolean areInColdStart(Judged judged) {
-        return !mayExplain(judged) && !brokenMetrics(judged, true).isEmpty();
+    /** The metrics whose limits on the cold start are broken, the worst first. */
+    public static List<MetricId> brokenAtStartup(Judged judged) {
+        return brokenMetrics(judged, true);
     }
 
     /** The culprits of a breach whose cost was measured by line; otherwise {@link #NONE}. */
     public static Culprits of(Judged judged) {
-        LineCosts lines = judged.cost().lines();
-        if (areInColdStart(judged) && !lines.cold().isEmpty()) {
-            return new CulpritSearch(judged, brokenMetrics(judged, true)).inColdStart();
-        }
-        return mayExplain(judged) && !lines.lines().isEmpty()
+        return mayExplain(judged)
                 ? new CulpritSearch(judged, brokenMetrics(judged, false)).culprits()
-                : NONE;
+                : atStartup(judged, brokenAtStartup(judged));
+    }
+
+    /** The lines behind these metrics of the cold start; {@link #NONE} if they were not measured. */
+    public static Culprits atStartup(Judged judged, List<MetricId> metrics) {
+        return metrics.isEmpty() ? NONE : new CulpritSearch(judged, metrics).inColdStart();
     }
 
     private static List<MetricId> brokenMetrics(Judged judged, boolean cold) {
         List<LimitCheck> broken = judged.verdict() instanceof Verdict.Breach breach ? breach.broken() : List.of();
-        return broken.stream()
+        return Severity.ranked(broken).stream()
                 .map(check -> check.limit().measure())
                 .filter(measure -> (measure.phase() == Phase.COLD) == cold)
                 .map(Measure::id)

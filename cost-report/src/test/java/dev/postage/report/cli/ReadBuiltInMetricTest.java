@@ -72,7 +72,7 @@ final class ReadBuiltInMetricTest extends ReadCommandFixture {
         assertThat(read(0, FILE, "--all", "--markdown", "x.md").out())
                 .containsPattern("also per run\nshop.CartTest.test9 +2 SQL statements, 1 lock taken\n")
                 .doesNotContain(" more\n");
-        assertThat(text("x.md")).contains("\nand 2 more\n");
+        assertThat(text("x.md")).contains("\nand 2 more tests\n");
     }
 
     @Test

@@ -65,9 +65,9 @@ final class CountIT {
                         "heavier", "--at", "12,24", "--delivery", POINT, "--baseline", "main", "--json", "b.json")
                 .ends(3);
         assertThat(run.out())
-                .startsWith("Broken limits\n")
-                .contains("Lines that grew most, per message:\n    "
-                        + "Messages.handleMore(Messages.java:54) allocates byte[]: +1 object, +3 instructions");
+                .contains(
+                        ": each message allocates ",
+                        "\n  Messages.handleMore(Messages.java:54) allocates byte[]: +1 object, +3 instructions");
         assertThat(Files.readString(folder.resolve("b.json"))).contains("\"breach\"");
     }
 

@@ -130,7 +130,7 @@ final class PeersIT {
                 .ends(3)
                 .out();
 
-        assertThat(out).contains("(measured), waiting for 127.0.0.1:");
+        assertThat(out).contains(", waiting for 127.0.0.1:");
         ReportDocument saved = ReportDocument.read(Files.readString(folder.resolve("r.json")));
         assertThat(MetricFormatter.broken(saved.measured().get(0))).containsExactly(BlockedTime.ON_PEERS);
         assertThat(folder.resolve("r.html")).content().contains("Time blocked per message");
@@ -146,7 +146,7 @@ final class PeersIT {
         assertThat(CommandLineRun.of(folder, variables, console -> console.execute(command.split(" ")))
                         .ends(3)
                         .out())
-                .contains("(measured), waiting for 127.0.0.1:");
+                .contains(", waiting for 127.0.0.1:");
     }
 
     private CommandLineRun count(int delayMs, String options, String baselineOption) throws IOException {

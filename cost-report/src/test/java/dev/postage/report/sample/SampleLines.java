@@ -5,6 +5,7 @@ import dev.postage.report.baseline.BaselineFile;
 import dev.postage.report.cost.Cost;
 import dev.postage.report.cost.LineCosts;
 import dev.postage.report.cost.Owners;
+import dev.postage.report.cost.lines.CallSites;
 import dev.postage.report.runs.CallTree;
 import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.MethodKey;
@@ -59,6 +60,21 @@ public final class SampleLines {
                         call.caller(), call.method(), call.self().map(value -> value * messages)))
                 .toList());
         return cost.withLines(LineCosts.of(tree, Owners.standard()));
+    }
+
+    /** A program that runs these lines once, in a start with so many further instructions. */
+    public Cost atStartup(long instructions) throws RunException {
+        CallTree tree = new CallTree(calls);
+        return Samples.cost(
+                        "fees",
+                        Samples.consumer(1, 1, 16)
+                                .method(
+                                        "shop.Tariff",
+                                        "fee",
+                                        "()V",
+                                        Samples.counts(instructions, 0, 0),
+                                        Samples.counts(0, 0, 0)))
+                .withLines(LineCosts.NONE.withCold(tree).withCalls(CallSites.NONE, CallSites.of(tree, List.of())));
     }
 
     /** Judges these lines against a baseline. */

@@ -92,7 +92,7 @@ class ShapesIT {
         assertThat(grown.exitCode()).as(grown.out()).isEqualTo(1);
         assertThat(grown.out())
                 .contains("2.0 objects per message exceeds the limit of 1.0", "Compared with shop.TillTest#adds")
-                .contains("per message:\n  Till.add(TillTest.java:3) allocates byte[]: +1 object");
+                .contains("\nTill.add(TillTest.java:3) allocates byte[]: +1 object");
 
         Files.delete(project.resolve("src/test/TillTest.java"));
         Files.delete(project.resolve("classes/shop/TillTest.class"));

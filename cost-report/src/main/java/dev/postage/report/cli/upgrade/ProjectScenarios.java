@@ -117,7 +117,7 @@ final class ProjectScenarios {
         for (ScenarioResult result : report(configuration).results()) {
             results.add(
                     result instanceof Judged judged
-                            ? meter.withLeaks(judged(judged.cost(), module, configuration), configuration)
+                            ? meter.explained(judged(judged.cost(), module, configuration), configuration)
                             : result);
         }
         results.addAll(new Judge(Optional.ofNullable(baselines.get(module.name())), limits).vanishedEndpoints(results));

@@ -6,6 +6,7 @@ import dev.postage.report.cost.Cost;
 import dev.postage.report.document.ReportDocument;
 import dev.postage.report.document.Upgrade;
 import dev.postage.report.launch.LaunchException;
+import dev.postage.report.measure.StartupLines;
 import dev.postage.report.verdict.BlockedTimeCheck;
 import dev.postage.report.verdict.Culprits;
 import dev.postage.report.verdict.Judged;
@@ -47,14 +48,11 @@ record ReleaseComparison(MeasuredRelease before, MeasuredRelease after, ReportDo
         MeasuredRelease old = threads.before();
         MeasuredRelease present = threads.after();
         Judged judged = judged(before, old.cost(), present.cost(), limits);
-        if (Culprits.mayExplain(judged)) {
-            List<String> changed = ChangedPackages.between(old.jars(), present.jars());
-            judged = judged(before, releases.byLine(old, changed), releases.byLine(present, changed), limits);
-            judged = releases.withLeaks(judged, present);
-        } else if (old.cost().sizes().isSuperlinear() || present.cost().sizes().isSuperlinear()) {
-            List<String> changed = ChangedPackages.between(old.jars(), present.jars());
-            judged = judged(before, explained(releases, old, changed), explained(releases, present, changed), limits);
-        }
+        List<String> changed = ChangedPackages.between(old.jars(), present.jars());
+        Cost oldCost = explained(releases, old, changed, judged);
+        Cost newCost = explained(releases, present, changed, judged);
+        judged = judged(before, oldCost, newCost.withLines(newCost.lines().after(oldCost.lines())), limits);
+        judged = releases.withLeaks(judged, present);
         judged = blockedTime(releases, old, present, limits).applyTo(judged);
         JarChanges changes = new JarChanges(old.jars(), present.jars());
         List<String> notes = new ArrayList<>(changes.notes());
@@ -75,10 +73,14 @@ record ReleaseComparison(MeasuredRelease before, MeasuredRelease after, ReportDo
                 ReportDocument.of(new Report(List.of(judged), false)).of(upgrade));
     }
 
-    /** A cost that grows faster than the size names its lines, even if no limit is broken. */
-    private static Cost explained(ReleaseMeasurements releases, MeasuredRelease release, List<String> packages)
+    /** The cost with the lines that the report will name. One that grows faster than the size names them even if no limit is broken. */
+    private static Cost explained(
+            ReleaseMeasurements releases, MeasuredRelease release, List<String> packages, Judged judged)
             throws LaunchException, InterruptedException {
-        return release.cost().sizes().isSuperlinear() ? releases.byLine(release, packages) : release.cost();
+        Cost cost = Culprits.mayExplain(judged) || release.cost().sizes().isSuperlinear()
+                ? releases.byLine(release, packages)
+                : release.cost();
+        return StartupLines.areNeededFor(judged) ? releases.withColdLines(release, cost, packages) : cost;
     }
 
     private static Judged judged(String name, Cost before, Cost after, List<ScopedLimit> limits) {

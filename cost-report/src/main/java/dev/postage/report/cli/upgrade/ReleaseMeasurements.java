@@ -130,6 +130,17 @@ public final class ReleaseMeasurements {
     }
 
     /**
+     * The same cost of a release, with the lines of its cold start.
+     *
+     * @throws LaunchException if the release cannot be prepared
+     */
+    Cost withColdLines(MeasuredRelease release, Cost cost, List<String> packages)
+            throws LaunchException, InterruptedException {
+        prepare(release.version());
+        return cost.withLines(meter.coldLines(release.plan(), cost, packages));
+    }
+
+    /**
      * Finds what holds the memory if the release that was prepared last has broken a limit on retained memory.
      *
      * @throws LaunchException if the JVM cannot be measured

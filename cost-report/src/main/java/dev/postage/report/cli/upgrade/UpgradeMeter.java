@@ -18,6 +18,7 @@ import dev.postage.report.measure.MessageCount;
 import dev.postage.report.measure.PlannedScenario;
 import dev.postage.report.measure.Request;
 import dev.postage.report.measure.RunSeries;
+import dev.postage.report.measure.StartupLines;
 import dev.postage.report.measure.heap.LeakFinder;
 import dev.postage.report.measure.timing.SecondOpinion;
 import dev.postage.report.measure.timing.Subject;
@@ -76,6 +77,25 @@ record UpgradeMeter(Session session, RunSeries series, MessageCount messages, bo
     }
 
     /**
+     * Adds the lines of the cold start to those that a cost has.
+     *
+     * @throws LaunchException if the JVM cannot be measured; a program that fails is a result
+     */
+    LineCosts coldLines(ScenarioPlan plan, Cost cost, List<String> classes)
+            throws LaunchException, InterruptedException {
+        return coldLines(session.engine(), plan, cost, classes);
+    }
+
+    private LineCosts coldLines(Engine engine, ScenarioPlan plan, Cost cost, List<String> classes)
+            throws InterruptedException {
+        try (engine;
+                ConsoleProgress progress = session.progress()) {
+            progress.begins(1);
+            return StartupLines.measure(engine, plan, cost, classes, progress);
+        }
+    }
+
+    /**
      * Measures without checking any limit.
      *
      * @throws LaunchException when nothing can be measured; a program that fails is a result
@@ -114,14 +134,16 @@ record UpgradeMeter(Session session, RunSeries series, MessageCount messages, bo
         return withLeaks(judged, plan, Optional.empty());
     }
 
-    /** The same for a scenario of a project. */
-    Judged withLeaks(Judged judged, Configuration configuration) throws LaunchException, InterruptedException {
+    /** The same for a scenario of a project, which also gets the lines of its cold start if that has grown. */
+    Judged explained(Judged judged, Configuration configuration) throws LaunchException, InterruptedException {
         for (ConfiguredScenario scenario : configuration.scenarios()) {
             if (scenario.name().equals(judged.scenario())) {
-                return withLeaks(
-                        judged,
-                        withoutLimits(scenario).plan(),
-                        Optional.of(new ScenarioSelection(configuration, List.of(scenario))));
+                ScenarioPlan plan = withoutLimits(scenario).plan();
+                ScenarioSelection selection = new ScenarioSelection(configuration, List.of(scenario));
+                Judged withCold = StartupLines.areNeededFor(judged) && !plan.isService()
+                        ? judged.withLines(coldLines(engine(selection), plan, judged.cost(), List.of()))
+                        : judged;
+                return withLeaks(withCold, plan, Optional.of(selection));
             }
         }
         return judged;

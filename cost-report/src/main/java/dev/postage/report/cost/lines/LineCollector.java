@@ -22,7 +22,7 @@ public final class LineCollector {
     /** The bodies of lambdas, as javac and Kotlin name them. */
     private static final Pattern LAMBDA = Pattern.compile("lambda\\$(.+)\\$[0-9]+|(.+?)\\$lambda[$-].*");
 
-    private static final String LOCKS = "locks";
+    static final String LOCKS = "locks";
 
     private final Map<LineCost, Sums> lines = new LinkedHashMap<>();
 

@@ -2,6 +2,7 @@ package dev.postage.report.cost.lines;
 
 import dev.postage.report.runs.Counts;
 import java.util.Collection;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -10,10 +11,12 @@ import java.util.Optional;
  * @param className binary name with dots
  * @param method as the class file names it; for a lambda, the method that contains it
  * @param file the name of the source file, without a folder
- * @param line from 1
+ * @param line from 1; 0, with an empty file, if the class has no line numbers
  * @param description what in the line costs most, such as {@code calls String.matches}; empty for its own instructions
  * @param counts a total over the messages of the steady cost
  * @param mostlyAt where most of the cost arises, if this line only makes other lines run
+ * @param callers the methods on the line's costliest call path, outermost first; empty unless two call trees were compared
+ * @param callees the methods that follow it on that path
  */
 public record LineCost(
         String className,
@@ -22,11 +25,29 @@ public record LineCost(
         int line,
         String description,
         Counts counts,
-        Optional<LineCost> mostlyAt) {
+        Optional<LineCost> mostlyAt,
+        List<String> callers,
+        List<String> callees) {
+
+    /** A line without a call path. */
+    public LineCost(
+            String className,
+            String method,
+            String file,
+            int line,
+            String description,
+            Counts counts,
+            Optional<LineCost> mostlyAt) {
+        this(className, method, file, line, description, counts, mostlyAt, List.of(), List.of());
+    }
 
     /** The line as a stack trace names it, which IDEs turn into a link: {@code Tariff.fee(Tariff.java:42)}. */
     public String position() {
-        return className.substring(className.lastIndexOf('.') + 1) + "." + method + "(" + file + ":" + line + ")";
+        return methodName() + (file.isEmpty() ? "" : "(" + file + ":" + line + ")");
+    }
+
+    String methodName() {
+        return className.substring(className.lastIndexOf('.') + 1) + "." + method;
     }
 
     /** The same line with only the standard metrics and those with these labels. */
@@ -35,6 +56,10 @@ public record LineCost(
     }
 
     LineCost with(String otherDescription, Counts otherCounts, Optional<LineCost> otherLine) {
-        return new LineCost(className, method, file, line, otherDescription, otherCounts, otherLine);
+        return new LineCost(className, method, file, line, otherDescription, otherCounts, otherLine, callers, callees);
+    }
+
+    LineCost onPath(List<String> above, List<String> below) {
+        return new LineCost(className, method, file, line, description, counts, mostlyAt, List.copyOf(above), below);
     }
 }

@@ -50,7 +50,9 @@ final class Findings {
     }
 
     private static Stream<Finding> culprits(Measured measured) {
-        List<LineCost> lines = measured.culprits().lines();
+        List<LineCost> lines = measured.culprits().lines().stream()
+                .filter(line -> !line.file().isEmpty())
+                .toList();
         // without a baseline, the further lines are merely expensive
         Stream<LineCost> suspects = measured.culprits().compared()
                 ? lines.stream().flatMap(line -> Stream.concat(Stream.of(line), line.mostlyAt().stream()))

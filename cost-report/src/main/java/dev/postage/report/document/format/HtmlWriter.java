@@ -56,9 +56,12 @@ final class HtmlWriter {
         if (block instanceof Block.Labelled labelled) {
             return labelled(labelled, title);
         }
+        if (block instanceof Block.Explanation explanation) {
+            return blocks(List.of(new Block.Paragraph(explanation.text())), "");
+        }
         if (block instanceof Block.Subsection subsection) {
             Html content = blocks(subsection.content(), subsection.name()).inBlock("div class=\"subsection\"");
-            return Html.text(subsection.name()).inBlock("h3").then(content);
+            return Html.text(subsection.heading().plain()).inBlock("h3").then(content);
         }
         if (block instanceof Block.Details details) {
             Html content =

@@ -35,7 +35,7 @@ record MarkdownWriter(boolean abridged, int visibleRows) {
         MarkdownWriter writer = section.prominence() == Prominence.PROBLEM
                 ? new MarkdownWriter(abridged, MAX_VISIBLE_IN_PROBLEM)
                 : this;
-        String content = capped(visible(section.content()), writer::blocks);
+        String content = capped(visible(section.content()), "part", writer::blocks);
         return section.prominence().inMarkdown() == Display.FOLDED
                 ? fold(title, content)
                 : "#### " + title + "\n\n" + content;
@@ -46,8 +46,11 @@ record MarkdownWriter(boolean abridged, int visibleRows) {
         if (block instanceof Block.Paragraph paragraph) {
             return line(paragraph.text());
         }
+        if (block instanceof Block.Explanation explanation) {
+            return line(explanation.text());
+        }
         if (block instanceof Block.Items list) {
-            return capped(list.items(), items -> join(items, item -> "- " + line(item), ""));
+            return capped(list.items(), list.noun(), items -> join(items, item -> "- " + line(item), ""));
         }
         if (block instanceof Table whole) {
             Table table = whole.withoutEmptyColumns();
@@ -55,14 +58,14 @@ record MarkdownWriter(boolean abridged, int visibleRows) {
             int columns = table.columns();
             List<Table.Row> rows =
                     table.rows().stream().filter(row -> !row.isEmpty()).toList();
-            return capped(rows, some -> header + join(some, row -> row(row, columns), ""));
+            return capped(rows, table.noun(), some -> header + join(some, row -> row(row, columns), ""));
         }
         if (block instanceof Block.Labelled labelled) {
             return (labelled.label().isEmpty() ? "" : line(Text.of(labelled.label())) + "\n")
                     + blocks(labelled.content());
         }
         if (block instanceof Block.Subsection subsection) {
-            return line(Text.code(subsection.name()).in(Tone.STRONG)) + "\n" + blocks(subsection.content());
+            return line(subsection.heading()) + "\n" + blocks(subsection.content());
         }
         return "";
     }
@@ -78,12 +81,12 @@ record MarkdownWriter(boolean abridged, int visibleRows) {
                 .toList();
     }
 
-    private <T> String capped(List<T> all, Function<List<T>, String> write) {
+    private <T> String capped(List<T> all, String noun, Function<List<T>, String> write) {
         if (all.size() <= visibleRows) {
             return write.apply(all);
         }
         List<T> rest = all.subList(visibleRows, all.size());
-        String more = Content.andMore(rest.size());
+        String more = Content.andMore(rest.size(), noun);
         return write.apply(all.subList(0, visibleRows)) + "\n"
                 + (abridged ? more + "\n" : fold(more, write.apply(rest)));
     }

@@ -47,8 +47,11 @@ public final class TerminalReport {
                         oneScreen ? 1 : failures,
                         screen -> new TerminalWriter(coloured, screen)
                                 .write(screen.sections(sections))
-                                .write(ending(page, hint(report)))
-                                .text());
+                                .text(),
+                        screen -> "\n"
+                                + new TerminalWriter(coloured, screen)
+                                        .write(ending(page, hint(report)))
+                                        .text());
     }
 
     private static List<String> hint(ReportDocument report) {

@@ -7,7 +7,9 @@ import dev.postage.report.document.layout.Table;
 import dev.postage.report.document.layout.Text;
 import dev.postage.report.document.layout.Tone;
 import dev.postage.report.document.text.PlainText;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 
 /** Prints sections and blocks as lines of text. Each line ends with a line feed and has no trailing blanks. */
 public final class TerminalWriter {
@@ -15,6 +17,7 @@ public final class TerminalWriter {
     private static final String RESET = "\u001b[0m";
 
     private final StringBuilder out = new StringBuilder();
+    private final Set<Block> explained = new HashSet<>();
     private final boolean coloured;
     private final Screen screen;
 
@@ -57,8 +60,10 @@ public final class TerminalWriter {
         for (Block block : screen.blocks(blocks)) {
             if (block instanceof Block.Paragraph paragraph) {
                 sentence(paragraph.text(), indent);
+            } else if (block instanceof Block.Explanation explanation && explained.add(block)) {
+                sentence(explanation.text(), indent);
             } else if (block instanceof Block.Items list) {
-                items(list.items(), indent);
+                items(list.noun(), list.items().stream().distinct().toList(), indent);
             } else if (block instanceof Table table) {
                 table(table, indent);
             } else if (block instanceof Block.Labelled labelled) {
@@ -68,7 +73,7 @@ public final class TerminalWriter {
                 blocks(labelled.content(), indent + INDENT);
             } else if (block instanceof Block.Subsection subsection) {
                 gap();
-                sentence(Text.of(subsection.name()).in(Tone.STRONG), indent);
+                sentence(subsection.heading(), indent);
                 blocks(subsection.content(), indent + INDENT);
             } else if (block instanceof Block.Gap) {
                 gap();
@@ -76,24 +81,24 @@ public final class TerminalWriter {
         }
     }
 
-    private void items(List<Text> items, String indent) {
-        int shown = screen.shown(items.size());
+    private void items(String noun, List<Text> items, String indent) {
+        int shown = screen.shown(items.size(), noun);
         items.subList(0, shown).forEach(item -> sentence(item, indent));
-        omitted(items.size() - shown, indent);
+        omitted(items.size() - shown, noun, indent);
     }
 
     private void table(Table table, String indent) {
         int rows = table.rows().size();
-        int shown = table.isRuled() ? rows : screen.shown(rows);
+        int shown = table.isRuled() ? rows : screen.shown(rows, table.noun());
         new TextTable(table.firstRows(shown).withoutEmptyColumns(), screen.columns() - indent.length(), this::paint)
                 .lines()
                 .forEach(row -> line(indent + row));
-        omitted(rows - shown, indent);
+        omitted(rows - shown, table.noun(), indent);
     }
 
-    private void omitted(int entries, String indent) {
+    private void omitted(int entries, String noun, String indent) {
         if (entries > 0) {
-            sentence(Text.of(Content.andMore(entries)).in(Tone.FAINT), indent);
+            sentence(Text.of(Content.andMore(entries, noun)).in(Tone.FAINT), indent);
         }
     }
 

@@ -46,8 +46,10 @@ public final class TestOutput {
                         ? write(report, verbose, Screen.UNLIMITED).text()
                         : Screen.fit(
                                 failures,
-                                screen ->
-                                        write(report, false, screen).write(hint).text())));
+                                screen -> write(report, false, screen).text(),
+                                screen -> new TerminalWriter(false, screen)
+                                        .write(hint)
+                                        .text())));
     }
 
     /** A line that names the old baseline entry that a renamed test was compared with. */

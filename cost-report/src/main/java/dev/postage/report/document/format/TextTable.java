@@ -4,6 +4,7 @@ import dev.postage.report.document.layout.Cell;
 import dev.postage.report.document.layout.Table;
 import dev.postage.report.document.layout.Text;
 import dev.postage.report.document.layout.Tone;
+import dev.postage.report.document.text.MethodNames;
 import dev.postage.report.document.text.PlainText;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -125,7 +126,7 @@ final class TextTable {
         StringBuilder line = new StringBuilder();
         int column = 0;
         for (Cell cell : row) {
-            String shown = cell.span() == 1 ? PlainText.shortened(shown(cell), widths[column]) : shown(cell);
+            String shown = cell.span() == 1 ? MethodNames.fitted(shown(cell), widths[column]) : shown(cell);
             String padding = " ".repeat(Math.max(0, width(column, cell.span()) - PlainText.width(shown)));
             String painted = paint.apply(Text.of(shown).in(cell.text().tone()));
             line.append(cell.isNumber() ? padding + painted : painted + padding).append(" ".repeat(GAP));
@@ -140,6 +141,6 @@ final class TextTable {
 
     private static String shown(Cell cell) {
         String text = PlainText.printable(cell.text().plain());
-        return cell.kind() == Cell.Kind.NAME ? PlainText.shortened(text, MAX_NAME_WIDTH) : text;
+        return cell.kind() == Cell.Kind.NAME ? MethodNames.fitted(text, MAX_NAME_WIDTH) : text;
     }
 }

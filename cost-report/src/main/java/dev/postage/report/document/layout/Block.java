@@ -8,6 +8,7 @@ public sealed interface Block
         permits Table,
                 LineCharts,
                 Block.Paragraph,
+                Block.Explanation,
                 Block.Items,
                 Block.Labelled,
                 Block.Subsection,
@@ -19,8 +20,15 @@ public sealed interface Block
     /** A paragraph, which is one line in a terminal. */
     record Paragraph(Text text) implements Block {}
 
-    /** A bulleted list, which a terminal prints as plain lines. */
-    record Items(List<Text> items) implements Block {}
+    /** A paragraph that only helps to read the facts, and is the first to go if a terminal lacks room. */
+    record Explanation(Text text) implements Block {}
+
+    /**
+     * A bulleted list, which a terminal prints as plain lines.
+     *
+     * @param noun what one item is, to say what a shortened list omits
+     */
+    record Items(String noun, List<Text> items) implements Block {}
 
     /**
      * Content introduced by a label. A terminal indents it.
@@ -29,8 +37,14 @@ public sealed interface Block
      */
     record Labelled(String label, List<Block> content) implements Block {}
 
-    /** The part of a section that is about one scenario or group, headed by its name. */
-    record Subsection(String name, List<Block> content) implements Block {}
+    /** The part of a section that is about one scenario or group, headed by its name and a headline, which may be empty. */
+    record Subsection(String name, String headline, List<Block> content) implements Block {
+        public Text heading() {
+            return Text.code(name)
+                    .then(headline.isEmpty() ? "" : ": " + headline)
+                    .in(Tone.STRONG);
+        }
+    }
 
     /** A blank line in a terminal. The other formats space their blocks themselves. */
     record Gap() implements Block {}

@@ -6,6 +6,9 @@ import java.util.Locale;
 
 /** Collects blocks. Lists and labelled content are left out if they are empty. Not thread-safe. */
 public final class Content {
+    /** The noun of the lists and tables that a failure shortens last. */
+    public static final String BROKEN_LIMIT = "broken limit";
+
     private final List<Block> blocks = new ArrayList<>();
 
     public Content add(Block block) {
@@ -26,17 +29,28 @@ public final class Content {
         return add(new Block.Paragraph(Text.of(text)));
     }
 
-    /** Adds list items, continuing the list if the last block is one. */
+    public Content explanation(String text) {
+        return add(new Block.Explanation(Text.of(text)));
+    }
+
+    /** Adds notes. */
     public Content items(List<Text> items) {
+        return items("note", items);
+    }
+
+    /** Adds list items, continuing the last block if it is a list with the same noun. */
+    public Content items(String noun, List<Text> items) {
         if (items.isEmpty()) {
             return this;
         }
         List<Text> all = new ArrayList<>(items);
-        if (!blocks.isEmpty() && blocks.get(blocks.size() - 1) instanceof Block.Items earlier) {
+        if (!blocks.isEmpty()
+                && blocks.get(blocks.size() - 1) instanceof Block.Items earlier
+                && earlier.noun().equals(noun)) {
             blocks.remove(blocks.size() - 1);
             all.addAll(0, earlier.items());
         }
-        return add(new Block.Items(List.copyOf(all)));
+        return add(new Block.Items(noun, List.copyOf(all)));
     }
 
     public Content items(Tone tone, List<String> lines) {
@@ -58,12 +72,12 @@ public final class Content {
     /** Adds the first {@code most} rows of a table, and says how many more it has. */
     public Content firstRows(Table table, int most) {
         int more = table.rows().size() - most;
-        return more <= 0 ? add(table) : add(table.firstRows(most)).paragraph(andMore(more));
+        return more <= 0 ? add(table) : add(table.firstRows(most)).paragraph(andMore(more, table.noun()));
     }
 
     /** The line that ends a list which was cut short. */
-    public static String andMore(int omitted) {
-        return String.format(Locale.ROOT, "and %,d more", omitted);
+    public static String andMore(int omitted, String noun) {
+        return String.format(Locale.ROOT, "and %,d more %s%s", omitted, noun, omitted == 1 ? "" : "s");
     }
 
     public Content indented(Content content) {
@@ -71,7 +85,7 @@ public final class Content {
     }
 
     public Content subsection(String name, Content content) {
-        return add(new Block.Subsection(name, content.blocks()));
+        return add(new Block.Subsection(name, "", content.blocks()));
     }
 
     public boolean isEmpty() {

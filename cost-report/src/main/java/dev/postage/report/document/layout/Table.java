@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -13,6 +14,8 @@ public final class Table implements Block {
     private final Row groups = new Row();
     private final Row header = new Row();
     private final List<Row> rows = new ArrayList<>();
+
+    private Optional<String> noun = Optional.empty();
 
     private Table(boolean ruled) {
         this.ruled = ruled;
@@ -26,6 +29,23 @@ public final class Table implements Block {
     /** A supporting table, whose header a terminal prints dimmed. */
     public static Table light() {
         return new Table(false);
+    }
+
+    /** Sets what one row is, if the headings do not say so. */
+    public Table listing(String what) {
+        noun = Optional.of(what);
+        return this;
+    }
+
+    /** What one row is, to say what a shortened table omits. By default, the first word of the heading above the names. */
+    public String noun() {
+        return noun.or(() -> header.cells.stream()
+                        .filter(cell -> !cell.isNumber())
+                        .findFirst()
+                        .map(cell -> cell.text().plain())
+                        .filter(heading -> heading.matches("[a-z]+( or .*)?"))
+                        .map(heading -> heading.replaceFirst(" .*", "")))
+                .orElse("row");
     }
 
     public boolean isRuled() {
@@ -87,6 +107,7 @@ public final class Table implements Block {
 
     private Table copy(List<Row> kept, Function<Row, List<Cell>> cells) {
         Table copy = new Table(ruled);
+        copy.noun = noun;
         copy.groups.cells.addAll(cells.apply(groups));
         copy.header.cells.addAll(cells.apply(header));
         kept.forEach(row -> copy.row().cells.addAll(cells.apply(row)));

@@ -7,11 +7,11 @@ import dev.postage.report.cost.size.Curve;
 import dev.postage.report.document.Measured;
 import dev.postage.report.document.ReportDocument;
 import dev.postage.report.document.SizeDetails;
+import dev.postage.report.document.TestSuite;
 import dev.postage.report.document.text.Breaches;
 import dev.postage.report.document.text.MetricFormatter;
 import dev.postage.report.verdict.Limit;
 import dev.postage.report.verdict.LimitCheck;
-import dev.postage.report.verdict.LimitCheck.Outcome;
 import dev.postage.report.verdict.Origin;
 import java.util.ArrayList;
 import java.util.List;
@@ -51,12 +51,10 @@ final class Advice {
                 + limit.measure().displayName() + "<=" + actual.key() + "'";
     }
 
-    /** The same for the suites of a report. */
-    static String toAcceptSuites(ReportDocument report) {
-        List<Limit> broken = report.suites().stream()
-                .flatMap(suite -> suite.limits(Outcome.BROKEN).stream())
-                .flatMap(check -> check.limit().stream())
-                .toList();
+    /** The same for the suites of a report, given their broken limits in the order in which it shows them. */
+    static String toAcceptSuites(ReportDocument report, List<TestSuite.Check> shown) {
+        List<Limit> broken =
+                shown.stream().flatMap(check -> check.limit().stream()).toList();
         if (report.upgrade().isPresent()) {
             // a limit for '*' would loosen the gate for every other test too
             return toAccept(

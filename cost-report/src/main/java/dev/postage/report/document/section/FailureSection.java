@@ -4,11 +4,14 @@ import dev.postage.report.cost.MetricId;
 import dev.postage.report.document.Judgement.Word;
 import dev.postage.report.document.Measured;
 import dev.postage.report.document.ReportDocument;
+import dev.postage.report.document.layout.Block;
 import dev.postage.report.document.layout.Content;
 import dev.postage.report.document.layout.Prominence;
 import dev.postage.report.document.layout.Section;
+import dev.postage.report.document.layout.Text;
 import dev.postage.report.document.layout.Tone;
 import dev.postage.report.document.text.Breaches;
+import dev.postage.report.document.text.Headline;
 import dev.postage.report.document.text.MetricFormatter;
 import dev.postage.report.verdict.Culprits;
 import dev.postage.report.verdict.LimitCheck;
@@ -25,11 +28,15 @@ final class FailureSection {
         for (Measured measured : report.measured()) {
             List<LimitCheck> broken = Breaches.ranked(measured);
             if (!broken.isEmpty()) {
-                Content limits = SizeDiagnosis.opening(measured)
-                        .add(Diagnosis.of(measured))
-                        .add(LimitSections.broken(broken, Sides.of(report, measured), SizeSections.atSize(measured)));
-                Breaches.widened(broken).ifPresent(limits::paragraph);
-                content.subsection(measured.name(), limits.add(where(report, measured, verbose)));
+                Content limits = Diagnosis.of(measured)
+                        .gap()
+                        .add(LimitSections.broken(broken, Sides.of(report, measured), SizeSections.atSize(measured)))
+                        .add(Diagnosis.sideEffects(measured));
+                Breaches.widened(broken).ifPresent(limits::explanation);
+                content.add(new Block.Subsection(
+                        measured.name(),
+                        Headline.of(measured),
+                        limits.add(where(report, measured, verbose)).blocks()));
             }
         }
         List<String> advice = breaches(report)
@@ -39,7 +46,7 @@ final class FailureSection {
         if (!advice.isEmpty()) {
             advice.forEach(content.gap()::paragraph);
         }
-        return content.toSection("Broken limits", Tone.BAD, Prominence.PROBLEM);
+        return new Section(Text.of("Broken limits").in(Tone.BAD), "", false, Prominence.PROBLEM, content.blocks());
     }
 
     /** The paths, statements or types behind a breach, and its source lines. If no line can be blamed, the methods that grew most. */

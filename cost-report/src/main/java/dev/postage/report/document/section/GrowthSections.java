@@ -8,6 +8,7 @@ import dev.postage.report.document.layout.Prominence;
 import dev.postage.report.document.layout.Section;
 import dev.postage.report.document.layout.Text;
 import dev.postage.report.document.layout.Tone;
+import dev.postage.report.document.text.Breaches;
 import dev.postage.report.document.text.GrowthFormatter;
 import dev.postage.report.verdict.LargeGrowth;
 import java.util.List;
@@ -29,7 +30,8 @@ final class GrowthSections {
     }
 
     static Content notices(Measured measured) {
-        return items(measured.name() + ": ", measured.metricDetails().notices());
+        return items(measured.name() + ": ", measured.metricDetails().notices())
+                .indented(Breaches.ranked(measured).isEmpty() ? Blame.atStartup(measured) : new Content());
     }
 
     /** The growth outside the rows of all suites that fails, or else that which does not. */

@@ -2,50 +2,44 @@ package dev.postage.report.document.section;
 
 import dev.postage.report.baseline.SuiteLimits;
 import dev.postage.report.cost.Amount;
-import dev.postage.report.cost.Measure;
 import dev.postage.report.cost.MetricId;
 import dev.postage.report.cost.MetricType;
+import dev.postage.report.cost.Phase;
 import dev.postage.report.document.Measured;
 import dev.postage.report.document.layout.Text;
 import dev.postage.report.document.text.Breaches;
+import dev.postage.report.document.text.Headline;
 import dev.postage.report.document.text.MetricFormatter;
 import dev.postage.report.document.text.Numbers;
 import dev.postage.report.verdict.LimitCheck;
-import java.math.BigDecimal;
-import java.math.RoundingMode;
 import java.util.Comparator;
 import java.util.List;
-import java.util.function.Function;
+import java.util.Set;
 
 /** Puts broken limits into words if their cost is far higher than the instructions suggest. */
 final class HiddenCosts {
-    private static final BigDecimal MEGABYTE = BigDecimal.valueOf(1 << 20);
+    private static final Set<MetricType> HIDDEN =
+            Set.of(MetricType.BYTES_DIRECT, MetricType.SOCKET_ROUND_TRIPS, MetricType.WAITS);
 
     private HiddenCosts() {}
 
-    static List<Text> offHeap(Measured measured) {
-        return sentence(
-                measured, MetricType.BYTES_DIRECT, check -> "allocates " + size(check.actual()) + " off the heap");
-    }
-
-    /** Empty if statements or calls explain them, which say more. */
-    static List<Text> roundTrips(Measured measured) {
+    /** Without the one in the headline, and without round trips that statements or calls explain. */
+    static List<Text> of(Measured measured) {
         boolean explained = MetricFormatter.broken(measured).stream().anyMatch(SuiteLimits::isOperation);
-        return explained
-                ? List.of()
-                : sentence(
-                        measured,
-                        MetricType.SOCKET_ROUND_TRIPS,
-                        check ->
-                                "waits for " + counted(check.actual(), "round trip", "round trips") + insteadOf(check));
+        return Breaches.strictest(Breaches.ranked(measured)).stream()
+                .skip(1)
+                .filter(check ->
+                        check.classes().isEmpty() && check.limit().measure().phase() == Phase.STEADY)
+                .filter(check -> HIDDEN.contains(metric(check).type()))
+                .filter(check -> !explained || metric(check).type() != MetricType.SOCKET_ROUND_TRIPS)
+                .map(check -> Text.of("Also, " + Headline.clause(check))
+                        .then(place(measured, metric(check)))
+                        .then("."))
+                .toList();
     }
 
-    static List<Text> waits(Measured measured) {
-        return sentence(
-                measured,
-                MetricType.WAITS,
-                check -> "causes " + counted(check.actual(), "sleep or timeout", "sleeps or timeouts")
-                        + insteadOf(check));
+    private static MetricId metric(LimitCheck check) {
+        return check.limit().measure().id();
     }
 
     /** A heap dump omits the fields of {@code Class} objects, so it may show no holder for what new classes retain. */
@@ -61,29 +55,6 @@ final class HiddenCosts {
                 .toList();
     }
 
-    private static List<Text> sentence(Measured measured, MetricType type, Function<LimitCheck, String> predicate) {
-        MetricId metric = MetricId.parse(type.key()).orElseThrow();
-        return Breaches.strictest(Breaches.ranked(measured)).stream()
-                .filter(check -> check.limit().measure().equals(Measure.steady(metric)))
-                .map(check -> Text.of("Each message " + predicate.apply(check))
-                        .then(place(measured, metric))
-                        .then("."))
-                .toList();
-    }
-
-    private static String insteadOf(LimitCheck check) {
-        return check.before()
-                .map(before -> " instead of " + Numbers.brief(Numbers.value(before)))
-                .orElse("");
-    }
-
-    private static String size(Amount amount) {
-        BigDecimal bytes = Numbers.value(amount);
-        return bytes.compareTo(MEGABYTE) < 0
-                ? counted(amount, "byte", "bytes")
-                : Numbers.brief(bytes.divide(MEGABYTE, 1, RoundingMode.HALF_UP)) + " MB";
-    }
-
     private static String counted(Amount amount, String singular, String plural) {
         String number = Numbers.brief(Numbers.value(amount));
         return number + " " + (number.equals("1") ? singular : plural);
@@ -93,6 +64,7 @@ final class HiddenCosts {
         return measured.culprits().lines().stream()
                 .filter(line -> metric.of(line.counts()) > 0)
                 .max(Comparator.comparingLong(line -> metric.of(line.counts())))
+                .filter(line -> !Blame.of(measured).named().contains(line))
                 .map(line -> Text.of("; see ").then(Text.code(line.position())))
                 .orElse(Text.EMPTY);
     }

@@ -43,7 +43,7 @@ final class LeakHolders {
         holders.stream()
                 .skip(MAX_SENTENCES)
                 .forEach(holder -> paths.add(path(holder.path()).then(": " + amounts(holder, measured))));
-        Content content = new Content().labelled("Paths to the retained memory:", new Content().items(paths));
+        Content content = new Content().labelled("Paths to the retained memory:", new Content().items("path", paths));
         leaks(measured)
                 .flatMap(Leaks::problem)
                 .ifPresent(problem -> content.paragraph(

@@ -43,7 +43,7 @@ final class LimitSections {
 
     /** Each measure with its values and its strictest limit, and then the further limits on the same measures. */
     static Table broken(List<LimitCheck> ranked, Sides sides, String atSize) {
-        Table table = Table.light();
+        Table table = Table.light().listing(Content.BROKEN_LIMIT);
         boolean steady =
                 ranked.stream().allMatch(check -> check.limit().measure().phase() == Phase.STEADY);
         table.header()

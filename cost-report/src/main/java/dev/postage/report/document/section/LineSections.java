@@ -8,9 +8,6 @@ import dev.postage.report.document.SourceLines;
 import dev.postage.report.document.layout.Cell;
 import dev.postage.report.document.layout.Content;
 import dev.postage.report.document.layout.Table;
-import dev.postage.report.document.layout.Text;
-import dev.postage.report.document.text.Breaches;
-import dev.postage.report.document.text.LineFormatter;
 import dev.postage.report.document.text.MetricFormatter;
 import dev.postage.report.document.text.MetricWords;
 import dev.postage.report.verdict.Culprits;
@@ -29,7 +26,7 @@ final class LineSections {
 
     private LineSections() {}
 
-    /** The lines behind one scenario's broken limits; empty if it has none. */
+    /** The lines behind one scenario's broken limits that its {@link Diagnosis} does not name. */
     public static Content culprits(Measured measured) {
         boolean knowsLine = LeakHolders.holders(measured).stream()
                 .limit(1)
@@ -47,12 +44,7 @@ final class LineSections {
 
     private static Content lines(Measured measured) {
         Culprits culprits = measured.culprits();
-        Content lines = new Content()
-                .items(
-                        MethodTables.largestFirst(culprits.lines(), LineCost::counts, Breaches.leadingMetric(measured))
-                                .stream()
-                                .map(line -> text(measured, line))
-                                .toList());
+        Content lines = new Content().items("line", Blame.of(measured).rest());
         Content content = new Content().labelled(label(measured), lines);
         if (culprits.cold()) {
             return content;
@@ -61,18 +53,21 @@ final class LineSections {
             content.paragraph(INCOMPLETE);
         }
         if (!culprits.lines().isEmpty() && measured.sourceLines().orElseThrow().oldBaseline()) {
-            content.paragraph(NO_LINES_IN_BASELINE);
+            content.explanation(NO_LINES_IN_BASELINE);
         }
-        measured.sourceLines().flatMap(LineSections::whyNone).ifPresent(content::paragraph);
+        measured.sourceLines()
+                .filter(all -> culprits.lines().isEmpty())
+                .flatMap(LineSections::whyNone)
+                .ifPresent(content::paragraph);
         return content;
     }
 
     private static String label(Measured measured) {
+        if (measured.culprits().compared()) {
+            return "Other lines that grew" + (measured.culprits().cold() ? " in the cold start:" : ", per message:");
+        }
         if (measured.culprits().cold()) {
             return "Your most expensive lines in the start and the first message:";
-        }
-        if (measured.culprits().compared()) {
-            return "Lines that grew most, per message:";
         }
         return brokeOnlyRetained(measured) ? "Lines that allocate the retained types:" : "Your most expensive lines:";
     }
@@ -81,15 +76,6 @@ final class LineSections {
         return lines.problem()
                 .map(problem -> "The run that finds the source lines failed: " + problem)
                 .or(() -> lines.costliest().isEmpty() ? Optional.of(NO_LINES) : Optional.empty());
-    }
-
-    private static Text text(Measured measured, LineCost line) {
-        Text text = Text.code(line.position()).then(LineFormatter.afterPosition(measured, line));
-        return line.mostlyAt()
-                .map(other -> text.then(", mostly where ")
-                        .then(Text.code(other.position()))
-                        .then(other.description().isEmpty() ? " runs" : LineFormatter.description(other)))
-                .orElse(text);
     }
 
     /** A table of the most expensive lines; empty unless they were measured. */

@@ -61,7 +61,7 @@ record Overview(ReportDocument report, boolean brief) {
         Content rest = new Content();
         blocks.subList(gaps[MAX_CAUSES], gaps[causes]).forEach(rest::add);
         return List.of(
-                first.toSection(all.title().plain(), Tone.BAD, all.prominence()),
+                first.toSection(all.title().plain(), Tone.BAD, all.prominence()).withRemark(all.remark()),
                 rest.toSection("Further causes", Tone.BAD, Prominence.DETAIL));
     }
 

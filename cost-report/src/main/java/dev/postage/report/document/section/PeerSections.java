@@ -15,6 +15,7 @@ import dev.postage.report.document.layout.Section;
 import dev.postage.report.document.layout.Table;
 import dev.postage.report.document.layout.Text;
 import dev.postage.report.document.layout.Tone;
+import dev.postage.report.document.text.Breaches;
 import dev.postage.report.document.text.Durations;
 import dev.postage.report.document.text.Numbers;
 import dev.postage.report.document.text.PlainText;
@@ -65,10 +66,13 @@ final class PeerSections {
 
     private static Text blocked(Measured measured, LimitCheck check) {
         Optional<ItemGrowth> peer = grownMost(measured, BlockedTime.ON_PEERS);
-        Text time = Text.of("A message is blocked for " + duration(check.actual())
-                + check.before()
-                        .map(before -> " instead of " + duration(before))
-                        .orElse("") + " (measured)");
+        Text time = Text.of(
+                Breaches.ranked(measured).get(0).limit().measure().id().type().isMeasured()
+                        ? "That time was measured with a clock"
+                        : "A message is blocked for " + duration(check.actual())
+                                + check.before()
+                                        .map(before -> " instead of " + duration(before))
+                                        .orElse("") + " (measured)");
         return grownMost(measured, BlockedTime.ON_SQL)
                 .filter(statement ->
                         2 * statement.more() >= peer.map(ItemGrowth::more).orElse(0L))
@@ -98,7 +102,7 @@ final class PeerSections {
 
     private static String onlyIn(List<String> kinds, List<String> others) {
         return PlainText.abridged(
-                kinds.stream().filter(kind -> !others.contains(kind)).toList(), ", ", 2);
+                kinds.stream().filter(kind -> !others.contains(kind)).toList(), ", ", 2, "option");
     }
 
     /** @param verbose whether every peer and statement is listed */

@@ -1,11 +1,11 @@
 package dev.postage.report.document.section;
 
-import dev.postage.report.cost.Metric;
 import dev.postage.report.cost.MetricId;
 import dev.postage.report.cost.MetricType;
 import dev.postage.report.cost.lines.LineCost;
 import dev.postage.report.document.Measured;
 import dev.postage.report.document.layout.Text;
+import dev.postage.report.document.text.Breaches;
 import dev.postage.report.document.text.MetricFormatter;
 import dev.postage.report.verdict.ItemGrowth;
 import java.util.Comparator;
@@ -17,6 +17,14 @@ final class SharedLocks {
     private static final int MAX_NAMED = 2;
 
     private SharedLocks() {}
+
+    /** Whether a lock is the worst part of the failure, and not a side effect of more work. */
+    static boolean lead(Measured measured) {
+        return Breaches.ranked(measured).stream()
+                .limit(1)
+                .map(check -> check.limit().measure().id().type())
+                .anyMatch(type -> type == MetricType.LOCKS_SHARED || type == MetricType.LOCKS_INSTRUCTIONS);
+    }
 
     /** At most one sentence. A new lock comes first, because it also explains the work that is done under it. */
     static List<Text> of(Measured measured) {
@@ -47,11 +55,9 @@ final class SharedLocks {
     }
 
     private static Text heldLonger(Measured measured, MetricId metric) {
-        boolean moreWork = MetricFormatter.broken(measured).contains(Metric.INSTRUCTIONS);
+
         return listed("More work runs under the shared lock ", locks(measured, metric), 1)
                 .then(listed(", taken at ", lines(measured, metric), 1))
-                .then(listed(
-                        "; the work grew most at ", moreWork ? lines(measured, Metric.INSTRUCTIONS) : List.of(), 1))
                 .then(".");
     }
 
@@ -67,6 +73,8 @@ final class SharedLocks {
         return measured.culprits().lines().stream()
                 .filter(line -> measured.culprits().compared() && metric.of(line.counts()) > 0)
                 .sorted(Comparator.comparingLong(line -> -metric.of(line.counts())))
+                // a line that only leads to the lock does not take it
+                .filter(line -> line.callees().isEmpty())
                 .map(LineCost::position)
                 .toList();
     }

@@ -3,6 +3,7 @@ package dev.postage.report.document.section;
 import dev.postage.report.document.JarChange;
 import dev.postage.report.document.Measured;
 import dev.postage.report.document.ReportDocument;
+import dev.postage.report.document.text.PlainText;
 import java.util.List;
 import java.util.Optional;
 
@@ -13,8 +14,15 @@ import java.util.Optional;
  * @param now the version of the new release, or else {@code now}
  */
 record Sides(String before, String now) {
+    private static final int MAX_WIDTH = 24;
+
     /** For a table that covers several baselines. */
     static final Sides UNNAMED = new Sides("baseline", "now");
+
+    Sides {
+        before = PlainText.shortened(before, MAX_WIDTH);
+        now = PlainText.shortened(now, MAX_WIDTH);
+    }
 
     static Sides of(ReportDocument report, Measured measured) {
         return report.upgrade().isPresent() ? new Sides(measured.judgement().baselineName(), now(report)) : UNNAMED;

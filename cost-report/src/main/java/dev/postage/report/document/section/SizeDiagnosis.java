@@ -6,7 +6,6 @@ import dev.postage.report.cost.size.Curve;
 import dev.postage.report.cost.size.Formula;
 import dev.postage.report.document.Measured;
 import dev.postage.report.document.SizeDetails;
-import dev.postage.report.document.layout.Block;
 import dev.postage.report.document.layout.Content;
 import dev.postage.report.document.layout.Text;
 import dev.postage.report.document.layout.Tone;
@@ -38,11 +37,17 @@ public final class SizeDiagnosis {
     public record WorseClass(Curve curve, Text sentence) {}
 
     /** The sentences that open a failure; empty for a scenario without sizes. */
-    static Content opening(Measured measured) {
+    static List<Text> sentences(Measured measured) {
+        return worseClasses(measured).stream()
+                .limit(MAX_SENTENCES)
+                .map(WorseClass::sentence)
+                .toList();
+    }
+
+    /** What the worst class will cost at a larger size. */
+    static Content outlook(Measured measured) {
         Content content = new Content();
-        List<WorseClass> worse = worseClasses(measured);
-        worse.stream().limit(MAX_SENTENCES).forEach(each -> content.add(new Block.Paragraph(each.sentence())));
-        worse.stream()
+        worseClasses(measured).stream()
                 .findFirst()
                 .flatMap(first -> prediction(measured.scaling().orElseThrow(), first.curve()))
                 .ifPresent(content::paragraph);
@@ -179,7 +184,7 @@ public final class SizeDiagnosis {
                                 explained.contains(metric) || metric.type().isTime());
     }
 
-    /** The lines behind the broken classes that the {@link #opening} has no room for. */
+    /** The lines behind the broken classes that the {@link #sentences} have no room for. */
     static Content furtherLines(Measured measured) {
         Map<String, Text> byPlace = new LinkedHashMap<>();
         Breaches.ranked(measured).stream()
@@ -188,7 +193,8 @@ public final class SizeDiagnosis {
         worseClasses(measured).stream().limit(MAX_SENTENCES).forEach(named -> byPlace.remove(place(named.curve())));
 
         return new Content()
-                .labelled("Other lines that grow too fast:", new Content().items(List.copyOf(byPlace.values())));
+                .labelled(
+                        "Other lines that grow too fast:", new Content().items("line", List.copyOf(byPlace.values())));
     }
 
     /** Why the counts settle none of these limits on classes, and what to do about it. */

@@ -61,7 +61,7 @@ final class StatementChanges {
                                 .then(edits(change)))
                         .toList());
         if (changes.size() > MAX_STATEMENTS) {
-            list.paragraph(Content.andMore(changes.size() - MAX_STATEMENTS));
+            list.paragraph(Content.andMore(changes.size() - MAX_STATEMENTS, "statement"));
         }
         return new Content().labelled("SQL statements that have changed:", list);
     }

@@ -1,5 +1,6 @@
 package dev.postage.report.document.section;
 
+import dev.postage.report.cost.Metric;
 import dev.postage.report.document.ChangedCode;
 import dev.postage.report.document.ReportDocument;
 import dev.postage.report.document.TestSuite;
@@ -12,10 +13,14 @@ import dev.postage.report.document.layout.Text;
 import dev.postage.report.document.layout.Tone;
 import dev.postage.report.document.section.SuiteTables.CheckRow;
 import dev.postage.report.document.text.CauseFormatter;
+import dev.postage.report.document.text.Headline;
+import dev.postage.report.document.text.MetricWords;
 import dev.postage.report.document.text.PlainText;
 import dev.postage.report.verdict.ExitCode;
 import dev.postage.report.verdict.LimitCheck.Outcome;
+import dev.postage.report.verdict.Severity;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -48,10 +53,46 @@ final class SuiteFailures {
             content.gap().add(remainder);
         }
         if (!content.isEmpty()) {
-            content.gap().paragraph(Advice.toAcceptSuites(report));
+            content.gap().paragraph(Advice.toAcceptSuites(report, failures.checks()));
         }
         return content.toSection(
-                report.hasOnlySuites() ? "Broken limits" : "Broken limits in tests", Tone.BAD, Prominence.PROBLEM);
+                        report.hasOnlySuites() ? "Broken limits" : "Broken limits in tests",
+                        Tone.BAD,
+                        Prominence.PROBLEM)
+                .withRemark(failures.size());
+    }
+
+    /** In the order of the tables. */
+    private List<TestSuite.Check> checks() {
+        return Stream.concat(
+                        causes.keySet().stream().map(code -> explained.getOrDefault(code, List.of())),
+                        Stream.of(unexplained))
+                .flatMap(rows -> SuiteTables.ranked(rows).stream())
+                .map(CheckRow::check)
+                .toList();
+    }
+
+    /** The worst growth, for the first line; empty without a baseline. */
+    private String size() {
+        return checks().stream()
+                .filter(check -> check.baseline()
+                        .filter(before -> before.compareTo(check.actual()) < 0)
+                        .isPresent())
+                .min(Comparator.comparingInt((TestSuite.Check check) ->
+                                Severity.rank(check.measure().id()))
+                        .thenComparing(check -> !isMoreWork(check))
+                        .thenComparing(SuiteTables.LARGEST_CHANGE_FIRST))
+                .map(check -> "at worst "
+                        + (isMoreWork(check)
+                                ? Headline.work(check.actual(), check.baseline())
+                                : MetricWords.change(
+                                        check.measure().id(), check.baseline().orElseThrow(), check.actual())))
+                .orElse("");
+    }
+
+    private static boolean isMoreWork(TestSuite.Check check) {
+        return check.measure().id() == Metric.INSTRUCTIONS
+                && check.baseline().orElseThrow().difference() > 0;
     }
 
     /** How many different causes fail the suites. All failures without a known cause count as one. */
@@ -111,6 +152,6 @@ final class SuiteFailures {
                 ? new Content()
                 : new Content()
                         .paragraph("Also changed, but less likely the cause: "
-                                + PlainText.abridged(names, ", ", MAX_ALTERNATIVES));
+                                + PlainText.abridged(names, ", ", MAX_ALTERNATIVES, "change"));
     }
 }

@@ -57,7 +57,7 @@ final class SuiteMetrics {
         tests.stream().limit(all ? tests.size() : MAX_TESTS).forEach(test -> addRow(table, test));
         Content content = new Content().gap().add(table);
         int more = tests.size() - table.rows().size();
-        return more == 0 ? content : content.paragraph(Content.andMore(more));
+        return more == 0 ? content : content.paragraph(Content.andMore(more, "test"));
     }
 
     /** What a test is sorted by, worked out once for each of thousands. */

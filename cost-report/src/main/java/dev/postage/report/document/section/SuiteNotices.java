@@ -48,7 +48,7 @@ final class SuiteNotices {
                         .map(notice -> headline(notice).then(largest(notice)))
                         .toList());
         if (notices.size() > MAX_BRIEF) {
-            content.paragraph(Content.andMore(notices.size() - MAX_BRIEF));
+            content.paragraph(Content.andMore(notices.size() - MAX_BRIEF, "change"));
         }
         if (!notices.isEmpty() && !upgrade) {
             content.paragraph("To accept this growth, save the baseline again.");

@@ -109,7 +109,7 @@ final class SuiteSections {
         }
         top.gap().add(tables.costs(tests.subList(0, Math.min(maxTests, tests.size())), metrics));
         if (tests.size() > maxTests) {
-            top.paragraph(Content.andMore(tests.size() - maxTests) + " that cost less"
+            top.paragraph(Content.andMore(tests.size() - maxTests, "test") + " that cost less"
                     + (upgrade ? "" : "; 'postage read --all' lists them here"));
             rest.ifPresent(content -> content.add(tables.costs(tests.subList(maxTests, tests.size()), metrics)));
         }

@@ -9,13 +9,16 @@ import dev.postage.report.document.Amounts;
 import dev.postage.report.document.TestSuite;
 import dev.postage.report.document.TestSuite.Test;
 import dev.postage.report.document.layout.Cell;
+import dev.postage.report.document.layout.Content;
 import dev.postage.report.document.layout.Table;
 import dev.postage.report.document.layout.Text;
-import dev.postage.report.document.text.Breaches;
 import dev.postage.report.document.text.FormattedLimitCheck;
 import dev.postage.report.document.text.LimitFormatter;
 import dev.postage.report.document.text.Numbers;
 import dev.postage.report.document.text.PlainText;
+import dev.postage.report.verdict.LimitCheck;
+import dev.postage.report.verdict.Severity;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -28,7 +31,7 @@ import java.util.stream.Stream;
 final class SuiteTables {
     /** Without a baseline, the largest value comes first. */
     static final Comparator<TestSuite.Check> LARGEST_CHANGE_FIRST = Comparator.comparing(
-                    (TestSuite.Check check) -> Breaches.factor(check.actual(), check.baseline()))
+                    (TestSuite.Check check) -> Severity.factor(check.actual(), check.baseline()))
             .thenComparing(TestSuite.Check::actual, Amount::compareTo)
             .reversed();
 
@@ -159,14 +162,15 @@ final class SuiteTables {
 
     /** A table of checked limits, which may belong to several suites. */
     static Table checks(List<CheckRow> rows) {
-        Table table = Table.light();
+        Table table = Table.light()
+                .listing(
+                        rows.stream().allMatch(row -> row.check().outcome() == LimitCheck.Outcome.BROKEN)
+                                ? Content.BROKEN_LIMIT
+                                : "count");
         table.header()
                 .text(heading(rows.stream().map(row -> row.check().descriptor())), "per run")
                 .numbers("before", "now", "change", "limit");
-        for (CheckRow each : rows.stream()
-                .sorted(Comparator.comparing((CheckRow row) -> !row.leads())
-                        .thenComparing(CheckRow::check, LARGEST_CHANGE_FIRST))
-                .toList()) {
+        for (CheckRow each : ranked(rows)) {
             TestSuite.Check check = each.check();
             FormattedLimitCheck numbers =
                     FormattedLimitCheck.of(check.measure(), check.actual(), check.baseline(), check.allowed());
@@ -176,6 +180,20 @@ final class SuiteTables {
                     .numbers(check.limit().map(LimitFormatter::bound).orElse(numbers.allowed()));
         }
         return table;
+    }
+
+    /** Queries and waits lead, and otherwise the largest change. Instructions come second at the latest. */
+    static List<CheckRow> ranked(List<CheckRow> rows) {
+        List<CheckRow> ranked = new ArrayList<>(rows);
+        ranked.sort(Comparator.comparing((CheckRow row) -> !row.leads())
+                .thenComparingInt(row -> Severity.rank(row.check().measure().id()))
+                .thenComparing(CheckRow::check, LARGEST_CHANGE_FIRST));
+        int work =
+                ranked.stream().map(row -> row.check().measure().id()).toList().indexOf(Metric.INSTRUCTIONS);
+        if (work > 1) {
+            ranked.add(1, ranked.remove(work));
+        }
+        return ranked;
     }
 
     /** The name that limits match, with the parameters if the method is overloaded. */

@@ -11,10 +11,12 @@ import dev.postage.report.document.ReportDocument;
 import dev.postage.report.document.layout.Content;
 import dev.postage.report.document.layout.Prominence;
 import dev.postage.report.document.layout.Section;
+import dev.postage.report.document.layout.Text;
 import dev.postage.report.document.layout.Tone;
 import dev.postage.report.document.text.Breaches;
 import dev.postage.report.document.text.ExactnessFormatter;
 import dev.postage.report.document.text.FormattedLimitCheck;
+import dev.postage.report.document.text.Headline;
 import dev.postage.report.document.text.LineFormatter;
 import dev.postage.report.document.text.MetricFormatter;
 import dev.postage.report.document.text.MetricWords;
@@ -63,24 +65,10 @@ public final class TestSections {
     }
 
     private static Content result(ReportDocument report, Measured measured, boolean verbose) {
-        List<LimitCheck> strictest = Breaches.strictest(Breaches.ranked(measured));
-        // build tools repeat the first line in their summary, so it should say what is wrong
-        Content content = SizeDiagnosis.opening(measured)
-                .items(
-                        Tone.PLAIN,
-                        strictest.stream()
-                                .map(check -> breach(check, SizeSections.atSize(measured)))
-                                .toList());
-        Breaches.widened(strictest).ifPresent(content::paragraph);
         boolean breach = measured.verdict() == Word.BREACH;
+        Content content = Breaches.ranked(measured).isEmpty() ? new Content() : limits(measured);
         if (breach) {
-            measured.culprits().lines().stream()
-                    .flatMap(line -> LineFormatter.netChange(measured, line).stream())
-                    .findFirst()
-                    .ifPresent(net -> content.paragraph("Net change per message: " + net));
-            content.add(Diagnosis.of(measured))
-                    .add(FailureSection.where(report, measured, verbose))
-                    .paragraph(Advice.toAccept(report, measured));
+            content.add(FailureSection.where(report, measured, verbose)).paragraph(Advice.toAccept(report, measured));
         }
         if (!breach || verbose) {
             // two windows of a server's run always differ a little
@@ -96,6 +84,27 @@ public final class TestSections {
             measured.scaling()
                     .ifPresent(details -> content.indented(SizeSections.formulas(details, Sides.of(report, measured))));
         }
+        return content;
+    }
+
+    /** Build tools repeat the first line in their summary, so it says what is worst, and by how much. */
+    private static Content limits(Measured measured) {
+        List<LimitCheck> strictest = Breaches.strictest(Breaches.ranked(measured));
+        List<Text> sentences = strictest.stream()
+                .map(check -> Text.of(breach(check, SizeSections.atSize(measured))))
+                .toList();
+        // the sentence on a worse class also names its line
+        int first = SizeDiagnosis.sentences(measured).isEmpty() ? 1 : 0;
+        Content content = new Content();
+        sentences.subList(0, first).forEach(worst -> content.paragraph(worst.plain() + Headline.workAndTime(measured)));
+        measured.culprits().lines().stream()
+                .flatMap(line -> LineFormatter.netChange(measured, line).stream())
+                .findFirst()
+                .ifPresent(net -> content.paragraph("Net change per message: " + net));
+        content.add(Diagnosis.of(measured))
+                .items(Content.BROKEN_LIMIT, sentences.subList(first, sentences.size()))
+                .add(Diagnosis.sideEffects(measured));
+        Breaches.widened(strictest).ifPresent(content::explanation);
         return content;
     }
 

@@ -18,10 +18,12 @@ import dev.postage.report.document.text.MethodNames;
 import dev.postage.report.document.text.MetricFormatter;
 import dev.postage.report.document.text.Numbers;
 import dev.postage.report.document.text.ThreadNotes;
+import dev.postage.report.verdict.MethodGrowth;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
-/** Names the method behind growth that no line of a handler shows, because it is on another thread. */
+/** Names the method behind growth that no line of a handler shows, usually because it is on another thread. */
 final class ThreadGrowth {
     private ThreadGrowth() {}
 
@@ -32,7 +34,8 @@ final class ThreadGrowth {
             return List.of(uncounted(measured));
         }
         return broken.contains(Metric.INSTRUCTIONS)
-                ? outsideLines(measured).stream().toList()
+                ? outsideLines(measured).or(() -> withoutLines(measured)).stream()
+                        .toList()
                 : List.of();
     }
 
@@ -81,9 +84,24 @@ final class ThreadGrowth {
                 .filter(growth ->
                         !Owners.standard().ownerOf(growth.method().className()).equals(Owners.JDK))
                 .findFirst()
-                .map(growth -> Cells.method(growth.method())
-                        .then(" runs "
-                                + Numbers.perMessage(new Amount(growth.more().instructions(), measured.messages()))
-                                + " more instructions per message."));
+                .map(growth -> sentence(growth, measured));
+    }
+
+    /** The table of methods may have room only for those of the JDK, so the program's own is named first. */
+    private static Optional<Text> withoutLines(Measured measured) {
+        Stream<MethodGrowth> outsideLibraries = measured.grown().stream()
+                .filter(growth ->
+                        Owners.standard().ownerOf(growth.method().className()).equals(Owners.APPLICATION));
+        return Stream.concat(measured.grownOwn().stream(), outsideLibraries)
+                .filter(growth -> growth.more().instructions() > 0
+                        && Blame.of(measured).named().isEmpty())
+                .findFirst()
+                .map(growth -> sentence(growth, measured));
+    }
+
+    private static Text sentence(MethodGrowth growth, Measured measured) {
+        return Cells.method(growth.method())
+                .then(" runs " + Numbers.perMessage(new Amount(growth.more().instructions(), measured.messages()))
+                        + " more instructions per message.");
     }
 }

@@ -48,9 +48,11 @@ public final class UnjudgedSections {
                         measured -> measured.verdict() == Word.NOT_COMPARABLE && !repeatsItsService(report, measured),
                         UnjudgedSections::notComparable),
                 new Content()
-                        .indented(new Content().items(withoutBaseline))
+                        .indented(new Content().items("scenario", withoutBaseline))
                         .toSection("No baseline", Tone.WARNING, Prominence.PROBLEM),
-                new Content().indented(new Content().items(failed)).toSection("Failed", Tone.BAD, Prominence.PROBLEM));
+                new Content()
+                        .indented(new Content().items("scenario", failed))
+                        .toSection("Failed", Tone.BAD, Prominence.PROBLEM));
     }
 
     private static Section section(

@@ -31,7 +31,7 @@ final class UpgradeSections {
                 .map(jar -> Text.code(jar.toString()).in(jar.named() ? Tone.STRONG : Tone.PLAIN))
                 .toList();
         return new Content()
-                .indented(new Content().items(jars))
+                .indented(new Content().items("jar", jars))
                 .toSection("Jars that differ", Tone.STRONG, Prominence.DETAIL);
     }
 
@@ -63,7 +63,8 @@ final class UpgradeSections {
         if (Sides.release(report).isEmpty() && !upgrade.jars().isEmpty()) {
             warnings.add("Jars that differ: "
                     + PlainText.abridged(
-                            upgrade.jars().stream().map(JarChange::toString).toList(), ", ", MAX_JARS) + ".");
+                            upgrade.jars().stream().map(JarChange::toString).toList(), ", ", MAX_JARS, "jar")
+                    + ".");
         }
         return warnings;
     }

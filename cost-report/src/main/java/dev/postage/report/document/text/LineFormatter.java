@@ -1,11 +1,15 @@
 package dev.postage.report.document.text;
 
 import dev.postage.report.cost.Amount;
+import dev.postage.report.cost.Measure;
 import dev.postage.report.cost.Metric;
 import dev.postage.report.cost.MetricId;
 import dev.postage.report.cost.MetricType;
+import dev.postage.report.cost.Phase;
 import dev.postage.report.cost.lines.LineCost;
 import dev.postage.report.document.Measured;
+import dev.postage.report.verdict.Culprits;
+import dev.postage.report.verdict.LargeGrowth;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -21,6 +25,9 @@ public final class LineFormatter {
 
     private static final int MAX_METRICS = 3;
 
+    /** What a terminal has left for a line after its indent. */
+    private static final int WIDTH = 116;
+
     /** A net change of at least this share of a line's growth would only repeat that line. */
     private static final int SIMILAR_PERCENT = 90;
 
@@ -28,12 +35,37 @@ public final class LineFormatter {
 
     /** One of a scenario's culprits, in one line. The result must be escaped before it is printed. */
     public static String culprit(Measured measured, LineCost line) {
-        return line.position() + afterPosition(measured, line);
+        return line.position() + afterPosition(measured, measured.culprits(), line);
     }
 
-    /** What follows the position in {@link #culprit}. */
-    public static String afterPosition(Measured measured, LineCost line) {
-        return description(line) + ": " + amounts(measured, line);
+    /** What follows the position of one of these culprits. Further metrics are left out if they would need a second line. */
+    public static String afterPosition(Measured measured, Culprits culprits, LineCost line) {
+        long messages = culprits.cold() ? 1 : measured.messages();
+        for (int most = MAX_METRICS; ; most--) {
+            String text = description(line) + ": "
+                    + amounts(
+                            shown(measured, culprits, line).limit(most),
+                            metric -> new Amount(metric.of(line.counts()), messages),
+                            culprits.compared());
+            if (most == 1 || PlainText.width(line.position() + text) <= WIDTH) {
+                return text;
+            }
+        }
+    }
+
+    /** The metric that these culprits are ranked by. */
+    public static MetricId leadingMetric(Measured measured, Culprits culprits) {
+        Stream<MetricId> limited = Breaches.ranked(measured).stream()
+                .map(check -> check.limit().measure())
+                .filter(measure -> measure.phase() == Phase.COLD)
+                .map(Measure::id);
+        Stream<MetricId> noticed = measured.metricDetails().notices().stream()
+                .filter(growth -> growth.part() == LargeGrowth.Part.STARTUP)
+                .map(LargeGrowth::metric);
+        return Stream.concat(limited, noticed)
+                .filter(metric -> culprits.cold())
+                .findFirst()
+                .orElseGet(() -> Breaches.leadingMetric(measured));
     }
 
     /** The description after a space; empty if there is none. */
@@ -44,9 +76,10 @@ public final class LineFormatter {
     /** The change of the whole message in the metrics that are shown for a line, if savings elsewhere offset much of its growth. */
     public static Optional<String> netChange(Measured measured, LineCost line) {
         return measured.before()
-                .filter(before -> measured.culprits().compared())
+                .filter(before ->
+                        measured.culprits().compared() && !measured.culprits().cold())
                 .flatMap(before -> {
-                    List<MetricId> metrics = shown(measured, line)
+                    List<MetricId> metrics = shown(measured, measured.culprits(), line)
                             .filter(before.metrics()::contains)
                             .toList();
                     Function<MetricId, Amount> net =
@@ -59,26 +92,21 @@ public final class LineFormatter {
                 });
     }
 
-    private static String amounts(Measured measured, LineCost line) {
-        long messages = measured.culprits().cold() ? 1 : measured.messages();
-        return amounts(
-                shown(measured, line),
-                metric -> new Amount(metric.of(line.counts()), messages),
-                measured.culprits().compared());
-    }
-
     private static String amounts(Stream<MetricId> metrics, Function<MetricId, Amount> cost, boolean signed) {
         return metrics.map(metric -> amount(metric, cost.apply(metric), signed)).collect(Collectors.joining(", "));
     }
 
-    private static Stream<MetricId> shown(Measured measured, LineCost line) {
-        boolean signed = measured.culprits().compared();
-        MetricId leading = Breaches.leadingMetric(measured);
+    private static Stream<MetricId> shown(Measured measured, Culprits culprits, LineCost line) {
+        boolean signed = culprits.compared();
+        MetricId leading = leadingMetric(measured, culprits);
         return Stream.concat(
                         MetricFormatter.broken(measured).stream(),
                         Stream.of(leading, Metric.BLOCKS, Metric.INSTRUCTIONS))
                 .distinct()
                 .filter(metric -> metric.of(line.counts()) != 0)
+                .filter(metric -> metric.type() != MetricType.LOCKS_INSTRUCTIONS
+                        || metric.equals(leading)
+                        || line.counts().instructions() == 0)
                 .sorted(Comparator.comparing((MetricId metric) -> !metric.equals(leading))
                         .thenComparingInt(metric -> LAST.indexOf(metric.type())))
                 .filter(metric -> !metric.type().isTime() || metric.equals(leading))

@@ -68,6 +68,12 @@ public final class PlainText {
                 : String.join(separator, items.subList(0, most)) + " and " + Numbers.whole(more) + " more";
     }
 
+    /** The same, saying what the others are: {@code a, b and 3 more jars}. */
+    public static String abridged(List<String> items, String separator, int most, String noun) {
+        int more = items.size() - most;
+        return abridged(items, separator, most) + (more <= 0 ? "" : " " + noun + (more == 1 ? "" : "s"));
+    }
+
     private static String fitting(String text, int width) {
         StringBuilder fitting = new StringBuilder();
         int left = width;

@@ -30,7 +30,7 @@ public final class ServerTestNotes {
                 .toList();
         return others.isEmpty()
                 ? Optional.empty()
-                : Optional.of("The server also handled " + PlainText.abridged(others, ", ", MAX_NAMES)
+                : Optional.of("The server also handled " + PlainText.abridged(others, ", ", MAX_NAMES, "request")
                         + ". To count that too, set requests = \"*\" in @MessageCost.");
     }
 

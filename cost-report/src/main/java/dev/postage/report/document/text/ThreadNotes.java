@@ -70,7 +70,7 @@ public final class ThreadNotes {
     }
 
     private static String names(Stream<String> pools) {
-        return PlainText.abridged(pools.distinct().map(ThreadNotes::name).toList(), ", ", MAX_NAMES);
+        return PlainText.abridged(pools.distinct().map(ThreadNotes::name).toList(), ", ", MAX_NAMES, "thread pool");
     }
 
     /** The name of a pool for people. Virtual threads usually have none. */

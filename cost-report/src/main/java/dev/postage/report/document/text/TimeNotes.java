@@ -63,7 +63,7 @@ public final class TimeNotes {
         return methods.isEmpty()
                 ? Optional.empty()
                 : Optional.of("The estimated time leaves out native code whose cost is unknown: "
-                        + PlainText.abridged(methods, ", ", MAX_NAMED) + ".");
+                        + PlainText.abridged(methods, ", ", MAX_NAMED, "method") + ".");
     }
 
     /** A line for each scenario whose default limit on instructions is waived. */

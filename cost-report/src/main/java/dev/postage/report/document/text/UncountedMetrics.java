@@ -29,7 +29,7 @@ public final class UncountedMetrics {
         return scenariosByNote.entrySet().stream()
                 .map(note -> note.getValue().size() == report.measured().size()
                         ? note.getKey()
-                        : PlainText.abridged(note.getValue(), ", ", MAX_NAMED) + ": " + note.getKey())
+                        : PlainText.abridged(note.getValue(), ", ", MAX_NAMED, "scenario") + ": " + note.getKey())
                 .toList();
     }
 

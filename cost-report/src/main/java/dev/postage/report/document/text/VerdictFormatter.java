@@ -85,7 +85,9 @@ public final class VerdictFormatter {
                         .thenComparing(MetricWords.ORDER))
                 .map(MetricWords::scaledName)
                 .toList();
-        return names.size() <= MAX_NAMED + 1 ? PlainText.enumerated(names) : PlainText.abridged(names, ", ", MAX_NAMED);
+        return names.size() <= MAX_NAMED + 1
+                ? PlainText.enumerated(names)
+                : PlainText.abridged(names, ", ", MAX_NAMED, "metric");
     }
 
     /** Whether a limit lies between the lowest and the highest measured value. */

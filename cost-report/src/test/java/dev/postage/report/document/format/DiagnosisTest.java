@@ -40,7 +40,7 @@ final class DiagnosisTest {
         String text = text(
                 copying(100).with("bytes.direct", 10 << 20).after(copying(100).with("bytes.direct", 0)));
 
-        assertThat(text.lines().limit(5)).contains("  Each message allocates 10 MB off the heap.");
+        assertThat(text).containsOnlyOnce(": each message allocates 10 MB off the heap instead of none");
     }
 
     @Test
@@ -48,7 +48,7 @@ final class DiagnosisTest {
         String text = text(
                 copying(100).with("socket.roundtrips", 6).after(copying(100).with("socket.roundtrips", 5)));
 
-        assertThat(text.lines().limit(5)).contains("  Each message waits for 6 round trips instead of 5.");
+        assertThat(text).containsOnlyOnce(": each message waits for 6 round trips instead of 5");
     }
 
     @Test
@@ -65,7 +65,7 @@ final class DiagnosisTest {
     void aFailureBeginsWithNewWaits() throws Exception {
         String text = text(copying(100).with("waits", 20).after(copying(100).with("waits", 2)));
 
-        assertThat(text.lines().limit(5)).contains("  Each message causes 20 sleeps or timeouts instead of 2.");
+        assertThat(text).containsOnlyOnce(": each message causes 20 sleeps or timeouts instead of 2");
     }
 
     private static Estimated running(String statement) {

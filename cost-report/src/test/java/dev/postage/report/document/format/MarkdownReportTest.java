@@ -53,7 +53,7 @@ final class MarkdownReportTest {
         }
         assertThat(MarkdownReport.render(ReportDocument.of(new Report(results, false))))
                 .containsSubsequence(
-                        "| `s30` | 42,346.0", "<details><summary>and 2 more</summary>", "| `s32` | 42,346.0");
+                        "| `s30` | 42,346.0", "<details><summary>and 2 more scenarios</summary>", "| `s32` | 42,346.0");
     }
 
     @Test

@@ -65,7 +65,7 @@ final class OneScreenTest {
         assertThat(TerminalReport.render(report, false))
                 .containsPattern("per message +1\\.0 +1\\.1 +change")
                 .contains("--limit '*:time<=+0%+N'")
-                .containsOnlyOnce("2.9 µs")
+                .startsWith("raw: each message takes an estimated 2.9 µs instead of 300 ns\n")
                 .doesNotContain("baseline");
     }
 
@@ -91,7 +91,7 @@ final class OneScreenTest {
 
     @Test
     void wrappingKeepsUnitsAndTheExitCodeInOnePiece() {
-        assertThat(new Screen(20, 1).wrap("it has grown by 5.0 % in all (exit code 3)", 0))
+        assertThat(new Screen(20, 1, Screen.Detail.ALL).wrap("it has grown by 5.0 % in all (exit code 3)", 0))
                 .containsExactly("it has grown by", "    5.0 % in all", "    (exit code 3)");
     }
 

@@ -27,7 +27,7 @@ final class SourceLinesTest {
         ReportDocument report = report(regex.after(tariff().cost(), LIMIT));
 
         assertThat(TestOutput.render(report)).containsSubsequence("exceeds the limit", POSITION + GROWTH + "\n");
-        assertThat(TerminalReport.render(report, false)).containsSubsequence("Broken limits", POSITION + GROWTH);
+        assertThat(TerminalReport.render(report, false)).containsSubsequence("fees: each message", POSITION + GROWTH);
         assertThat(MarkdownReport.render(report)).containsSubsequence("Broken limits", "`" + POSITION + "`" + GROWTH);
     }
 

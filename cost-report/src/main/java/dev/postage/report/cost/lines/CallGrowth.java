@@ -1,0 +1,134 @@
+package dev.postage.report.cost.lines;
+
+import dev.postage.report.cost.lines.CallSites.Site;
+import dev.postage.report.cost.lines.SiteMatcher.Surplus;
+import dev.postage.report.runs.Counts;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.function.ToLongFunction;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Blames growth on the lines where two call trees {@linkplain Partings part}. A line's growth is added up over all of its
+ * paths, less the work that it replaces. A baseline has no call tree, and needs {@link LineGrowth} instead.
+ */
+public final class CallGrowth {
+    /** The path below a line is followed for as long as it has one part in this many of the growth. */
+    private static final int PATH_DIVISOR = 5;
+
+    private final Surplus added;
+    private final Partings partings;
+    private final SortedMap<Integer, Counts> growth;
+
+    /** Compares two versions that handled as many messages. */
+    public CallGrowth(CallSites before, CallSites now) {
+        Surplus removed = new Surplus(before);
+        added = new Surplus(now);
+        SiteMatcher.cancel(removed, added);
+        partings = new Partings(added);
+        growth = partings.costs();
+        Map<String, Counts> saved = byMethod(before, new Partings(removed).costs());
+        Map<String, Counts> spent = byMethod(now, growth);
+        growth.replaceAll((site, cost) -> SiteMatcher.reduced(
+                cost,
+                saved.getOrDefault(site(site).code.method(), Counts.ZERO),
+                spent.get(site(site).code.method())));
+    }
+
+    private static Map<String, Counts> byMethod(CallSites tree, Map<Integer, Counts> costs) {
+        Map<String, Counts> sums = new HashMap<>();
+        costs.forEach((site, cost) -> sums.merge(tree.sites().get(site).code.method(), cost, Counts::plus));
+        return sums;
+    }
+
+    /** Every line that grew, without a description. */
+    public List<LineCost> lines() {
+        Map<LineCost, Counts> sums = new LinkedHashMap<>();
+        growth.forEach((site, cost) -> sums.merge(site(site).code.place(), cost, Counts::plus));
+        return sums.entrySet().stream()
+                .filter(line -> !line.getValue().equals(Counts.ZERO))
+                .map(line -> line.getKey().with("", line.getValue(), Optional.empty()))
+                .toList();
+    }
+
+    /** One of the {@link #lines()}, with the call and the path on which a metric grew most. */
+    public LineCost explained(LineCost line, ToLongFunction<Counts> metric) {
+        LineCost place = line.with("", Counts.ZERO, Optional.empty());
+        int site = growth.keySet().stream()
+                .filter(each -> site(each).code.place().equals(place))
+                .max(Comparator.comparingLong(each -> metric.applyAsLong(growth.get(each))))
+                .orElseThrow();
+        List<Integer> below = heaviestPath(site, metric);
+        return line.with(description(site, below), line.counts(), Optional.empty())
+                .onPath(callers(site), callees(site, below));
+    }
+
+    private String description(int site, List<Integer> below) {
+        Optional<Integer> callee = below.stream().findFirst().filter(first -> site(first).direct);
+        // the implementation says more than the interface
+        String action = callee.filter(first -> site(site)
+                        .action
+                        .endsWith("." + site(first).code.place().method()))
+                .map(first -> "calls " + name(first))
+                .orElse(Actions.describe(site(site).action));
+        if (partings.earlierRuns(site) <= 0
+                || callee.filter(first -> partings.isAlike(site) && !partings.isInSharedMethod(first))
+                        .isPresent()) {
+            return action.isEmpty() ? "" : "now " + action;
+        }
+        return site(site).countsCalls() && !partings.isAlike(site)
+                ? action + " more often"
+                : action.replaceFirst("^calls ", "spends more in ");
+    }
+
+    private List<Integer> heaviestPath(int start, ToLongFunction<Counts> metric) {
+        long[] weights = partings.withCallees(site -> metric.applyAsLong(added.costs[site]));
+        Map<Integer, Integer> heaviest = new HashMap<>();
+        for (int site = start + 1; site < weights.length; site++) {
+            if (weights[site] > weights[start] / PATH_DIVISOR) {
+                heaviest.merge(site(site).caller, site, (one, other) -> weights[other] > weights[one] ? other : one);
+            }
+        }
+        return Stream.iterate(heaviest.get(start), Objects::nonNull, heaviest::get)
+                .toList();
+    }
+
+    private List<String> callers(int site) {
+        List<String> names = Stream.iterate(site, each -> each >= 0, each -> site(each).caller)
+                .map(this::name)
+                .distinct()
+                .skip(1)
+                .collect(Collectors.toCollection(ArrayList::new));
+        Collections.reverse(names);
+        return names;
+    }
+
+    /** They end with the call that leaves the code under suspicion, if there is one. */
+    private List<String> callees(int site, List<Integer> below) {
+        Stream<String> last = below.stream()
+                .skip(Math.max(0, below.size() - 1))
+                .map(each -> site(each).code.call())
+                .filter(call -> call.contains(".") && !call.contains(".access$"));
+        return Stream.concat(below.stream().map(this::name), last)
+                .distinct()
+                .filter(name -> !name.equals(name(site)))
+                .toList();
+    }
+
+    private String name(int site) {
+        return site(site).code.place().methodName();
+    }
+
+    private Site site(int index) {
+        return added.sites.get(index);
+    }
+}

@@ -1,0 +1,151 @@
+package dev.postage.report.document.text;
+
+import dev.postage.report.cost.Amount;
+import dev.postage.report.cost.Measure;
+import dev.postage.report.cost.Metric;
+import dev.postage.report.cost.MetricId;
+import dev.postage.report.cost.Phase;
+import dev.postage.report.document.Measured;
+import dev.postage.report.verdict.LimitCheck;
+import dev.postage.report.verdict.Severity;
+import java.math.BigDecimal;
+import java.math.MathContext;
+import java.math.RoundingMode;
+import java.util.Optional;
+
+/** Puts the size of a regression into the words that open a failure. */
+public final class Headline {
+    private static final BigDecimal MEGABYTE = BigDecimal.valueOf(1 << 20);
+    private static final BigDecimal TWICE = BigDecimal.valueOf(2);
+    private static final MathContext TWO_DIGITS = new MathContext(2);
+
+    private Headline() {}
+
+    /** For a scenario that broke a limit: {@code each message does 7.1 times the work (about 38 µs -> 220 µs)}. */
+    public static String of(Measured measured) {
+        LimitCheck worst = Breaches.ranked(measured).get(0);
+        return clause(worst) + (isMoreWork(worst) ? time(measured) : workAndTime(measured));
+    }
+
+    /** Continues a sentence with the growth in work and estimated time; empty if there is none to speak of. */
+    public static String workAndTime(Measured measured) {
+        return Breaches.ranked(measured).stream()
+                        .filter(check ->
+                                isMoreWork(check) && check.limit().measure().phase() == Phase.STEADY)
+                        .findFirst()
+                        .map(check -> ", with " + work(check.actual(), check.before()))
+                        .orElse("")
+                + time(measured);
+    }
+
+    /** What one broken limit means: {@code each message waits for 6 round trips instead of 5}. */
+    public static String clause(LimitCheck check) {
+        Measure measure = check.limit().measure();
+        if (check.classes().isPresent()) {
+            return "the growth in " + MetricWords.name(measure.id()) + " is "
+                    + Formulas.name(check.classes().get());
+        }
+        String subject = switch (measure.phase()) {
+            case STEADY -> "each message ";
+            case COLD -> "the cold start ";
+            case RUN -> "a whole run ";
+        };
+        return subject
+                + (isMoreWork(check)
+                        ? "does " + work(check.actual(), check.before())
+                        : predicate(check) + comparison(check));
+    }
+
+    /** For example {@code 12 % more work} or {@code 7.1 times the work}. */
+    public static String work(Amount now, Optional<Amount> before) {
+        BigDecimal factor = Severity.factor(now, before);
+        return factor.compareTo(TWICE) < 0
+                ? rounded(factor.subtract(BigDecimal.ONE).movePointRight(2)) + " % more work"
+                : rounded(factor) + " times the work";
+    }
+
+    private static String rounded(BigDecimal value) {
+        BigDecimal rounded = value.round(TWO_DIGITS).stripTrailingZeros();
+        return Numbers.fixed(rounded, Math.max(0, rounded.scale()), RoundingMode.HALF_UP);
+    }
+
+    private static boolean isMoreWork(LimitCheck check) {
+        return check.limit().measure().id() == Metric.INSTRUCTIONS
+                && check.classes().isEmpty()
+                && grew(check)
+                && check.before().orElseThrow().difference() > 0;
+    }
+
+    private static boolean grew(LimitCheck check) {
+        return check.before()
+                .filter(before -> before.compareTo(check.actual()) < 0)
+                .isPresent();
+    }
+
+    private static String predicate(LimitCheck check) {
+        MetricId metric = check.limit().measure().id();
+        String value = value(metric, check.actual(), check.before().orElse(check.actual()));
+        String counted = MetricWords.counted(value, MetricWords.scaledName(metric));
+        return switch (metric.type()) {
+            case INSTRUCTIONS, LOCKS_INSTRUCTIONS, SQL_STATEMENTS -> "runs " + counted;
+            case OBJECTS -> "allocates " + counted;
+            case BYTES -> "allocates " + value;
+            case BYTES_DIRECT -> "allocates " + value + " off the heap";
+            case RETAINED_OBJECTS -> "retains " + MetricWords.counted(value, "objects");
+            case RETAINED_BYTES -> "retains " + value;
+            case RETAINED_DIRECT -> "retains " + value + " off the heap";
+            case TIME -> "takes an estimated " + value;
+            case SOCKET_MICROS, SQL_MICROS -> "is blocked for " + value;
+            case SOCKET_ROUND_TRIPS -> "waits for " + counted;
+            case WAITS -> "causes " + value + (value.equals("1") ? " sleep or timeout" : " sleeps or timeouts");
+            case WAIT_MICROS -> "waits for " + value;
+            case LOCKS_SHARED -> "takes " + counted;
+            default -> "costs " + counted;
+        };
+    }
+
+    private static String comparison(LimitCheck check) {
+        if (!grew(check)) {
+            return ", but the limit is " + FormattedLimitCheck.of(check).allowed();
+        }
+        Amount before = check.before().orElseThrow();
+        return " instead of "
+                + (before.difference() <= 0
+                        ? "none"
+                        : value(check.limit().measure().id(), before, check.actual()));
+    }
+
+    /** Sizes and durations have their unit. Other values have enough digits to tell them from another. */
+    private static String value(MetricId metric, Amount amount, Amount other) {
+        BigDecimal value = Numbers.value(MetricWords.scaled(metric, amount));
+        String number = Numbers.brief(value, Numbers.value(MetricWords.scaled(metric, other)));
+        return switch (metric.type()) {
+            case TIME -> Durations.distinct(value, Numbers.value(other));
+            case SOCKET_MICROS, SQL_MICROS -> Durations.of(value.movePointRight(3));
+            case BYTES, BYTES_DIRECT, RETAINED_BYTES, RETAINED_DIRECT ->
+                value.compareTo(MEGABYTE) < 0
+                        ? MetricWords.counted(number, "bytes")
+                        : Numbers.brief(value.divide(MEGABYTE, 1, RoundingMode.HALF_UP)) + " MB";
+            case WAIT_MICROS -> number + " ms";
+            default -> number;
+        };
+    }
+
+    /** The estimate covers the processor only, which must be said next to a query or a wait. */
+    private static String time(Measured measured) {
+        MetricId time = MetricId.time();
+        Measure worst = Breaches.ranked(measured).get(0).limit().measure();
+        if (worst.phase() != Phase.STEADY
+                || worst.id().equals(time)
+                || !measured.steady().has(time)) {
+            return "";
+        }
+        Amount now = measured.steady().of(time);
+        return MetricFormatter.before(measured, time)
+                .filter(before ->
+                        before.compareTo(now) < 0 && !Durations.of(before).equals(Durations.of(now)))
+                .map(before -> (worst.id().type().isBuiltIn() ? " (CPU about " : " (about ") + Durations.of(before)
+                        + " -> " + Durations.of(now) + ")")
+                .orElse("");
+    }
+}
