@@ -54,16 +54,16 @@ record ComparisonNotes(String base, SavedSuites before, CountedSuites now) {
     }
 
     private static Optional<String> tests(String start, Stream<ReportedTest> tests) {
-        return sentence(start + ":", tests.map(ReportedTest::label));
+        return sentence(start + ":", "test", tests.map(ReportedTest::label));
     }
 
     private static Optional<String> modules(String start, Stream<String> modules) {
-        return sentence(start, modules.map(module -> module.isEmpty() ? "the root project" : module));
+        return sentence(start, "module", modules.map(module -> module.isEmpty() ? "the root project" : module));
     }
 
-    private static Optional<String> sentence(String start, Stream<String> names) {
+    private static Optional<String> sentence(String start, String noun, Stream<String> names) {
         return Optional.of(names.distinct().sorted().toList())
                 .filter(all -> !all.isEmpty())
-                .map(all -> start + " " + PlainText.abridged(all, "; ", MAX_NAMED) + ".");
+                .map(all -> start + " " + PlainText.abridged(all, "; ", MAX_NAMED, noun) + ".");
     }
 }

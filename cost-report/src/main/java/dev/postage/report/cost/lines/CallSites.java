@@ -141,7 +141,9 @@ public record CallSites(List<Site> sites) {
         }
 
         private int add(Site site, CallTree.Call call) {
-            site.runs = call.self().instructions();
+            boolean initialisesClass =
+                    call.method().name().equals("<clinit>") && site.code.place().line() == 0;
+            site.runs = initialisesClass ? 1 : call.self().instructions();
             sites.add(site);
             return sites.size() - 1;
         }

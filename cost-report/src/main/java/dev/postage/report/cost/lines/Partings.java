@@ -8,10 +8,12 @@ import dev.postage.report.runs.Counts;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.IntToLongFunction;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Finds where each call path of one version parts from the other version for good: at the first call that is new or is made more
@@ -26,8 +28,10 @@ final class Partings {
     private final long[] instructions;
     private final long[] addedInstructions;
 
-    /** For each frame that both versions have, its sites that run no more often, less those that do. */
-    private final Map<Frame, Integer> agreement = new HashMap<>();
+    /** The first call that both versions make in each frame, and the first other site. Later ones may be in loops. */
+    private final Map<Frame, Integer> firstCalls = new HashMap<>();
+
+    private final Map<Frame, Integer> firstOthers = new HashMap<>();
 
     /** A method on one call path. */
     private record Frame(int caller, String method) {
@@ -43,7 +47,8 @@ final class Partings {
         addedInstructions = withCallees(site -> surplus.costs[site].instructions());
         for (int site = 0; site < sites.size(); site++) {
             if (earlierRuns(site) > 0) {
-                agreement.merge(Frame.of(sites.get(site)), runsMoreOften(site) ? -1 : 1, Integer::sum);
+                Map<Frame, Integer> first = sites.get(site).countsCalls() ? firstCalls : firstOthers;
+                first.merge(Frame.of(sites.get(site)), site, (one, other) -> line(other) < line(one) ? other : one);
             }
         }
     }
@@ -88,11 +93,20 @@ final class Partings {
     /** Whether the site's method runs as often as before. Other code may call back any number of times, as a hash table calls equals. */
     private boolean isEnteredAlike(int site) {
         Site own = sites.get(site);
-        return isInSharedMethod(site) && ((own.direct && isAlike(own.caller)) || agreement.get(Frame.of(own)) > 0);
+        return entries(site).anyMatch(entry -> (own.direct && isAlike(own.caller)) || !runsMoreOften(entry));
     }
 
     boolean isInSharedMethod(int site) {
-        return agreement.containsKey(Frame.of(sites.get(site)));
+        return entries(site).findAny().isPresent();
+    }
+
+    private Stream<Integer> entries(int site) {
+        Frame frame = Frame.of(sites.get(site));
+        return Stream.of(firstCalls.get(frame), firstOthers.get(frame)).filter(Objects::nonNull);
+    }
+
+    private int line(int site) {
+        return sites.get(site).code.place().line();
     }
 
     long earlierRuns(int site) {

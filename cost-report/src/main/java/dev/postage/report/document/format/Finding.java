@@ -63,7 +63,7 @@ record Finding(Place place, String action, List<String> subjects, List<String> d
     /** Says what failed or grew, in one line. */
     String title() {
         return PlainText.printable((level == Level.NOTICE ? "Higher cost in " : "Cost limit broken in ")
-                + PlainText.abridged(subjects, ", ", MOST_SUBJECTS));
+                + PlainText.abridged(subjects, ", ", MOST_SUBJECTS, "result"));
     }
 
     /** The first few details, each without line breaks. */

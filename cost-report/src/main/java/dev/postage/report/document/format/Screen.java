@@ -4,10 +4,11 @@ import dev.postage.report.document.layout.Block;
 import dev.postage.report.document.layout.Content;
 import dev.postage.report.document.layout.Prominence;
 import dev.postage.report.document.layout.Section;
+import dev.postage.report.document.layout.Table;
 import dev.postage.report.document.text.MethodNames;
 import dev.postage.report.document.text.PlainText;
 import java.util.ArrayList;
-import java.util.Collections;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.function.Function;
 import java.util.regex.Pattern;
@@ -36,14 +37,18 @@ record Screen(int columns, int rows, Detail detail) {
     /** A space, unless it is between a number and its unit, or inside short parentheses. */
     private static final Pattern BREAK = Pattern.compile("(?<![0-9]) (?![^()]{0,26}\\))");
 
-    /** From the most to the least. */
+    /** Each also omits what the one before it does. */
     enum Detail {
         ALL,
         /** No explanations. */
         FACTS,
         /** Only the first and the last of several supporting lists. */
         TWO_LISTS,
-        /** Only the first list, short names, sentences of two lines at most, and the fewest limits. */
+        ONE_LIST,
+        NO_LISTS,
+        /** Only the worst limits. */
+        FEW_LIMITS,
+        /** Short names, and sentences of two lines at most. */
         TERSE
     }
 
@@ -75,7 +80,7 @@ record Screen(int columns, int rows, Detail detail) {
         for (int rows = mostRows; rows > 0; rows--) {
             screens.add(new Screen(COLUMNS, rows, Detail.FACTS));
         }
-        Collections.addAll(screens, new Screen(COLUMNS, 1, Detail.TWO_LISTS), new Screen(COLUMNS, 1, Detail.TERSE));
+        EnumSet.range(Detail.TWO_LISTS, Detail.TERSE).forEach(detail -> screens.add(new Screen(COLUMNS, 1, detail)));
         return screens;
     }
 
@@ -93,25 +98,33 @@ record Screen(int columns, int rows, Detail detail) {
 
     /** The blocks to show. */
     List<Block> blocks(List<Block> all) {
-        List<Block> lists = all.stream()
-                .filter(block ->
-                        block instanceof Block.Labelled list && !list.label().isEmpty())
-                .toList();
-        int omitted = switch (detail) {
-            case ALL, FACTS -> 0;
-            case TWO_LISTS -> lists.size() - 2;
-            case TERSE -> lists.size() - 1;
+        List<Block> lists = all.stream().filter(Screen::isSupportingList).toList();
+        List<Block> omitted = switch (detail) {
+            case ALL, FACTS -> List.of();
+            case TWO_LISTS -> lists.size() > 2 ? lists.subList(1, lists.size() - 1) : List.of();
+            case ONE_LIST -> lists.stream().skip(1).toList();
+            case NO_LISTS, FEW_LIMITS, TERSE -> lists;
         };
-        List<Block> furtherLists = omitted > 0 ? lists.subList(1, 1 + omitted) : List.of();
         return all.stream()
-                .filter(block -> !furtherLists.contains(block)
-                        && (detail == Detail.ALL || !(block instanceof Block.Explanation)))
+                .filter(block ->
+                        !omitted.contains(block) && (detail == Detail.ALL || !(block instanceof Block.Explanation)))
                 .toList();
+    }
+
+    /** Broken limits, and the notes on why a result has no verdict, are the failure itself. */
+    private static boolean isSupportingList(Block block) {
+        return block instanceof Block.Labelled list
+                && !list.label().isEmpty()
+                && list.content().stream()
+                        .noneMatch(part ->
+                                (part instanceof Table table && table.noun().equals(Content.BROKEN_LIMIT))
+                                        || (part instanceof Block.Items items
+                                                && items.noun().equals(Content.NOTE)));
     }
 
     /** How many of so many entries to show. The last one takes no more room than saying that it is missing. */
     int shown(int entries, String noun) {
-        int limits = detail == Detail.TERSE ? FEWEST_LIMITS : rows > 1 ? USUAL_LIMITS : USUAL_ROWS;
+        int limits = detail.compareTo(Detail.FEW_LIMITS) >= 0 ? FEWEST_LIMITS : rows > 1 ? USUAL_LIMITS : USUAL_ROWS;
         int most = noun.equals(Content.BROKEN_LIMIT) ? Math.max(rows, limits) : rows;
         return entries - 1 <= most ? entries : most;
     }

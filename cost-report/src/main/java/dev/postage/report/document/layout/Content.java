@@ -9,6 +9,9 @@ public final class Content {
     /** The noun of the lists and tables that a failure shortens last. */
     public static final String BROKEN_LIMIT = "broken limit";
 
+    /** The noun of a list of sentences. */
+    public static final String NOTE = "note";
+
     private final List<Block> blocks = new ArrayList<>();
 
     public Content add(Block block) {
@@ -35,7 +38,7 @@ public final class Content {
 
     /** Adds notes. */
     public Content items(List<Text> items) {
-        return items("note", items);
+        return items(NOTE, items);
     }
 
     /** Adds list items, continuing the last block if it is a list with the same noun. */

@@ -42,8 +42,9 @@ final class AccountNotes {
                 .filter(name -> !onOtherThreads.contains(name))
                 .toList();
         if (!methods.isEmpty()) {
-            notes.add("Changed, but NOT CHECKED, because no checked test ran "
-                    + (methods.size() == 1 ? "it: " : "them: ") + PlainText.abridged(methods, "; ", MAX_NAMED) + ".");
+            notes.add(
+                    "Changed, but NOT CHECKED, because no checked test ran " + (methods.size() == 1 ? "it: " : "them: ")
+                            + PlainText.abridged(methods, "; ", MAX_NAMED, "method") + ".");
         }
         return notes;
     }

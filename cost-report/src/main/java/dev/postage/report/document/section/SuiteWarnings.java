@@ -38,10 +38,14 @@ record SuiteWarnings(TestSuite suite, boolean upgrade) {
         notes.addAll(serviceWarnings());
         notes.addAll(countingWarnings());
         waivedByReason()
-                .forEach((reason, checks) ->
-                        addList(notes, "Grew without failing, because " + reason + ": %s.", withLargestGrowth(checks)));
-        addList(notes, "Not checked, because their code or data has changed: %s.", editedWithoutGrowth());
-        addList(notes, "In the baseline, but did not run: %s.", suite.checked().absent());
+                .forEach((reason, checks) -> addList(
+                        notes, "test", "Grew without failing, because " + reason + ": %s.", withLargestGrowth(checks)));
+        addList(notes, "test", "Not checked, because their code or data has changed: %s.", editedWithoutGrowth());
+        addList(
+                notes,
+                "test",
+                "In the baseline, but did not run: %s.",
+                suite.checked().absent());
         return notes.stream()
                 .map(note -> suite.label().map(label -> label + ": ").orElse("") + note)
                 .toList();
@@ -85,14 +89,20 @@ record SuiteWarnings(TestSuite suite, boolean upgrade) {
         List<String> notes = new ArrayList<>();
         addList(
                 notes,
+                "change",
                 "Changed code ran outside every test and request, so it was NOT CHECKED on its own: %s. To give it a row, add the agent option delivery=package.Class#method.",
                 gaps.changes().stream()
                         .map(change -> CauseFormatter.name(change.code()) + " on thread '" + change.thread() + "'")
                         .toList());
-        addList(notes, "Requests that used to succeed now fail, so they were not compared: %s.", gaps.failing());
-        addList(notes, "In the baseline, but got no request this time: %s.", gaps.vanished());
         addList(
                 notes,
+                "request",
+                "Requests that used to succeed now fail, so they were not compared: %s.",
+                gaps.failing());
+        addList(notes, "request", "In the baseline, but got no request this time: %s.", gaps.vanished());
+        addList(
+                notes,
+                "test",
                 "Compared without the work handed to other threads, until you save the baseline again: %s.",
                 gaps.handedOver());
         return notes;
@@ -102,12 +112,14 @@ record SuiteWarnings(TestSuite suite, boolean upgrade) {
         List<String> notes = new ArrayList<>();
         addList(
                 notes,
+                "test",
                 "Small steps have added up over several saves, so 'before' is the cost before the first step: %s.",
                 checked(check ->
                         check.outcome() == Outcome.BROKEN && check.lastSaved().isPresent()));
         Set<String> handing = Set.copyOf(names(test -> test.handsOver().isPresent()));
         addList(
                 notes,
+                "test",
                 "Fixed limits do not cover the work that these tests hand to other threads: %s.",
                 checked(check -> handing.contains(check.name())
                         && check.limit().filter(limit -> !limit.needsBaseline()).isPresent()));
@@ -126,10 +138,12 @@ record SuiteWarnings(TestSuite suite, boolean upgrade) {
         List<String> notes = new ArrayList<>(suite.libraryWarnings());
         addList(
                 notes,
+                "file",
                 "Snapshot of a JVM that was still running, so later work is not included: %s.",
                 suite.snapshots());
         addList(
                 notes,
+                "file",
                 "Incomplete: %s. A test JVM that was killed or is still running has left only a snapshot.",
                 suite.unfinishedFiles().stream()
                         .filter(suite.snapshots()::contains)
@@ -147,27 +161,31 @@ record SuiteWarnings(TestSuite suite, boolean upgrade) {
                         TestSuite.LeftOut::reason,
                         TreeMap::new,
                         Collectors.mapping(TestSuite.LeftOut::name, Collectors.toList())))
-                .forEach((reason, names) -> addList(notes, "Left out, because " + reason + ": %s.", names));
+                .forEach((reason, names) -> addList(notes, "test", "Left out, because " + reason + ": %s.", names));
         addList(
                 notes,
+                "test",
                 "Ended with an exception, so the counts may be incomplete: %s.",
                 names(test -> test.endedByException() > 0
                         && test.expectsException().isEmpty()
                         && test.request().filter(TestSuite.Request::failed).isEmpty()));
         addList(
                 notes,
+                "test",
                 "Ran in several JVMs, whose counts are added up: %s. Files from an earlier build are included too, so"
                         + " delete them first.",
                 names(test ->
                         test.first().runs() > 1 && !test.method().className().isEmpty()));
         addList(
                 notes,
+                "file",
                 "Missing: %s. A JVM that was killed or is still running has written no counts, so its tests are not listed.",
                 suite.unfinishedFiles().stream()
                         .filter(file -> !suite.snapshots().contains(file))
                         .toList());
         addList(
                 notes,
+                "class",
                 "The numbers are lower bounds, because some code could not be counted: %s.",
                 suite.failedClasses().stream()
                         .map(failed -> failed.className() + ", " + failed.reason())
@@ -194,10 +212,12 @@ record SuiteWarnings(TestSuite suite, boolean upgrade) {
                 .ifPresent(effect -> notes.addAll(PlatformNotes.notes(effect, "Baseline " + baseline.name())));
         addList(
                 notes,
+                "metric",
                 "The baseline does not have %s, so its growth was not checked. Save the baseline again.",
                 baseline.missingMetrics().stream().map(MetricId::displayName).toList());
         addList(
                 notes,
+                "test",
                 "Not in the baseline, so growth was not checked: %s.",
                 suite.limits(Outcome.UNCHECKED).stream()
                         .filter(check -> !baseline.missingMetrics()
@@ -216,9 +236,9 @@ record SuiteWarnings(TestSuite suite, boolean upgrade) {
     }
 
     /** Adds the note with the first few items in place of {@code %s}, unless there are none. */
-    private static void addList(List<String> notes, String note, List<String> items) {
+    private static void addList(List<String> notes, String noun, String note, List<String> items) {
         if (!items.isEmpty()) {
-            notes.add(note.replace("%s", PlainText.abridged(items, "; ", MAX_NAMED)));
+            notes.add(note.replace("%s", PlainText.abridged(items, "; ", MAX_NAMED, noun)));
         }
     }
 }

@@ -44,7 +44,7 @@ public final class ClockNotes {
                 report,
                 measured -> report.condition(measured, Observations.RANDOM),
                 (names, classes) -> names + ": draws the same random numbers in every run, in "
-                        + listed(List.of(classes.split(" ", -1)))
+                        + listed(List.of(classes.split(" ", -1)), "class")
                         + ". If it stores them as IDs, they collide: add -Djava.util.secureRandomSeed=true to its JVM"
                         + " options."));
         lines.addAll(grouped(
@@ -89,11 +89,11 @@ public final class ClockNotes {
                             .add(measured.name()));
         }
         return names.entrySet().stream()
-                .map(group -> line.apply(listed(group.getValue()), group.getKey()))
+                .map(group -> line.apply(listed(group.getValue(), "scenario"), group.getKey()))
                 .toList();
     }
 
-    private static String listed(List<String> names) {
-        return PlainText.abridged(names, ", ", MAX_NAMES);
+    private static String listed(List<String> names, String noun) {
+        return PlainText.abridged(names, ", ", MAX_NAMES, noun);
     }
 }

@@ -60,18 +60,12 @@ public final class PlainText {
                 : String.join(", ", items.subList(0, last)) + " and " + items.get(last);
     }
 
-    /** The first {@code most} items, followed by the number of the others: {@code a, b and 3 more}. */
-    public static String abridged(List<String> items, String separator, int most) {
+    /** The first {@code most} items, followed by the number of the others: {@code a, b and 3 more jars}. */
+    public static String abridged(List<String> items, String separator, int most, String noun) {
         int more = items.size() - most;
         return more <= 0
                 ? String.join(separator, items)
-                : String.join(separator, items.subList(0, most)) + " and " + Numbers.whole(more) + " more";
-    }
-
-    /** The same, saying what the others are: {@code a, b and 3 more jars}. */
-    public static String abridged(List<String> items, String separator, int most, String noun) {
-        int more = items.size() - most;
-        return abridged(items, separator, most) + (more <= 0 ? "" : " " + noun + (more == 1 ? "" : "s"));
+                : String.join(separator, items.subList(0, most)) + " and " + counted(more, "more " + noun);
     }
 
     private static String fitting(String text, int width) {

@@ -90,6 +90,8 @@ public final class PlatformNotes {
     }
 
     private static Stream<String> listed(String start, List<String> items, String end) {
-        return items.isEmpty() ? Stream.empty() : Stream.of(start + PlainText.abridged(items, "; ", MAX_NAMED) + end);
+        return items.isEmpty()
+                ? Stream.empty()
+                : Stream.of(start + PlainText.abridged(items, "; ", MAX_NAMED, "count") + end);
     }
 }

@@ -45,6 +45,14 @@ final class CallGrowthTest {
     }
 
     @Test
+    void findsALongerLoopBelowANewWrapper() {
+        String wrapped = "Query.run > Tracer.trace > Template.render";
+        Version now = new Version().path(wrapped, 5).path(wrapped + " x40 > Cache.get x40 > Key.hash", 4_000);
+
+        assertThat(first(usual().path(RUN, 5), now)).startsWith("Template.render calls Cache.get more often");
+    }
+
+    @Test
     void aNewImplementationIsBlamedOnItsCaller() {
         Version now = new Version()
                 .path(RUN, 5)
@@ -96,6 +104,15 @@ final class CallGrowthTest {
                 .get(0);
 
         assertThat(line.position() + " " + line.description()).isEqualTo("Template.render now calls Lexer.next");
+    }
+
+    @Test
+    void aStaticInitialiserRunsOnceHoweverLongItsLoopIs() {
+        String start = "Provider.setUp > Curves.<clinit>";
+        Version now = new Version().withoutLines(start, 5_000).withoutLines(start + " > Table.load", 90_000);
+
+        assertThat(first(new Version().withoutLines(start, 10), now))
+                .startsWith("Curves.<clinit> now calls Table.load");
     }
 
     private static Version usual() {
