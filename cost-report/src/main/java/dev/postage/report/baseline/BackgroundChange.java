@@ -10,12 +10,16 @@ import dev.postage.report.cost.BackgroundCost;
 import dev.postage.report.cost.Measure;
 import dev.postage.report.cost.Metric;
 
-/** Compares the work of the uncounted threads in two entries, both of which have {@link BackgroundCost#METRIC}. */
-public record BackgroundChange(Recorded before, Recorded now) {
-    private static final Measure BACKGROUND = Measure.steady(BackgroundCost.METRIC);
-
+/** Compares the work of the uncounted threads in two entries, both of which have this metric of {@link BackgroundCost}. */
+public record BackgroundChange(Recorded before, Recorded now, Measure measure) {
     /** Whether a report has to mention growth. That takes less evidence than a failure or a change to the baseline. */
     public boolean isNotable() {
+        if (measure.id().equals(BackgroundCost.BYTES)) {
+            // smaller growth shows in the instructions
+            return isCertain()
+                    || (dwarfsEarlierCost()
+                            && median(now) > Noise.over(now.figures().messages(), measure.id()));
+        }
         return exceeds(highest(before) + counted(before) / BACKGROUND_SHARE_DIVISOR)
                 || dwarfsEarlierCost()
                 || offsetsSaving();
@@ -23,18 +27,18 @@ public record BackgroundChange(Recorded before, Recorded now) {
 
     /** Whether it grew by more than the load on the machine could explain. */
     boolean isCertain() {
-        return exceeds(highestExpected(before) + Noise.over(before.figures().messages(), BACKGROUND.id()));
+        return exceeds(highestExpected(before) + Noise.over(before.figures().messages(), measure.id()));
     }
 
     /** The most to expect of unchanged code under another load, over all messages. */
-    static long highestExpected(Recorded entry) {
+    long highestExpected(Recorded entry) {
         return highest(entry)
-                + BACKGROUND_SPREAD_FACTOR * entry.spread().width(BACKGROUND.id())
+                + BACKGROUND_SPREAD_FACTOR * entry.spread().width(measure.id())
                 + counted(entry) / BACKGROUND_SHARE_DIVISOR;
     }
 
     private boolean exceeds(long expected) {
-        return now.lowest(BACKGROUND).difference() > expected + expected / BACKGROUND_GROWTH_DIVISOR;
+        return now.lowest(measure).difference() > expected + expected / BACKGROUND_GROWTH_DIVISOR;
     }
 
     private boolean dwarfsEarlierCost() {
@@ -50,15 +54,16 @@ public record BackgroundChange(Recorded before, Recorded now) {
                 && median(now) - median(before) >= saving / 2;
     }
 
-    private static long highest(Recorded entry) {
-        return entry.highest(BACKGROUND).difference();
+    private long highest(Recorded entry) {
+        return entry.highest(measure).difference();
     }
 
-    private static long median(Recorded entry) {
-        return entry.figures().amount(BACKGROUND).difference();
+    private long median(Recorded entry) {
+        return entry.figures().amount(measure).difference();
     }
 
-    private static long counted(Recorded entry) {
-        return Math.max(0, entry.figures().steady().instructions());
+    private long counted(Recorded entry) {
+        return Math.max(
+                0, BackgroundCost.counterpart(measure.id()).of(entry.figures().steady()));
     }
 }

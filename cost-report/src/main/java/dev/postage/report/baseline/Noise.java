@@ -41,8 +41,8 @@ final class Noise {
     }
 
     private static boolean isClearlyBelow(Recorded lower, Recorded higher, Measure measure) {
-        if (measure.id().type() == MetricType.BACKGROUND) {
-            return new BackgroundChange(lower, higher).isCertain();
+        if (measure.id().type().isBackground()) {
+            return new BackgroundChange(lower, higher, measure).isCertain();
         }
         long gap = higher.lowest(measure).difference() - lower.highest(measure).difference();
         return gap - PooledLocks.growth(lower, higher, measure.id())
@@ -133,8 +133,8 @@ final class Noise {
 
     static Amount highestExpected(Recorded entry, Measure measure) {
         Amount highest = entry.highest(measure);
-        if (measure.id().type() == MetricType.BACKGROUND) {
-            return new Amount(BackgroundChange.highestExpected(entry), highest.messages());
+        if (measure.id().type().isBackground()) {
+            return new Amount(new BackgroundChange(entry, entry, measure).highestExpected(entry), highest.messages());
         }
         long polling = entry.spread().width(measure.id()) > 0 ? polling(entry, measure) : 0;
         return new Amount(highest.difference() + (SLOWER_MACHINE_FACTOR - 1) * polling, highest.messages());

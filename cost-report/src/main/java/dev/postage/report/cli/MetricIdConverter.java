@@ -24,7 +24,7 @@ final class MetricIdConverter implements ITypeConverter<MetricId>, Iterable<Stri
         @Override
         public Iterator<String> iterator() {
             return Stream.of(MetricType.values())
-                    .filter(type -> !type.isTime() && !type.isMeasured() && type != MetricType.BACKGROUND)
+                    .filter(type -> !type.isTime() && !type.isMeasured() && !type.isBackground())
                     .map(MetricType::syntax)
                     .iterator();
         }

@@ -17,7 +17,7 @@ import java.util.function.ToLongBiFunction;
 import java.util.stream.Collectors;
 
 /**
- * Estimates the instructions of the threads that are not counted. They are added up regardless of their names, so that a
+ * Estimates the instructions and allocated bytes of the threads that are not counted. They are added up regardless of their names, so that a
  * thread may be new, gone or renamed.
  *
  * <p>A thread that keeps up with the messages shows in the middle of each run, and one that lags behind only in the difference
@@ -27,33 +27,50 @@ public final class BackgroundCost {
     /** The metric {@code background.instructions}. */
     public static final MetricId METRIC = new ExtraMetric(MetricType.BACKGROUND, MetricType.BACKGROUND.key());
 
+    /** The metric {@code background.bytes}. */
+    public static final MetricId BYTES =
+            new ExtraMetric(MetricType.BACKGROUND_BYTES, MetricType.BACKGROUND_BYTES.key());
+
+    private final MetricId metric;
     private final List<RunSet> measurements;
     private final long messages;
     private final long counted;
     private final Set<String> periodic;
 
-    private BackgroundCost(List<RunSet> measurements, Figures figures) {
+    private BackgroundCost(MetricId metric, List<RunSet> measurements, Figures figures) {
+        this.metric = metric;
         this.measurements = measurements;
         this.messages = figures.messages();
-        this.counted = figures.steady().instructions();
+        this.counted = counterpart(metric).of(figures.steady());
         this.periodic = measurements.stream()
                 .flatMap(runs -> runs.made().stream())
                 .flatMap(run -> run.elsewhere().periodic().stream())
                 .collect(Collectors.toSet());
     }
 
-    /** The cost with this metric if only some threads are counted, even if there are no others yet. */
+    /** What one of these metrics is called on the counted threads. */
+    public static Metric counterpart(MetricId background) {
+        return background.equals(BYTES) ? Metric.BYTES : Metric.INSTRUCTIONS;
+    }
+
+    /** The cost with these metrics if only some threads are counted, even if there are no others yet. */
     static Cost addedTo(Cost cost, List<RunSet> measurements) {
         Fingerprint conditions = cost.runs().fingerprint();
         boolean selects = !Set.of("", "*").contains(conditions.entries().getOrDefault(Fingerprint.THREADS, ""));
         // beside a test's requests runs its client, and a service has a row for its background
         return selects && !conditions.countsRequests() && cost.serviceRow().isEmpty()
-                ? new BackgroundCost(measurements, cost.figures()).estimate().addedTo(cost)
+                ? addedTo(addedTo(cost, METRIC, measurements), BYTES, measurements)
                 : cost;
     }
 
+    private static Cost addedTo(Cost cost, MetricId metric, List<RunSet> measurements) {
+        return new BackgroundCost(metric, measurements, cost.figures())
+                .estimate()
+                .addedTo(cost);
+    }
+
     private AddedMetrics estimate() {
-        List<Long> all = byJvm((pool, work) -> work.instructions());
+        List<Long> all = byJvm((pool, work) -> counterpart(metric).of(work));
         long median = all.get((all.size() - 1) / 2);
         if (median < counted / HOUSEKEEPING_DIVISOR) {
             return metric(0, 0, 0);
@@ -62,12 +79,12 @@ public final class BackgroundCost {
     }
 
     private AddedMetrics metric(long lowest, long median, long highest) {
-        Counts steady = METRIC.counts(median);
+        Counts steady = metric.counts(median);
         return new AddedMetrics(
-                List.of(METRIC.label()),
+                List.of(metric.label()),
                 steady,
                 Collections.nCopies(measurements.size(), steady),
-                Spread.of(List.of(METRIC.counts(lowest), METRIC.counts(highest))));
+                Spread.of(List.of(metric.counts(lowest), metric.counts(highest))));
     }
 
     private long beyondTimers(String pool, Counts work) {
@@ -76,53 +93,53 @@ public final class BackgroundCost {
             return 0;
         }
         long sleptMicros = Math.max(0, work.extra(MetricType.WAIT_MICROS.key()));
-        return work.instructions()
-                - TIMER_INSTRUCTIONS_PER_MICRO
-                        * Math.min(sleptMicros, work.instructions() / TIMER_INSTRUCTIONS_PER_MICRO);
+        // a timer is taken to allocate at most a byte for each instruction
+        long all = counterpart(metric).of(work);
+        return all - TIMER_INSTRUCTIONS_PER_MICRO * Math.min(sleptMicros, all / TIMER_INSTRUCTIONS_PER_MICRO);
     }
 
     /** Totals over the messages of the steady cost, in ascending order. */
-    private List<Long> byJvm(ToLongBiFunction<String, Counts> instructions) {
+    private List<Long> byJvm(ToLongBiFunction<String, Counts> amount) {
         List<Long> totals = new ArrayList<>();
         for (RunSet runs : measurements) {
-            long lagging = inWholeRuns(runs, instructions);
+            long lagging = inWholeRuns(runs, amount);
             // a single large run needs a second opinion
             boolean alone = runs.largest().size() == 1 && runs.lower().middle().isPresent();
             for (Run run : alone ? List.of(runs.lower(), runs.upper()) : runs.largest()) {
-                totals.add(Math.max(lagging, inTheMiddle(run, instructions)));
+                totals.add(Math.max(lagging, inTheMiddle(run, amount)));
             }
         }
         return totals.stream().sorted().toList();
     }
 
-    private long inTheMiddle(Run run, ToLongBiFunction<String, Counts> instructions) {
+    private long inTheMiddle(Run run, ToLongBiFunction<String, Counts> amount) {
         return run.middle()
                 .map(middle -> scaled(
                         middle.others().entrySet().stream()
-                                .mapToLong(pool -> instructions.applyAsLong(pool.getKey(), pool.getValue()))
+                                .mapToLong(pool -> amount.applyAsLong(pool.getKey(), pool.getValue()))
                                 .sum(),
                         middle.messages()))
                 .orElse(0L);
     }
 
     /** The least that each step to a larger run added, because a single step may be noise from startup. Never negative. */
-    private long inWholeRuns(RunSet runs, ToLongBiFunction<String, Counts> instructions) {
+    private long inWholeRuns(RunSet runs, ToLongBiFunction<String, Counts> amount) {
         long least = Long.MAX_VALUE;
         for (int i = 1; i < runs.runs().size(); i++) {
             Run smaller = runs.runs().get(i - 1);
             Run larger = runs.runs().get(i);
-            long more = Collections.min(totals(runs.repeated(larger), instructions))
-                    - Collections.max(totals(runs.repeated(smaller), instructions));
+            long more = Collections.min(totals(runs.repeated(larger), amount))
+                    - Collections.max(totals(runs.repeated(smaller), amount));
             least = Math.min(least, scaled(more, larger.n() - smaller.n()));
         }
         return least > Math.max(0, counted) / START_AND_END_DIVISOR ? least : 0;
     }
 
-    private static List<Long> totals(List<Run> runs, ToLongBiFunction<String, Counts> instructions) {
+    private static List<Long> totals(List<Run> runs, ToLongBiFunction<String, Counts> amount) {
         return runs.stream()
                 .map(run -> run.threads().entrySet().stream()
                         .filter(thread -> !thread.getValue().included() && !ThreadFilter.isService(thread.getKey()))
-                        .mapToLong(thread -> instructions.applyAsLong(
+                        .mapToLong(thread -> amount.applyAsLong(
                                 ThreadFilter.pool(thread.getKey()),
                                 thread.getValue().counts()))
                         .sum())

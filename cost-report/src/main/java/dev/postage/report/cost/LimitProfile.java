@@ -39,6 +39,7 @@ public enum LimitProfile {
             handoffs                 +10%+0.5
             threads.started          +10%+0.2
             background.instructions  +200%+10000
+            background.bytes         +200%+100000
             locks.shared             +5%+0.5
             locks.instructions       +100%+500
             """),

@@ -67,6 +67,8 @@ public enum MetricType {
     THREADS_STARTED("threads.started", "threads started", Argument.NONE),
     /** An estimate of the instructions on the program's threads that are not counted. It has a steady value only. */
     BACKGROUND("background.instructions", "instructions on other threads", Argument.NONE),
+    /** The same for the bytes that those threads allocate. */
+    BACKGROUND_BYTES("background.bytes", "bytes on other threads", Argument.NONE),
     /** Monitors entered and {@code java.util.concurrent} locks acquired, by kind. */
     LOCKS("locks", "locks taken", Argument.NONE),
     /** The different locks that a message takes and that earlier messages took too, by lock. */
@@ -149,7 +151,12 @@ public enum MetricType {
 
     /** Whether the counted methods, lines and call paths each have a share of it. */
     public boolean belongsToMethods() {
-        return !isRetained() && !isMeasured() && this != BACKGROUND;
+        return !isRetained() && !isMeasured() && !isBackground();
+    }
+
+    /** Whether it is an estimate for the threads that are not counted. */
+    public boolean isBackground() {
+        return this == BACKGROUND || this == BACKGROUND_BYTES;
     }
 
     /** Whether it has a value for whole runs, and not only one per message. */

@@ -1,6 +1,5 @@
 package dev.postage.report.document;
 
-import dev.postage.report.cost.BackgroundCost;
 import dev.postage.report.verdict.ExitCode;
 import dev.postage.report.verdict.LargeGrowth;
 import dev.postage.report.verdict.LimitCheck;
@@ -120,7 +119,8 @@ public record Account(ReportDocument report) {
         if (!details.notices().isEmpty()
                 || checks.stream().anyMatch(check -> check.waiver().isPresent())
                 || details.movement()
-                        .filter(moved -> moved.higher().contains(BackgroundCost.METRIC))
+                        .filter(moved -> moved.higher().stream()
+                                .anyMatch(metric -> metric.type().isBackground()))
                         .isPresent()) {
             return Result.NOTICE;
         }

@@ -89,7 +89,7 @@ public final class Engine implements AutoCloseable {
                 requireOpen();
                 List<ScenarioResult> rows = new ServiceMeasurement(runners, call.value(), service.plan(), listener)
                         .results(service, request, judge);
-                finished.addAll(service.scenario().name(), withLeaks(rows, service.plan(), request, listener));
+                finished.addAll(service.scenario().name(), explained(rows, service.plan(), request, listener));
             }
             requireOpen();
             return finished.report();
@@ -143,15 +143,24 @@ public final class Engine implements AutoCloseable {
                         judged,
                         judge)
                 : judged;
-        Judged all = when.isForColdStartOf(steady)
-                ? steady.withLines(StartupLines.measure(this, plan, steady.cost(), List.of(), listener))
-                : steady;
+        return explained(steady, plan, when, listener);
+    }
+
+    /** Adds the lines of the cold start and the holders of a leak, if the verdict calls for them. */
+    private Judged explained(Judged judged, ScenarioPlan plan, LineRun when, Listener listener)
+            throws InterruptedException {
+        Judged all = when.isForColdStartOf(judged)
+                ? judged.withLines(StartupLines.measure(this, plan, judged.cost(), List.of(), listener))
+                : judged;
         return when.isFor(judged) ? withLeaks(all, plan, listener) : all;
     }
 
     LineCosts coldLines(ScenarioPlan plan, Cost cost, List<String> classes, Listener listener)
             throws InterruptedException {
         try (Cleanup.Held<Cleanup> call = cleanup.hold(Cleanup::new, Cleanup::close)) {
+            if (plan.isService()) {
+                return new ServiceMeasurement(runners, call.value(), plan, listener).withCold(cost, classes);
+            }
             ScenarioRunner runner = runners.byPath(plan, new TreeShape(true, false, false), call.value());
             return new LineMeasurement(new NotifyingRunner(runner, plan, listener), Owners.standard())
                     .withCold(cost, classes);
@@ -160,14 +169,14 @@ public final class Engine implements AutoCloseable {
         }
     }
 
-    private List<ScenarioResult> withLeaks(
+    private List<ScenarioResult> explained(
             List<ScenarioResult> rows, ScenarioPlan plan, Request request, Listener listener)
             throws InterruptedException {
         List<ScenarioResult> all = new ArrayList<>();
         for (ScenarioResult row : rows) {
             all.add(
-                    row instanceof Judged judged && request.series().lines().isFor(judged)
-                            ? withLeaks(judged, plan, listener)
+                    row instanceof Judged judged
+                            ? explained(judged, plan, request.series().lines(), listener)
                             : row);
         }
         return all;

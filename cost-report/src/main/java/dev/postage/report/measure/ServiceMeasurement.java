@@ -24,6 +24,7 @@ import dev.postage.report.runs.RunSet;
 import dev.postage.report.runs.ServiceRow;
 import dev.postage.report.runs.ServiceRuns;
 import dev.postage.report.runs.ServiceSnapshot;
+import dev.postage.report.runs.TimeEstimate;
 import dev.postage.report.verdict.Failed;
 import dev.postage.report.verdict.Judged;
 import dev.postage.report.verdict.Limit;
@@ -117,10 +118,8 @@ record ServiceMeasurement(RunnerFactory runners, Cleanup call, ScenarioPlan plan
     /** One further JVM gives the lines of all rows. If it fails, the verdicts stand without them. */
     private List<Judged> withLines(List<Judged> rows, Request request, Function<Cost, Judged> judge)
             throws InterruptedException {
-        LineRun when = request.series().lines();
-        Predicate<Judged> wanted = row -> when.isFor(row)
-                || (when.isForColdStartOf(row)
-                        && !row.cost().serviceRow().orElseThrow().isEndpoint());
+        Predicate<Judged> wanted = judged -> request.series().lines().isFor(judged)
+                && !judged.cost().serviceRow().orElseThrow().name().equals(ServiceRow.BACKGROUND);
         if (rows.stream().noneMatch(wanted)) {
             return rows;
         }
@@ -131,7 +130,9 @@ record ServiceMeasurement(RunnerFactory runners, Cleanup call, ScenarioPlan plan
                     byPath(any.runs().lower().n(), any.figures().messages(), LineMeasurement.ownCode(any), sizes);
             Owners owners = request.owners().with(OwnCode.of(any.runs().fingerprint()));
             return rows.stream()
-                    .map(row -> wanted.test(row) ? LineRun.apply(lines(row, rounds, owners), row, judge) : row)
+                    .map(row -> wanted.test(row)
+                            ? LineRun.apply(lines(row.cost().serviceRow().orElseThrow(), rounds, owners), row, judge)
+                            : row)
                     .toList();
         } catch (LaunchException e) {
             listener.warning("The source lines could not be measured: " + e.getMessage());
@@ -141,26 +142,19 @@ record ServiceMeasurement(RunnerFactory runners, Cleanup call, ScenarioPlan plan
         }
     }
 
-    private static LineCosts lines(Judged judged, Counted<LoadRound> rounds, Owners owners) {
-        ServiceRow row = judged.cost().serviceRow().orElseThrow();
-        LineCosts steady = lines(row, rounds.largest(), owners)
+    private static LineCosts lines(ServiceRow row, Counted<LoadRound> rounds, Owners owners) {
+        return lines(row, rounds.largest(), owners)
                 .withSmallerSizes(rounds.smaller().lines(row));
-        return !row.isEndpoint() && StartupLines.areNeededFor(judged)
-                ? steady.withCold(rounds.largest().startup())
-                : steady;
     }
 
     static LineCosts lines(ServiceRow row, LoadRound round, Owners owners) {
         if (row.isEndpoint() && !round.rows().contains(row.name())) {
             return LineCosts.failed("the load did not reach this endpoint again");
         }
-        CallTree tree = row.isEndpoint() ? round.tree(row.name()) : row.isTotal() ? round.tree() : round.background();
+        CallTree tree = row.isEndpoint() ? round.tree(row.name()) : round.tree();
         CallTree withPaths = tree.without(CallPaths.LIMIT_REACHED);
         if (2 * withPaths.total().instructions() < tree.total().instructions()) {
-            // timers and selectors may have used up the paths, and the methods still explain a failure
-            return row.name().equals(ServiceRow.BACKGROUND)
-                    ? LineCosts.NONE
-                    : LineCosts.failed("the requests had too many call paths. Send fewer kinds of request in one load");
+            return LineCosts.failed("the requests had too many call paths. Send fewer kinds of request in one load");
         }
         return LineCosts.of(LineMeasurement.priced(round.after().process(), withPaths), owners);
     }
@@ -176,6 +170,20 @@ record ServiceMeasurement(RunnerFactory runners, Cleanup call, ScenarioPlan plan
         listener.note("Background work is not included.");
         return new TreeRecorder(plan.name(), shape, listener)
                 .recorded(messages, process, round.tree(), process.work().isKnown());
+    }
+
+    /** Adds the lines of the startup to those that a row has. If the run fails, it has only those. */
+    LineCosts withCold(Cost row, List<String> lineClasses) throws InterruptedException {
+        long n = row.runs().cold().n();
+        try {
+            listener.runBegins(plan.name(), n);
+            CallTree tree = runners.service(true, call).startup(plan, n, lineClasses);
+            listener.runEnds(plan.name(), n);
+            return row.lines().withCold(tree.map((method, counts) -> TimeEstimate.withoutWork(counts)));
+        } catch (LaunchException e) {
+            listener.warning("The source lines of the startup could not be measured: " + e.getMessage());
+            return row.lines();
+        }
     }
 
     private Counted<LoadRound> byPath(long warmUp, long messages, List<String> lineClasses, Sizes sizes)

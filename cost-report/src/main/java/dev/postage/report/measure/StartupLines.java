@@ -3,6 +3,7 @@ package dev.postage.report.measure;
 import dev.postage.report.cost.Cost;
 import dev.postage.report.cost.LineCosts;
 import dev.postage.report.launch.ScenarioPlan;
+import dev.postage.report.runs.ServiceRow;
 import dev.postage.report.verdict.Culprits;
 import dev.postage.report.verdict.Judged;
 import dev.postage.report.verdict.account.ScenarioBooks;
@@ -14,6 +15,10 @@ public final class StartupLines {
 
     /** Whether the cold start has broken a limit, or has grown enough for a notice. */
     public static boolean areNeededFor(Judged judged) {
+        if (judged.cost().serviceRow().filter(ServiceRow::isEndpoint).isPresent()) {
+            // its cold cost is one request, which the lines of the whole startup would not explain
+            return false;
+        }
         return !Culprits.brokenAtStartup(judged).isEmpty()
                 || !ScenarioBooks.grownAtStartup(judged).isEmpty();
     }

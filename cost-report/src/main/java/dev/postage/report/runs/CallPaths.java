@@ -5,7 +5,6 @@ import dev.postage.agent.counts.PathCounts;
 import dev.postage.agent.counts.RawCounts;
 import java.util.List;
 import java.util.function.BiFunction;
-import java.util.function.Predicate;
 
 /** The counts of one run by call path, for the selected threads. Immutable; each tree is built on demand. */
 public final class CallPaths {
@@ -62,10 +61,10 @@ public final class CallPaths {
         return tree(threads, byThread, (paths, path) -> at(paths, path, Mark.Kind.EXIT));
     }
 
-    /** The same for the threads whose names pass a test. */
-    CallTree ofThreads(Predicate<String> name) {
+    /** The same for the threads with exactly this name. */
+    CallTree ofThread(String name) {
         List<PathCounts> named =
-                threads.stream().filter(paths -> name.test(paths.thread())).toList();
+                threads.stream().filter(paths -> paths.thread().equals(name)).toList();
         return tree(named, false, (paths, path) -> at(paths, path, Mark.Kind.EXIT));
     }
 

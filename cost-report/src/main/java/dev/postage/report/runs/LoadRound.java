@@ -56,16 +56,6 @@ public record LoadRound(ServiceSnapshot before, ServiceSnapshot after) {
         return builder.build();
     }
 
-    /** The call paths of the work that belongs to no request. */
-    public CallTree background() {
-        return difference(ServiceRow.BACKGROUND);
-    }
-
-    /** The call paths of the work before this round that belongs to no request, which is mostly the service's start. */
-    public CallTree startup() {
-        return before.tree(ServiceRow.BACKGROUND).map((method, counts) -> TimeEstimate.withoutWork(counts));
-    }
-
     private CallTree difference(String row) {
         return after.tree(row).minus(before.tree(row));
     }

@@ -58,13 +58,10 @@ public record ServiceSnapshot(
                 .flatMap(job -> Stream.of(job.first(), job.later()))
                 .map(cost -> new Counts(cost.instructions(), cost.blocks(), cost.bytes()));
         Stream<Counts> threads = all.threads().stream()
-                .filter(thread -> !isRequest(thread.name()) && UncountedMethods.isPeriodic(counts, thread))
+                .filter(thread -> !thread.name().startsWith(ServiceCounts.THREAD_PREFIX)
+                        && UncountedMethods.isPeriodic(counts, thread))
                 .map(thread -> new Counts(thread.instructions(), thread.blocks(), thread.bytes()));
         return Stream.concat(jobs, threads).reduce(Counts.ZERO, Counts::plus);
-    }
-
-    private static boolean isRequest(String thread) {
-        return thread.startsWith(ServiceCounts.THREAD_PREFIX);
     }
 
     HandledRequests handled(String row) {
@@ -80,11 +77,6 @@ public record ServiceSnapshot(
     }
 
     CallTree tree(String row) {
-        return process.paths()
-                .ofThreads(
-                        row.equals(ServiceRow.BACKGROUND)
-                                ? thread -> !isRequest(thread)
-                                        || !handled.containsKey(thread.substring(ServiceCounts.THREAD_PREFIX.length()))
-                                : (ServiceCounts.THREAD_PREFIX + row)::equals);
+        return process.paths().ofThread(ServiceCounts.THREAD_PREFIX + row);
     }
 }

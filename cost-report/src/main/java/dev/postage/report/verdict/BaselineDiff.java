@@ -5,7 +5,6 @@ import dev.postage.report.baseline.Recorded;
 import dev.postage.report.cost.Cost;
 import dev.postage.report.cost.Measure;
 import dev.postage.report.cost.MetricId;
-import dev.postage.report.cost.MetricType;
 import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.MethodKey;
 import dev.postage.report.runs.RetainedMemory;
@@ -41,7 +40,7 @@ record BaselineDiff(Recorded baseline, Cost cost) {
     }
 
     private int direction(MetricId metric, Recorded now) {
-        return metric.type() == MetricType.BACKGROUND && new BackgroundChange(baseline, now).isNotable()
+        return metric.type().isBackground() && new BackgroundChange(baseline, now, Measure.steady(metric)).isNotable()
                 ? 1
                 : baseline.movedTo(now, Measure.steady(metric));
     }

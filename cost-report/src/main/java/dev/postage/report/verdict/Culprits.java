@@ -2,7 +2,6 @@ package dev.postage.report.verdict;
 
 import dev.postage.report.cost.Measure;
 import dev.postage.report.cost.MetricId;
-import dev.postage.report.cost.MetricType;
 import dev.postage.report.cost.Phase;
 import dev.postage.report.cost.lines.LineCost;
 import java.util.List;
@@ -58,7 +57,7 @@ public record Culprits(List<LineCost> lines, boolean compared, boolean incomplet
                 .filter(measure -> (measure.phase() == Phase.COLD) == cold)
                 .map(Measure::id)
                 .filter(metric -> !metric.type().isMeasured())
-                .filter(metric -> metric.type() != MetricType.BACKGROUND)
+                .filter(metric -> !metric.type().isBackground())
                 .distinct()
                 .toList();
     }

@@ -69,7 +69,7 @@ final class DefaultLimits {
         // memory that was being released is no reason to demand that it still is
         Amount base = new Amount(Math.max(0, expected.difference()), expected.messages());
         Allowance byLimit = Allowance.of((Bound.Growth) limit.bound(), base);
-        if (measure.id().type() == MetricType.BACKGROUND) {
+        if (measure.id().type().isBackground()) {
             // the earlier spread is in the base, and that of a thread which now spins would excuse any growth
             return byLimit;
         }

@@ -169,7 +169,7 @@ public final class Judge {
         return commandLine.stream()
                 .filter(scoped -> !ComplexityLimits.isMeantForEndpoints(scoped, cost))
                 // allowing other threads to grow everywhere must not fail the scenarios that have none
-                .filter(scoped -> scoped.limit().measure().id().type() != MetricType.BACKGROUND
+                .filter(scoped -> !scoped.limit().measure().id().type().isBackground()
                         || !scoped.limit().needsBaseline()
                         || cost.metrics().contains(BackgroundCost.METRIC))
                 .filter(scoped -> !scoped.limit().measure().id().type().isRetained()
@@ -301,7 +301,7 @@ public final class Judge {
         /** Locks, native calls and the like follow the threads' timing too closely, unless the cost is exact. */
         private boolean provesImprovement(MetricId lower) {
             // one global lock in place of several is fewer, but no better
-            if (lower.type() == MetricType.BACKGROUND || lower.type() == MetricType.LOCKS_SHARED) {
+            if (lower.type().isBackground() || lower.type() == MetricType.LOCKS_SHARED) {
                 return false;
             }
             return !lower.type().isBuiltIn()

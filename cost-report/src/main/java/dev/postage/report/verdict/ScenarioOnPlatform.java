@@ -5,7 +5,6 @@ import dev.postage.report.baseline.Recorded;
 import dev.postage.report.cost.Cost;
 import dev.postage.report.cost.Metric;
 import dev.postage.report.cost.MetricId;
-import dev.postage.report.cost.MetricType;
 import dev.postage.report.cost.SystemWork;
 import dev.postage.report.cost.lines.RepricedLines;
 import dev.postage.report.lines.RecordedLine;
@@ -199,7 +198,8 @@ public final class ScenarioOnPlatform {
     /** What a report has to say about it. */
     public PlatformEffect effect() {
         List<MetricId> missing = cost.metrics().stream()
-                .filter(metric -> metric.type().defaultLimit().isPresent() && metric.type() != MetricType.BACKGROUND)
+                .filter(metric -> metric.type().defaultLimit().isPresent()
+                        && !metric.type().isBackground())
                 .filter(metric -> !before.figures().metrics().contains(metric))
                 .toList();
         return new PlatformEffect(platform.origin(), missing, Optional.of(share.explained()), List.of(), List.of());

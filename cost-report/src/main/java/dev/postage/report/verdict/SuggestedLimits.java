@@ -7,7 +7,6 @@ import dev.postage.report.cost.Cost;
 import dev.postage.report.cost.Measure;
 import dev.postage.report.cost.Metric;
 import dev.postage.report.cost.MetricId;
-import dev.postage.report.cost.MetricType;
 import dev.postage.report.cost.Phase;
 import dev.postage.report.runs.ServiceRow;
 import java.math.BigDecimal;
@@ -80,7 +79,7 @@ public final class SuggestedLimits {
         BigDecimal least = metric.type().isRetained() ? ((Bound.Growth) usual.bound()).floor() : BigDecimal.ZERO;
         boolean matters = metric.type().isBuiltIn()
                 && !metric.type().isTime()
-                && metric.type() != MetricType.BACKGROUND
+                && !metric.type().isBackground()
                 && SocketLimits.apply(metric, today, today)
                 && !PooledLocks.followsTiming(today, metric)
                 && value(cost.lowest(usual.measure()), 3).compareTo(least) > 0

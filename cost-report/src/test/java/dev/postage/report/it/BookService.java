@@ -26,7 +26,7 @@ record BookService(Path folder) {
             import java.util.concurrent.*;
             public class Books {
                 record Order(int number) {}
-                static final List<Order> KEPT = new LinkedList<>();
+                static final List<Order> KEPT = new LinkedList<>(); static final Semaphore ORDERED = new Semaphore(0);
                 static final Executor MAIL = Executors.newSingleThreadExecutor();
                 static int order(Order order) {
                     %s
@@ -44,6 +44,7 @@ record BookService(Path folder) {
                             exchange.sendResponseHeaders(status.getAsInt(), -1);
                             exchange.close();
                         }));
+                    %s
                     server.start();
                     System.out.println("Open for business");
                 }
@@ -64,9 +65,14 @@ record BookService(Path folder) {
 
     /** Writes the project, with a statement that each order executes, and builds its jar. */
     void write(String extra) throws IOException {
+        write(extra, "");
+    }
+
+    /** The same with a statement that runs at startup, in line 25. */
+    void write(String extra, String atStartup) throws IOException {
         Path source =
                 Files.createDirectories(folder.resolve("src/main/java/shop")).resolve("Books.java");
-        Files.writeString(source, SOURCE.formatted(extra));
+        Files.writeString(source, SOURCE.formatted(extra, atStartup));
         Files.writeString(folder.resolve("pom.xml"), POM);
         String classes = folder.resolve("target/classes").toString();
         run("javac", "-proc:none", "-cp", classes, "-d", classes, source.toString());

@@ -86,6 +86,22 @@ final class ServiceIT {
     }
 
     @Test
+    void namesTheLinesOfAConsumerWithoutARowAndOfASlowerStartup() throws Exception {
+        String consumer = "new Thread(() -> { while (true) { ORDERED.acquireUninterruptibly(); %s } }).start();";
+        service.write("ORDERED.release();", consumer.formatted(""));
+        run("count", curl("orders"), "--save-baseline", "main", "--no-lines").ends(0);
+
+        service.write(
+                "ORDERED.release();",
+                consumer.formatted(WASTE.replace("100", "10_000")) + "\nArrays.fill(new int[5_000_000], 1);");
+
+        assertThat(run("count", curl("orders"), "--baseline", "main").ends(3).out())
+                .containsSubsequence(
+                        "books (background)", "Books.lambda$main", "at startup", "Books.main(Books.java:26)")
+                .contains("1 pass, 1 with a notice, 1 over a limit");
+    }
+
+    @Test
     void comparesTwoCommitsWithTheConfigurationThatInitWrites() throws Exception {
         run("init", BookService.LOAD, "--ready", "Open for business").ends(0);
         assertThat(folder.resolve("postage.yaml"))

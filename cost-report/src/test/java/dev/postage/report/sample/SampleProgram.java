@@ -38,6 +38,7 @@ public final class SampleProgram {
     private long hidden = 64;
     private String helper = "";
     private long helperInstructions;
+    private long helperBytes;
     private boolean helperCountsMetrics;
     private final List<InstructionMix> mixes = new ArrayList<>();
     private long tail;
@@ -122,6 +123,12 @@ public final class SampleProgram {
     public SampleProgram helper(String name, long instructionsPerDelivery) {
         helper = name;
         helperInstructions = instructionsPerDelivery;
+        return this;
+    }
+
+    /** Has that thread allocate for each delivery. */
+    public SampleProgram helperBytes(long perDelivery) {
+        helperBytes = perDelivery;
         return this;
     }
 
@@ -233,15 +240,21 @@ public final class SampleProgram {
         threads.addAll(otherThreads);
         if (!helper.isEmpty()) {
             long work = handled * helperInstructions;
+            long objects = helperBytes > 0 ? handled : 0;
+            long bytes = handled * helperBytes;
             threads.add(new ThreadCounts(
                     helper,
                     work,
-                    0,
-                    0,
+                    objects,
+                    bytes,
                     0,
                     List.of(new MethodCounts(
-                            0, work, 0, 0, helperCountsMetrics ? extra(names.size() - 1, handled) : List.of())),
-                    List.of()));
+                            0,
+                            work,
+                            objects,
+                            bytes,
+                            helperCountsMetrics ? extra(names.size() - 1, handled) : List.of())),
+                    bytes > 0 ? List.of(new TypeCounts(0, objects, bytes)) : List.of()));
         }
         return new Snapshot(mark, threads);
     }

@@ -4,7 +4,6 @@ import dev.postage.report.baseline.CallTreeFile;
 import dev.postage.report.baseline.RecordedTree;
 import dev.postage.report.cost.Metric;
 import dev.postage.report.cost.MetricId;
-import dev.postage.report.cost.MetricType;
 import dev.postage.report.cost.Owners;
 import dev.postage.report.document.flame.Caption;
 import dev.postage.report.document.flame.Comparison;
@@ -59,7 +58,7 @@ public record FlameOutput(Path file, Optional<FlameFormat> format) {
      * @throws UsageException if the metric has no place in the code
      */
     public static void requireDrawable(MetricId metric) {
-        if (metric.type() == MetricType.BACKGROUND) {
+        if (metric.type().isBackground()) {
             throw new UsageException("--metric " + metric.label()
                     + " cannot be drawn. To see the other threads, use --threads '*' --by-thread");
         }

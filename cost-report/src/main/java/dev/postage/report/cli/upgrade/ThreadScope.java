@@ -60,7 +60,7 @@ record ThreadScope(MeasuredRelease before, MeasuredRelease after, Optional<Strin
     /** The metrics that seem to have grown on the uncounted threads; none if a limit on those has settled the matter. */
     static List<MetricId> suspects(Cost before, Judged after) {
         boolean settled = after.checks().stream()
-                .filter(check -> check.limit().measure().id().equals(BackgroundCost.METRIC))
+                .filter(check -> check.limit().measure().id().type().isBackground())
                 .anyMatch(check -> check.outcome() == LimitCheck.Outcome.BROKEN
                         || !(check.limit().origin() instanceof Origin.BuiltIn));
         if (settled) {

@@ -140,7 +140,7 @@ record UpgradeMeter(Session session, RunSeries series, MessageCount messages, bo
             if (scenario.name().equals(judged.scenario())) {
                 ScenarioPlan plan = withoutLimits(scenario).plan();
                 ScenarioSelection selection = new ScenarioSelection(configuration, List.of(scenario));
-                Judged withCold = StartupLines.areNeededFor(judged) && !plan.isService()
+                Judged withCold = StartupLines.areNeededFor(judged)
                         ? judged.withLines(coldLines(engine(selection), plan, judged.cost(), List.of()))
                         : judged;
                 return withLeaks(withCold, plan, Optional.of(selection));

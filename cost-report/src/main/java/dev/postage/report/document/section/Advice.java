@@ -1,6 +1,5 @@
 package dev.postage.report.document.section;
 
-import dev.postage.report.cost.BackgroundCost;
 import dev.postage.report.cost.MetricId;
 import dev.postage.report.cost.size.Complexity;
 import dev.postage.report.cost.size.Curve;
@@ -106,7 +105,7 @@ final class Advice {
                     + SizeDetails.metric(superlinear.get()).displayName() + "' with the same sizes.";
         }
         List<MetricId> broken = MetricFormatter.broken(measured);
-        if (broken.contains(BackgroundCost.METRIC)) {
+        if (broken.stream().anyMatch(id -> id.type().isBackground())) {
             return "To see the call paths, count all threads and run postage flame --by-thread.";
         }
         if (broken.stream().allMatch(id -> id.type().isRetained())) {

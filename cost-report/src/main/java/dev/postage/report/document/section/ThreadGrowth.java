@@ -1,8 +1,7 @@
 package dev.postage.report.document.section;
 
-import static dev.postage.report.cost.BackgroundCost.METRIC;
-
 import dev.postage.report.cost.Amount;
+import dev.postage.report.cost.BackgroundCost;
 import dev.postage.report.cost.Metric;
 import dev.postage.report.cost.MetricId;
 import dev.postage.report.cost.Owners;
@@ -16,9 +15,11 @@ import dev.postage.report.document.layout.Text;
 import dev.postage.report.document.layout.Tone;
 import dev.postage.report.document.text.MethodNames;
 import dev.postage.report.document.text.MetricFormatter;
+import dev.postage.report.document.text.MetricWords;
 import dev.postage.report.document.text.Numbers;
 import dev.postage.report.document.text.ThreadNotes;
 import dev.postage.report.verdict.MethodGrowth;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -30,8 +31,8 @@ final class ThreadGrowth {
     /** The sentence that opens such a failure. */
     static List<Text> of(Measured measured) {
         List<MetricId> broken = MetricFormatter.broken(measured);
-        if (broken.contains(METRIC)) {
-            return List.of(uncounted(measured));
+        if (background(broken).isPresent()) {
+            return List.of(uncounted(measured, background(broken).get()));
         }
         return broken.contains(Metric.INSTRUCTIONS)
                 ? outsideLines(measured).or(() -> withoutLines(measured)).stream()
@@ -43,25 +44,35 @@ final class ThreadGrowth {
     static Section withinLimits(ReportDocument report) {
         Content content = new Content();
         for (Measured measured : report.measured()) {
-            boolean grew = measured.metricDetails()
+            measured.metricDetails()
                     .movement()
-                    .filter(movement -> movement.higher().contains(METRIC))
-                    .isPresent();
-            if (grew && !MetricFormatter.broken(measured).contains(METRIC)) {
-                content.subsection(measured.name(), new Content().add(new Block.Paragraph(uncounted(measured))));
-            }
+                    .flatMap(movement -> background(movement.higher()))
+                    .filter(any -> background(MetricFormatter.broken(measured)).isEmpty())
+                    .ifPresent(metric -> content.subsection(
+                            measured.name(), new Content().add(new Block.Paragraph(uncounted(measured, metric)))));
         }
         return content.toSection("More work on other threads", Tone.WARNING, Prominence.LEAD);
     }
 
-    private static Text uncounted(Measured measured) {
-        String amount = "Uncounted threads run "
-                + Numbers.perMessage(measured.steady().of(METRIC)) + " instructions per message"
-                + MetricFormatter.before(measured, METRIC)
+    private static Optional<MetricId> background(List<MetricId> metrics) {
+        return Stream.of(BackgroundCost.METRIC, BackgroundCost.BYTES)
+                .filter(metrics::contains)
+                .findFirst();
+    }
+
+    private static Text uncounted(Measured measured, MetricId metric) {
+        String amount = "Uncounted threads " + (metric.equals(BackgroundCost.BYTES) ? "allocate " : "run ")
+                + MetricWords.named(
+                        BackgroundCost.counterpart(metric),
+                        Numbers.perMessage(measured.steady().of(metric)))
+                + " per message"
+                + MetricFormatter.before(measured, metric)
                         .map(before -> ", compared with " + Numbers.perMessage(before) + " before")
                         .orElse("")
                 + ".";
         return measured.metricDetails().otherPools().stream()
+                .sorted(Comparator.comparingLong(
+                        pool -> -BackgroundCost.counterpart(metric).of(pool.work())))
                 .limit(1)
                 .flatMap(pool -> pool.busiestMethod().stream()
                         .map(method -> Text.code(MethodNames.shortened(method))

@@ -1,7 +1,6 @@
 package dev.postage.report.document.text;
 
 import dev.postage.report.cost.Amount;
-import dev.postage.report.cost.BackgroundCost;
 import dev.postage.report.cost.MetricId;
 import dev.postage.report.runs.Fingerprint;
 import dev.postage.report.runs.PlatformChange;
@@ -97,7 +96,10 @@ public final class IncomparabilityFormatter {
                             ? "Baseline " + baseline + " does not have " + unmeasured.metric()
                                     + ", so its growth cannot be checked. Save the baseline again."
                             : unmeasured.metric() + " was not measured, so its limit cannot be checked."
-                                    + (unmeasured.metric().equals(BackgroundCost.METRIC.label())
+                                    + (MetricId.parse(unmeasured.metric())
+                                                    .filter(metric ->
+                                                            metric.type().isBackground())
+                                                    .isPresent()
                                             ? " It only exists if --delivery or --threads leaves threads out."
                                             : "")));
         }

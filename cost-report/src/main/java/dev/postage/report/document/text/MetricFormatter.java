@@ -2,7 +2,6 @@ package dev.postage.report.document.text;
 
 import dev.postage.report.cost.Amount;
 import dev.postage.report.cost.MetricId;
-import dev.postage.report.cost.MetricType;
 import dev.postage.report.document.Amounts;
 import dev.postage.report.document.Certainty;
 import dev.postage.report.document.Measured;
@@ -63,7 +62,8 @@ public final class MetricFormatter {
     public static String inWords(Measured measured) {
         return MetricWords.list(
                 builtIn(measured.metrics()).stream()
-                        .filter(metric -> !metric.type().isTime() && metric.type() != MetricType.BACKGROUND)
+                        .filter(metric ->
+                                !metric.type().isTime() && !metric.type().isBackground())
                         .toList(),
                 metric -> lowest(measured, metric),
                 metric -> highest(measured, metric));

@@ -23,10 +23,16 @@ final class IdleWait {
     /** The same if more work is likely to come: five to ten seconds, which is enough for a consumer to join its group. */
     private static final int PATIENT_POLLS = 40;
 
+    /** A consumer without a row is taken to be at work if the background runs this many instructions between two snapshots. */
+    private static final long BUSY_INSTRUCTIONS = 1_000_000;
+
     private final RunningService service;
     private final Path counts;
     private final Consumer<String> warnings;
     private Map<String, HandledRequests> before = Map.of();
+
+    /** False if the background never comes to rest, as with a thread that spins. */
+    private boolean backgroundRests = true;
 
     IdleWait(RunningService service, Path counts, Consumer<String> warnings) {
         this.service = service;
@@ -43,7 +49,9 @@ final class IdleWait {
         long startNs = System.nanoTime();
         Map<String, HandledRequests> rows = before;
         boolean busy = false;
-        for (int quiet = 0; quiet < (busy || expectsMore(rows, n) ? PATIENT_POLLS : QUIET_POLLS); ) {
+        long background = 0;
+        boolean draining = false;
+        for (int quiet = 0; quiet < (busy || draining || expectsMore(rows, n) ? PATIENT_POLLS : QUIET_POLLS); ) {
             Thread.sleep(POLL_MS);
             RawCounts snapshot = service.snapshot(counts, SnapshotRequest.ROWS);
             Map<String, HandledRequests> now = HandledRequests.in(snapshot);
@@ -53,9 +61,23 @@ final class IdleWait {
                         "the service kept handling requests after the load had ended. Stop its other clients and empty its queues, or raise the time limit");
             }
             busy = snapshot.service().filter(state -> state.busyThreads() > 0).isPresent();
+            draining = backgroundRests && background(snapshot) - background > BUSY_INSTRUCTIONS;
+            background = background(snapshot);
             rows = now;
         }
+        if (draining && n > 1) {
+            warnings.accept(
+                    "background threads were still busy long after the load had ended, so some of their work may be missing");
+        }
+        backgroundRests &= !draining || n > 1;
         finish(rows, n, busy);
+    }
+
+    private static long background(RawCounts snapshot) {
+        return snapshot.service().stream()
+                .flatMap(state -> state.background().stream())
+                .mapToLong(group -> group.cost().instructions())
+                .sum();
     }
 
     private boolean expectsMore(Map<String, HandledRequests> rows, long n) {

@@ -12,9 +12,12 @@ import dev.postage.report.launch.ScenarioPlan;
 import dev.postage.report.launch.Sizes;
 import dev.postage.report.launch.classpath.JavaArguments;
 import dev.postage.report.launch.process.Command;
+import dev.postage.report.runs.CallTree;
 import dev.postage.report.runs.Run;
 import dev.postage.report.runs.RunException;
+import dev.postage.report.runs.RunFile;
 import dev.postage.report.runs.ServiceSnapshot;
+import dev.postage.report.runs.ThreadFilter;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Path;
@@ -82,8 +85,49 @@ public record ServiceRunner(SharedRunState shared, ScenarioLauncher launcher, Pr
         return runWith(List.of("dumps=" + dumps), plan, steps, warning -> {});
     }
 
+    /**
+     * The call paths of the startup and of a first run of the load. Requests get no rows, because only they would then have paths.
+     *
+     * @param lineClasses the packages and classes to split by source line
+     * @throws LaunchException if the service, the load or the agent fails
+     */
+    public CallTree startup(ScenarioPlan plan, long n, List<String> lineClasses)
+            throws LaunchException, InterruptedException {
+        List<String> options = new ArrayList<>(List.of("tree=on", "apart=off"));
+        lineClasses.forEach(name -> options.add("lines=" + name));
+        return whileRunning(plan, options, (service, program) -> {
+            service.load(n, new Step(n, SnapshotRequest.ALL).sizeIn(plan.sizes()));
+            service.stop();
+            try {
+                return RunFile.read(files().counts(), n, ThreadFilter.standard(), false)
+                        .paths()
+                        .whole(false);
+            } catch (RunException | IOException e) {
+                throw new LaunchException(e.getMessage());
+            }
+        });
+    }
+
     private List<ServiceSnapshot> runWith(
-            List<String> options, ScenarioPlan plan, List<Step> steps, Consumer<String> warnings)
+            List<String> further, ScenarioPlan plan, List<Step> steps, Consumer<String> warnings)
+            throws LaunchException, InterruptedException {
+        List<String> options = new ArrayList<>(List.of("requests=threads", "snapshots=" + SNAPSHOT_SECONDS));
+        options.addAll(shared.jvm().agent().byPath() ? BY_PATH : List.of("retained=on"));
+        plan.deliveryPoints().forEach(point -> options.add("delivery=" + point));
+        options.addAll(further);
+        return whileRunning(plan, options, (service, program) -> {
+            List<RawCounts> counts = load(service, steps, plan.sizes(), warnings);
+            service.stop();
+            return read(counts, steps, plan, program);
+        });
+    }
+
+    /** What to do with a service once it is ready. */
+    private interface Use<T> {
+        T of(RunningService service, Program program) throws LaunchException, InterruptedException;
+    }
+
+    private <T> T whileRunning(ScenarioPlan plan, List<String> options, Use<T> use)
             throws LaunchException, InterruptedException {
         files().deleteCounts();
         files().deleteInstrumented();
@@ -95,22 +139,14 @@ public record ServiceRunner(SharedRunState shared, ScenarioLauncher launcher, Pr
         try (RunningService service = new RunningService(
                 command, plan.load().orElseThrow(), port, shared.jvm().environment(), launcher, copy)) {
             service.awaitReady();
-            List<RawCounts> counts = load(service, steps, plan.sizes(), warnings);
-            service.stop();
-            return read(counts, steps, plan, program);
+            return use.of(service, program);
         } finally {
             cache.store();
         }
     }
 
     private String agentFlag(ScenarioPlan plan, List<String> further) {
-        List<String> options = new ArrayList<>(List.of(
-                "out=" + files().counts(),
-                "woven=" + files().instrumented(),
-                "requests=threads",
-                "snapshots=" + SNAPSHOT_SECONDS));
-        options.addAll(shared.jvm().agent().byPath() ? BY_PATH : List.of("retained=on"));
-        plan.deliveryPoints().forEach(point -> options.add("delivery=" + point));
+        List<String> options = new ArrayList<>(List.of("out=" + files().counts(), "woven=" + files().instrumented()));
         plan.excluded().forEach(pattern -> options.add("exclude=" + pattern));
         plan.metrics().forEach(label -> options.add("metrics=" + label));
         options.addAll(further);

@@ -26,7 +26,7 @@ import java.util.stream.Stream;
 
 /**
  * Finds the large growth in a program, cost test or service that no limit has caught. Their remainder has limits of its own: it
- * is the metric {@code background.instructions} of a program, and the background row of a service.
+ * is the {@code background} metrics of a program, and the background row of a service.
  */
 public final class ScenarioBooks {
     private static final int LARGE_FACTOR = 3;

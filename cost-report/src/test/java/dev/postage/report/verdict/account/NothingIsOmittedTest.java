@@ -41,8 +41,10 @@ final class NothingIsOmittedTest {
         for (int i = 0; i < TRIES; i++) {
             Counts each = usualCost();
             Place place = any(PLACES);
-            // of the other threads, a program's baseline has only the instructions
-            MetricId metric = place == Place.REMAINDER ? Metric.INSTRUCTIONS : any(MetricId.standard());
+            // of the other threads, a program's baseline has the instructions and the bytes
+            MetricId metric = place == Place.REMAINDER
+                    ? any(List.of(Metric.INSTRUCTIONS, Metric.BYTES))
+                    : any(MetricId.standard());
             Counts grown = each.plus(largeGrowth(each, metric));
             boolean old = random.nextBoolean();
 
@@ -168,6 +170,7 @@ final class NothingIsOmittedTest {
                         Samples.counts(start.instructions(), start.blocks(), start.bytes()),
                         Samples.counts(row.instructions(), row.blocks(), row.bytes()))
                 .helper("consumer", costs.apply(Place.REMAINDER).instructions())
+                .helperBytes(costs.apply(Place.REMAINDER).bytes())
                 .fingerprint(Fingerprint.THREADS, Fingerprint.DELIVERING);
     }
 
