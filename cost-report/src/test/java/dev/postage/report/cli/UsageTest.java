@@ -212,7 +212,7 @@ final class UsageTest {
             TestConsole console = console();
             assertThat(console.execute(command, "--help")).isZero();
             for (MetricType metric : MetricType.values()) {
-                boolean inSuites = !metric.isTime() && !metric.isMeasured() && metric != MetricType.BACKGROUND;
+                boolean inSuites = !metric.isTime() && !metric.isMeasured() && !metric.isBackground();
                 if (inSuites || !command.equals("read")) {
                     assertThat(console.out()).as(command).contains(" " + metric.syntax());
                 }
