@@ -1,9 +1,12 @@
 package dev.postage.report.document.section;
 
+import dev.postage.report.cost.Metric;
 import dev.postage.report.document.Measured;
 import dev.postage.report.document.layout.Block;
 import dev.postage.report.document.layout.Content;
 import dev.postage.report.document.layout.Text;
+import dev.postage.report.document.text.Breaches;
+import dev.postage.report.verdict.LimitCheck;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
@@ -26,13 +29,20 @@ final class Diagnosis {
         CAUSES.forEach(cause -> causes.addAll(cause.apply(measured)));
         causes.addAll(lockLeads ? SharedLocks.of(measured) : List.of());
         Blame blame = Blame.of(measured);
-        // the sentence on a class names the line that does the work, which may lie far below the one that changed
-        int leading = blame.hasPaths() && !SizeDiagnosis.sentences(measured).isEmpty() ? 0 : 1;
+        int leading = blame.hasPaths() && isAboutWork(measured) ? 0 : 1;
         return paragraphs(causes.stream().limit(leading).toList())
                 .add(SizeDiagnosis.explainsAll(measured) && !blame.hasPaths() ? new Content() : blame.opening())
                 .add(paragraphs(causes.stream().distinct().skip(leading).toList()))
                 .add(Blame.atStartup(measured))
                 .add(SizeDiagnosis.outlook(measured));
+    }
+
+    /** Whether the lines explain the headline. The sentence on a class may name a line far below the changed one. */
+    private static boolean isAboutWork(Measured measured) {
+        LimitCheck worst = Breaches.ranked(measured).get(0);
+        boolean inLines = !measured.culprits().incomplete();
+        return worst.classes().isPresent()
+                || (inLines && worst.limit().measure().id() == Metric.INSTRUCTIONS);
     }
 
     /** The lesser costs that come with the leading one. They follow the numbers. */
