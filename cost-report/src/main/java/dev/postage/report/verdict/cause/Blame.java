@@ -63,11 +63,9 @@ final class Blame {
                 .toList();
     }
 
-    /** The Ochiai coefficient of fault localisation, without the factor that all suspects share. Large growth counts as several rows. */
+    /** The Ochiai coefficient of fault localisation, without the factor that all suspects share. */
     private double correlation(Suspect suspect) {
-        double grown = open.get(suspect.change()).stream()
-                .mapToDouble(row -> Math.max(1, Math.log(row.largestGrowth()) / Math.log(2)))
-                .sum();
+        double grown = open.get(suspect.change()).size();
         return grown
                 / Math.sqrt(grown
                         + suspect.tests().stream()
@@ -90,11 +88,7 @@ final class Blame {
             return 0.7;
         }
         if (change.callsMore()) {
-            // a new method that does little itself is usually called by a changed one, the better place to look
-            return change.kind() == CodeChange.Kind.ADDED ? 1.2 : 1.4;
-        }
-        if (reach.callsNothing(change)) {
-            return 0.5;
+            return 1.4;
         }
         return suspect.selfGrowth()
                         .filter(growth -> !growth.any(more -> more > 0))
