@@ -139,10 +139,10 @@ public final class NoiseThresholds {
     public static final int SIGNIFICANCE_PERCENT = 2;
 
     /**
-     * The share of tests assumed to grow by chance in a partial run. They fill the caches of the tests that were
-     * skipped, and no test becomes cheaper to reveal it.
+     * The share of tests assumed to grow by chance although no test became cheaper, for example because they fill the
+     * caches of tests that were skipped. Observed: one of JSON-java's 529 tests has two costs, from run to run.
      */
-    public static final int PARTIAL_SUITE_NOISE_PERCENT = 2;
+    public static final int CHANCE_GROWTH_PERCENT = 2;
 
     /** A test can inherit work from several others, so it must grow by this many times the largest saving. */
     public static final int INHERITED_WORK_FACTOR = 4;
@@ -161,6 +161,8 @@ public final class NoiseThresholds {
 
     /**
      * Growth by this multiple of a test's cost needs only weak evidence, such as a static field that the test reads.
+     * Observed: chance made a test of JSON-java five times as expensive, and so did shuffling the tests of Commons
+     * CSV.
      */
     public static final int LARGE_GROWTH_FACTOR = 10;
 

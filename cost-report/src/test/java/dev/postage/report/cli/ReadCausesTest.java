@@ -263,6 +263,26 @@ final class ReadCausesTest extends ReadCommandFixture {
     }
 
     @Test
+    void oneErraticTestAmongManyIsNotBlamedOnAChangeThatItDidNotRun() throws IOException {
+        counts(original, 60, test -> 10_000, 0);
+        read(0, "suite.counts", "--no-strict", "--save-baseline", "main");
+        List<byte[]> edited = Sources.classFiles(folder, "Cart", "final " + CART);
+
+        counts(edited, 60, test -> test < 2 ? 50_000 : 10_000, 0);
+        check(3);
+        counts(edited, 60, test -> test == 0 ? 110_000 : 10_000, 0);
+        check(3);
+        counts(edited, 60, test -> test == 0 ? 50_000 : 10_000, 0);
+        assertThat(check(0)).contains("the only one that grew", "1 not checked");
+
+        String version5 = text("baselines/main.tests")
+                .replace("version 6", "version 5")
+                .replaceAll("(?m)^(inventory|unloaded|outside) .*", "");
+        Files.writeString(folder.resolve("baselines/main.tests"), version5);
+        check(3);
+    }
+
+    @Test
     void codeThatTheBaselineLacksIsNotCalledUnchanged() throws IOException {
         Files.delete(folder.resolve("baselines/main.tests"));
         counts(Sources.classFiles(folder, "Other", "class Other {}"), TESTS, test -> 1_000, 0);

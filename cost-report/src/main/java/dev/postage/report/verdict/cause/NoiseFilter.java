@@ -1,10 +1,11 @@
 package dev.postage.report.verdict.cause;
 
+import static dev.postage.report.runs.NoiseThresholds.CHANCE_GROWTH_PERCENT;
 import static dev.postage.report.runs.NoiseThresholds.JITTER_PERCENT;
-import static dev.postage.report.runs.NoiseThresholds.PARTIAL_SUITE_NOISE_PERCENT;
 import static dev.postage.report.runs.NoiseThresholds.SIGNIFICANCE_PERCENT;
 
 import dev.postage.report.cost.MetricId;
+import dev.postage.report.runs.MethodKey;
 import java.util.List;
 import java.util.function.ToIntFunction;
 import org.apache.commons.statistics.distribution.BinomialDistribution;
@@ -23,7 +24,7 @@ record NoiseFilter(List<OwnGrowth> unaffected, boolean wholeSuite) {
         List<OwnGrowth> grown = suspect.grown();
         boolean heavier = suspect.isHeavier(grown);
         double minRate = !wholeSuite && grown.stream().allMatch(OwnGrowth::hasMoreOneTimeWork)
-                ? PARTIAL_SUITE_NOISE_PERCENT / 100.0
+                ? CHANCE_GROWTH_PERCENT / 100.0
                 : 0;
         double rate = Math.max(minRate, noiseRate(tests, NoiseFilter::beyondLimits));
         int rose = count(tests, NoiseFilter::slightly, 1);
@@ -33,6 +34,16 @@ record NoiseFilter(List<OwnGrowth> unaffected, boolean wholeSuite) {
         }
         return isSignificant(grown.size(), tests.size(), rate)
                 || isSignificant(rose, tests.size(), Math.max(minRate, noiseRate(tests, NoiseFilter::slightly)));
+    }
+
+    /** Whether this is the only unaffected test that has grown, and they are so many that one is expected by chance. */
+    boolean isLoneOutlier(OwnGrowth test) {
+        List<MethodKey> grown = unaffected.stream()
+                .filter(other -> !other.grown().isEmpty())
+                .limit(2)
+                .map(OwnGrowth::method)
+                .toList();
+        return grown.equals(List.of(test.method())) && unaffected.size() * CHANCE_GROWTH_PERCENT >= 100;
     }
 
     /**

@@ -99,6 +99,11 @@ record OwnGrowth(JudgedTest test, List<LimitCheck> grown) {
         return grown.stream().anyMatch(check -> check.limit().measure().id().equals(metric));
     }
 
+    /** Whether it makes more SQL statements, HTTP calls or the like. */
+    boolean breaksLimitOnOperations() {
+        return grown.stream().map(check -> check.limit().measure().id()).anyMatch(SuiteLimits::isOperation);
+    }
+
     boolean breaksRepeatableMetric() {
         return grown.stream()
                 .map(check -> check.limit().measure().id())

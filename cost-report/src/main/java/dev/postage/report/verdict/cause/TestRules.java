@@ -19,6 +19,7 @@ final class TestRules {
     private final ChangeReach reach;
     private final GrowthSize size;
     private final boolean hasServer;
+    private final NoiseFilter statistics;
 
     /** The changes that reach a grown test, each with the tests that can speak for or against it. */
     private final Map<CodeChange, Suspect> suspects;
@@ -34,7 +35,12 @@ final class TestRules {
         this.hasServer = rows.stream().anyMatch(OwnGrowth::isRequest);
         List<OwnGrowth> witnesses = rows.stream().filter(this::isWitness).toList();
         this.suspects = suspectsOf(witnesses);
-        this.confirmed = confirmedBy(witnesses);
+        this.statistics = new NoiseFilter(
+                witnesses.stream()
+                        .filter(test -> evidence.changesReaching(test).isEmpty())
+                        .toList(),
+                evidence.isWholeSuite());
+        this.confirmed = confirmedSuspects();
     }
 
     /** The first rule that applies decides. Growth that no rule attributes to a change is waived. */
@@ -49,7 +55,7 @@ final class TestRules {
                 Rule.countIf(test -> !evidence.hasKnownCode(test)),
                 Rule.waiveIf(this::onlyPolledLonger, Waiver.POLLING),
                 Rule.blameIf(this::outgrewItsEdit, evidence::changesReaching),
-                Rule.blameIf(test -> outgrewItsEdit(test) && grewReliably(test, 0), reach::declarationsUsedBy),
+                Rule.blameIf(this::outgrewItsEditInOldBaseline, reach::declarationsUsedBy),
                 Rule.waiveIf(evidence::isEdited, Waiver.OTHER_TEST),
                 Rule.waiveIf(this::allocatesMoreByChance, Waiver.UNEXPLAINED),
                 // changes that it ran
@@ -57,6 +63,7 @@ final class TestRules {
                 Rule.blameIf(this::gainedWorkThatNoTestLost, evidence::changesReaching),
                 Rule.blameIf(this::grewFarBeyondNoise, evidence::changesReaching),
                 // changes that it did not run: the weaker the link, the more growth it takes
+                Rule.waiveIf(this::isLoneOutlier, Waiver.OUTLIER),
                 Rule.blameIf(test -> grewReliably(test, 0), reach::declarationsUsedBy),
                 Rule.blameIf(test -> grewReliably(test, UNLINKED_GROWTH_FACTOR), test -> reach.indirect()),
                 Rule.blameIf(test -> grewReliably(test, LARGE_GROWTH_FACTOR), reach::stateReadBy));
@@ -76,6 +83,11 @@ final class TestRules {
     /** An edited test may well do several times as much on purpose, but hardly a hundred times. */
     private boolean outgrewItsEdit(OwnGrowth test) {
         return evidence.isEdited(test) && evidence.noise().isFarExceededBy(test, HUGE_GROWTH_FACTOR);
+    }
+
+    /** Keeps the verdict of such a baseline. With a newer one, the test is reported as not checked. */
+    private boolean outgrewItsEditInOldBaseline(OwnGrowth test) {
+        return !evidence.baseline().followsTests() && size.isRepeatableIn(test) && outgrewItsEdit(test);
     }
 
     /** An edit that calls nothing can still return another value. That shows as large growth, or in most of its tests. */
@@ -103,6 +115,15 @@ final class TestRules {
         return evidence.noise().isFarExceededBy(test, 0);
     }
 
+    /** A large suite often has a test with an erratic cost, and most commits change some declaration or set-up code. */
+    private boolean isLoneOutlier(OwnGrowth test) {
+        return evidence.baseline().followsTests()
+                && !reach.indirect().isEmpty()
+                && statistics.isLoneOutlier(test)
+                && !test.breaksLimitOnOperations()
+                && test.largestGrowth() < LARGE_GROWTH_FACTOR;
+    }
+
     /** Whether it grew far beyond the noise, by at least this multiple of its cost, and not just in metrics that follow timing. */
     private boolean grewReliably(OwnGrowth test, int factor) {
         return size.isRepeatableIn(test) && evidence.noise().isFarExceededBy(test, factor);
@@ -121,11 +142,7 @@ final class TestRules {
                 .collect(Collectors.toUnmodifiableMap(change -> change, change -> evidence.suspect(change, witnesses)));
     }
 
-    private Set<CodeChange> confirmedBy(List<OwnGrowth> witnesses) {
-        List<OwnGrowth> unaffected = witnesses.stream()
-                .filter(test -> evidence.changesReaching(test).isEmpty())
-                .toList();
-        NoiseFilter statistics = new NoiseFilter(unaffected, evidence.isWholeSuite());
+    private Set<CodeChange> confirmedSuspects() {
         return suspects.values().stream()
                 .filter(suspect -> suspect.isEvident() || (size == GrowthSize.SMALL && statistics.confirms(suspect)))
                 .map(Suspect::change)

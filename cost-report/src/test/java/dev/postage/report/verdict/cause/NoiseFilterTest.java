@@ -1,6 +1,6 @@
 package dev.postage.report.verdict.cause;
 
-import static dev.postage.report.runs.NoiseThresholds.PARTIAL_SUITE_NOISE_PERCENT;
+import static dev.postage.report.runs.NoiseThresholds.CHANCE_GROWTH_PERCENT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
@@ -25,7 +25,7 @@ final class NoiseFilterTest {
     /** The probability for one test is exactly the significance level. */
     @Test
     void aPartialSuiteNeedsMoreThanOneGrownTest() {
-        double rate = PARTIAL_SUITE_NOISE_PERCENT / 100.0;
+        double rate = CHANCE_GROWTH_PERCENT / 100.0;
         assertThat(NoiseFilter.isSignificant(1, 1, rate)).isFalse();
         assertThat(NoiseFilter.isSignificant(2, 2, rate)).isTrue();
     }
