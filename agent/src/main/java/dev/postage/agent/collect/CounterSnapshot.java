@@ -68,11 +68,7 @@ final class CounterSnapshot {
     long size() {
         long size = 0;
         for (ThreadSnapshot thread : threads) {
-            size += thread.pages.length;
-            size += thread.paths.counts.length;
-            for (long[] page : thread.pages) {
-                size += page == null ? 0 : page.length;
-            }
+            size += thread.size();
         }
         return size;
     }

@@ -17,6 +17,15 @@ final class EndedThreads {
     private static final int GROUPS_IN_SERVICE = 200;
     private static final String OTHERS = "(other ended threads)";
 
+    /** Each snapshot copies all totals, so these 16 MB of counters can take over 100 MB by the end of a run. */
+    private static final long MOST_COUNTERS = 2_000_000;
+
+    /** How many counters the totals had when each was created. */
+    private long counters;
+
+    /** Once there are too many, the name that stands for all further threads of a pool, by that name without its numbers. */
+    private final Map<String, String> pools = new LinkedHashMap<>();
+
     /** By thread name; guarded by {@link PostageEndedThreads#SUM}. */
     private final Map<String, ThreadSnapshot> sums = new LinkedHashMap<>();
 
@@ -72,12 +81,38 @@ final class EndedThreads {
         for (PostageThread state = PostageEndedThreads.first(); state != null; state = PostageEndedThreads.first()) {
             // a service may start a thread with a new name for each request
             boolean grouped = PostageRequests.serving && state.name == null && sums.size() >= NAMES_IN_SERVICE;
-            String name = grouped ? BackgroundCosts.groupName(state.thread.getName()) : CounterSnapshot.name(state);
-            sum(sums.size() < (grouped ? GROUPS_IN_SERVICE : MOST_NAMES) || sums.containsKey(name) ? name : OTHERS)
-                    .add(state);
+            String name = grouped ? BackgroundCosts.groupName(state.thread.getName()) : nameOf(state);
+            int names = sums.size();
+            ThreadSnapshot sum =
+                    sum(names < (grouped ? GROUPS_IN_SERVICE : MOST_NAMES) || sums.containsKey(name) ? name : OTHERS);
+            sum.add(state);
+            counters += sums.size() > names ? sum.size() : 0;
             PostageEndedThreads.removeFirst();
             PostageBuffers.takeBack(state);
         }
+    }
+
+    /** A real name stands for the pool, so that the same patterns select it. A thread that a snapshot has listed keeps its own. */
+    private String nameOf(PostageThread state) {
+        boolean listed = state.name != null;
+        String name = CounterSnapshot.name(state);
+        if (listed || counters < MOST_COUNTERS || sums.size() >= MOST_NAMES) {
+            return name;
+        }
+        String first = pools.putIfAbsent(withoutNumbers(name), name);
+        return first == null ? name : first;
+    }
+
+    private static String withoutNumbers(String name) {
+        StringBuilder rest = new StringBuilder();
+        for (int i = 0; i < name.length(); i++) {
+            if (!Character.isDigit(name.charAt(i))) {
+                rest.append(name.charAt(i));
+            } else if (i == 0 || !Character.isDigit(name.charAt(i - 1))) {
+                rest.append('#');
+            }
+        }
+        return rest.toString();
     }
 
     private ThreadSnapshot sum(String name) {

@@ -76,6 +76,17 @@ final class ThreadSnapshot {
         }
     }
 
+    /** How many array elements it has, or would have if its tree took the same memory. */
+    long size() {
+        long size = pages.length
+                + paths.counts.length
+                + (tree == null ? 0 : tree.number * PostageTree.nodeBytes / Long.BYTES);
+        for (long[] page : pages) {
+            size += page == null ? 0 : page.length;
+        }
+        return size;
+    }
+
     /** The counters by class and slot. */
     long[][] pages() {
         return paths.number > 0 ? paths.pages() : pages;

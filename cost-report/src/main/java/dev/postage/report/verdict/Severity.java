@@ -25,7 +25,7 @@ public final class Severity {
     /** The work explains a metric that grew by up to so many times its own percentage. */
     private static final BigDecimal FOLLOWS = BigDecimal.valueOf(3);
 
-    /** Work that grew by this factor also explains locks, new metrics, and any other up to ten times its factor. */
+    /** Work that grew by this factor also explains locks, objects, new metrics, and any other up to ten times its factor. */
     private static final BigDecimal MUCH_MORE = new BigDecimal("1.5");
 
     /** About what an allocation and a short constructor take. */
@@ -98,6 +98,7 @@ public final class Severity {
         boolean onLocks = type == MetricType.LOCKS_SHARED || type == MetricType.LOCKS_INSTRUCTIONS;
         if (metric(work) == Metric.INSTRUCTIONS && factorOf(work).compareTo(MUCH_MORE) >= 0) {
             return !onLocks
+                    && type != MetricType.OBJECTS
                     && !isNew(check)
                     && factorOf(check).compareTo(factorOf(work).movePointRight(1)) > 0;
         }

@@ -2,6 +2,10 @@ package dev.postage.report.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.postage.report.cost.Amount;
+import dev.postage.report.cost.MetricId;
+import dev.postage.report.document.ReportDocument;
+import dev.postage.report.sample.Sources;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -78,6 +82,34 @@ final class OtherThreadsIT {
                         .ends(3)
                         .out())
                 .contains("Counted all threads, because background threads have more waits than before.");
+    }
+
+    @Test
+    void aNewPoolForEachMessageDoesNotFillTheHeap() throws Exception {
+        Sources.compile(folder.resolve("pools"), "", Map.of("Pools", """
+                public class Pools {
+                    static Object work() { return String.format("%.1f %s", 1.5, java.time.LocalDate.parse("2020-01-01")); }
+                    public static void main(String[] words) throws Exception {
+                        for (int i = Integer.parseInt(words[0]); i > 0; i--) handle();
+                    }
+                    static void handle() throws Exception {
+                        var pool = java.util.concurrent.Executors.newFixedThreadPool(1);
+                        pool.submit(Pools::work).get();
+                        pool.shutdown();
+                    }
+                }
+                """));
+        String command =
+                "count --at 1000,2000 --delivery Pools#handle --threads pool-*-thread-1 --metric calls(Pools#work) --json - -- -Xmx300m -cp pools Pools {n}";
+
+        ReportDocument report = ReportDocument.read(
+                CommandLineRun.of(folder, command.split(" ", -1)).ends(0).out());
+
+        assertThat(report.measured()
+                        .get(0)
+                        .steady()
+                        .of(MetricId.parse("calls(Pools#work)").orElseThrow()))
+                .isEqualTo(new Amount(1_000, 1_000));
     }
 
     private CommandLineRun run(String command, String arguments) throws IOException {
