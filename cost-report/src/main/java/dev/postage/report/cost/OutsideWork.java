@@ -33,9 +33,14 @@ public record OutsideWork(long runs, long jvms, Counts startup, Counts remainder
                 doubtful.combine(other.doubtful, Math::max));
     }
 
-    /** The most to expect of the same code with the tests and JVMs of another run. */
-    public OutsideWork scaledTo(OutsideWork other) {
-        double factor = Math.max(1, Math.max((double) other.runs / Math.max(1, runs), (double) other.jvms / jvms));
+    /**
+     * The most to expect of the same code in the JVMs of another run.
+     *
+     * @param byRuns whether to allow for its further tests and requests too
+     */
+    public OutsideWork scaledTo(OutsideWork other, boolean byRuns) {
+        double moreRuns = byRuns ? (double) other.runs / Math.max(1, runs) : 1;
+        double factor = Math.max(1, Math.max(moreRuns, (double) other.jvms / jvms));
         LongUnaryOperator scale = total -> Math.round(factor * total);
         return new OutsideWork(other.runs, other.jvms, startup.map(scale), remainder.map(scale), doubtful.map(scale));
     }

@@ -100,6 +100,11 @@ public record TestCost(
                 .minus(details.map(known -> known.oneTime(phase)).orElse(Counts.ZERO));
     }
 
+    /** The same for all runs together. */
+    public Counts ownInAllRuns() {
+        return later.isEmpty() ? own(Phase.COLD) : own(Phase.COLD).plus(own(Phase.STEADY));
+    }
+
     /**
      * The part of {@link #own} that is in the project's code and its libraries, in the standard metrics. The agent adds
      * it up over all runs, so the first and the later ones are taken to have the same share.
@@ -109,7 +114,7 @@ public record TestCost(
                 .flatMap(known -> known.uses().stream())
                 .map(TestDetails.Use::cost)
                 .reduce(Counts.ZERO, Counts::plus);
-        Counts all = later.isEmpty() ? own(Phase.COLD) : own(Phase.COLD).plus(own(Phase.STEADY));
+        Counts all = ownInAllRuns();
         return MetricId.standard().stream()
                 .map(metric -> metric.counts(
                         Math.round((double) metric.of(own(phase)) * metric.of(used) / Math.max(1, metric.of(all)))))

@@ -72,6 +72,9 @@ final class ReadAccountTest extends BuiltProjectFixture {
         assertThat(check(4)).contains("because every test is failing", "2 not checked");
         read(4, counts(), "--limit", "*:objects<=1");
         read(0, counts());
+
+        turnIntoVersion5();
+        assertThat(check(0)).contains("2 not checked");
     }
 
     @Test

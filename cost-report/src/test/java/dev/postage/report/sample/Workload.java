@@ -39,6 +39,7 @@ public final class Workload {
 
     private final Map<Place, Counts> costs = new EnumMap<>(Place.class);
     private long timeouts;
+    private Optional<Boolean> newTestUsesShop = Optional.empty();
 
     /** Where work is done. */
     public enum Place {
@@ -83,16 +84,35 @@ public final class Workload {
         return this;
     }
 
+    /** Gives the suite a further test, which runs a hundred times and costs nothing. */
+    public Workload withNewTest(boolean usesShop) {
+        newTestUsesShop = Optional.of(usesShop);
+        return this;
+    }
+
     /** A test JVM in which the test has sent a thousand messages. */
     public RawCounts ofSuite(byte[] shopClass) {
-        PointCounts test = new PointCounts(
-                "ShopTest", new MethodName("ShopTest", "sells", "()V"), 1, 0, row(1_000), NONE, NONE, NONE);
+        List<PointCounts> tests = new ArrayList<>(List.of(test("sells", 1, row(1_000))));
+        List<CodeCounts.Point> details =
+                new ArrayList<>(List.of(details(true, row(1_000).instructions())));
+        newTestUsesShop.ifPresent(usesShop -> {
+            tests.add(test("repeats", 100, NONE));
+            details.add(details(usesShop, 0));
+        });
         CodeCounts code = new CodeCounts(
                 List.of(new CodeCounts.ClassFile(false, shopClass)),
                 List.of(new CodeCounts.Method(name(Place.ROW))),
-                List.of(new CodeCounts.Point(
-                        NONE, NONE, List.of(new CodeCounts.Use(0, row(1_000).instructions(), 0, 0)), 0, "")));
-        return file(1_000, "main", test, Optional.of(code), Optional.empty());
+                details);
+        return file(1_000, "main", tests, Optional.of(code), Optional.empty());
+    }
+
+    private static PointCounts test(String name, long runs, PointCounts.Cost first) {
+        return new PointCounts("ShopTest", new MethodName("ShopTest", name, "()V"), runs, 0, first, NONE, NONE, NONE);
+    }
+
+    private static CodeCounts.Point details(boolean usesShop, long instructions) {
+        return new CodeCounts.Point(
+                NONE, NONE, usesShop ? List.of(new CodeCounts.Use(0, instructions, 0, 0)) : List.of(), 0, "");
     }
 
     /** The costs of the endpoint, the background and the whole of a service. */
@@ -117,13 +137,17 @@ public final class Workload {
                 0,
                 List.of(new ServiceCounts.Row(ServiceCounts.Kind.ENDPOINT, false, NONE, NONE)),
                 List.of());
-        RawCounts counts =
-                file(n, ServiceCounts.THREAD_PREFIX + "GET /", endpoint, Optional.empty(), Optional.of(service));
+        RawCounts counts = file(
+                n, ServiceCounts.THREAD_PREFIX + "GET /", List.of(endpoint), Optional.empty(), Optional.of(service));
         return ServiceSnapshot.of(counts, Run.whole(n, counts, ThreadFilter.standard()));
     }
 
     private RawCounts file(
-            long n, String rowThread, PointCounts row, Optional<CodeCounts> code, Optional<ServiceCounts> service) {
+            long n,
+            String rowThread,
+            List<PointCounts> rows,
+            Optional<CodeCounts> code,
+            Optional<ServiceCounts> service) {
         List<ThreadCounts> threads = List.of(
                 thread(rowThread, n, Place.ROW),
                 thread("main", 1_000, Place.STARTUP),
@@ -137,7 +161,7 @@ public final class Workload {
                 List.of(new Snapshot(new Mark(Mark.Kind.EXIT, 0), threads)),
                 List.of(),
                 List.of(),
-                List.of(row),
+                rows,
                 List.of(new CountedMetric("waits", "")),
                 Optional.empty(),
                 List.of(),

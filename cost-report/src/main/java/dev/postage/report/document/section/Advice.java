@@ -68,6 +68,12 @@ final class Advice {
         return toAccept(broken, limit -> "save the baseline again" + (own ? " with the same --limit" : ""), "");
     }
 
+    /** No option sets the limit on a suite's background threads. */
+    static String toAcceptRemainder(ReportDocument report) {
+        return "If this cost is intended, "
+                + (report.upgrade().isPresent() ? "merge the change anyway." : "save the baseline again.");
+    }
+
     private static String toAccept(List<Limit> broken, Function<Limit, String> acceptGrowth, String place) {
         List<String> steps = new ArrayList<>();
         broken.stream()

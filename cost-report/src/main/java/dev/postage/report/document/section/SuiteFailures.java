@@ -1,6 +1,7 @@
 package dev.postage.report.document.section;
 
 import dev.postage.report.cost.Metric;
+import dev.postage.report.document.Account;
 import dev.postage.report.document.ChangedCode;
 import dev.postage.report.document.ReportDocument;
 import dev.postage.report.document.TestSuite;
@@ -25,6 +26,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The tests of all suites that broke a limit, each under the change in the code that explains it. */
@@ -53,13 +55,28 @@ final class SuiteFailures {
             content.gap().add(remainder);
         }
         if (!content.isEmpty()) {
-            content.gap().paragraph(Advice.toAcceptSuites(report, failures.checks()));
+            content.gap()
+                    .paragraph(
+                            failures.checks().isEmpty()
+                                    ? Advice.toAcceptRemainder(report)
+                                    : Advice.toAcceptSuites(report, failures.checks()));
         }
         return content.toSection(
                         report.hasOnlySuites() ? "Broken limits" : "Broken limits in tests",
                         Tone.BAD,
                         Prominence.PROBLEM)
-                .withRemark(failures.size());
+                .withRemark(failures.size().isEmpty() ? sizeOfRemainder(report) : failures.size());
+    }
+
+    private static String sizeOfRemainder(ReportDocument report) {
+        return new Account(report)
+                .largeGrowth()
+                .filter(growth -> growth.fails()
+                        && growth.metric() == Metric.INSTRUCTIONS
+                        && growth.before().difference() > 0)
+                .map(growth -> Headline.work(growth.now(), Optional.of(growth.before())) + " in the background")
+                .findFirst()
+                .orElse("");
     }
 
     /** In the order of the tables. */

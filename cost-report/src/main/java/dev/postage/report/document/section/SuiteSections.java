@@ -95,7 +95,7 @@ final class SuiteSections {
         return content.isEmpty()
                 ? content
                 : content.paragraph(
-                        "Postage does not compare resources, settings or test data. To fail on growth whatever its"
+                        "Postage does not compare resources or settings of the main code. To fail on growth whatever its"
                                 + " cause, set a limit such as '*:instructions<=+50%'.");
     }
 

@@ -35,11 +35,10 @@ record SuiteWarnings(TestSuite suite, boolean upgrade) {
                 new ArrayList<>(suite.notCompared().map(SuiteWarnings::gaps).orElse(List.of()));
         suite.baseline().map(this::baselineWarnings).ifPresent(notes::addAll);
         notes.addAll(0, limitWarnings());
+        notes.addAll(0, growth(true));
         notes.addAll(serviceWarnings());
         notes.addAll(countingWarnings());
-        waivedByReason()
-                .forEach((reason, checks) -> addList(
-                        notes, "test", "Grew without failing, because " + reason + ": %s.", withLargestGrowth(checks)));
+        notes.addAll(growth(false));
         addList(notes, "test", "Not checked, because their code or data has changed: %s.", editedWithoutGrowth());
         addList(
                 notes,
@@ -49,6 +48,19 @@ record SuiteWarnings(TestSuite suite, boolean upgrade) {
         return notes.stream()
                 .map(note -> suite.label().map(label -> label + ": ").orElse("") + note)
                 .toList();
+    }
+
+    /** The notes on waived growth. Those about a test that was not checked must survive on a full screen. */
+    private List<String> growth(boolean unchecked) {
+        Set<String> names =
+                suite.checked().notChecked().stream().map(Checked.Row::name).collect(Collectors.toSet());
+        List<String> notes = new ArrayList<>();
+        waivedByReason().forEach((reason, checks) -> {
+            if (checks.stream().anyMatch(check -> names.contains(check.name())) == unchecked) {
+                addList(notes, "test", "Grew without failing, because " + reason + ": %s.", withLargestGrowth(checks));
+            }
+        });
+        return notes;
     }
 
     private List<String> editedWithoutGrowth() {
@@ -167,6 +179,7 @@ record SuiteWarnings(TestSuite suite, boolean upgrade) {
                 "test",
                 "Ended with an exception, so the counts may be incomplete: %s.",
                 names(test -> test.endedByException() > 0
+                        && (!upgrade || suite.checked().conclusive())
                         && test.expectsException().isEmpty()
                         && test.request().filter(TestSuite.Request::failed).isEmpty()));
         addList(

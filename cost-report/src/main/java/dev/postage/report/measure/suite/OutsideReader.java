@@ -7,7 +7,6 @@ import dev.postage.agent.counts.RawCounts;
 import dev.postage.agent.counts.ThreadCounts;
 import dev.postage.report.cost.MetricType;
 import dev.postage.report.cost.OutsideWork;
-import dev.postage.report.cost.Phase;
 import dev.postage.report.cost.RowKind;
 import dev.postage.report.cost.TestCost;
 import dev.postage.report.runs.Counts;
@@ -85,7 +84,7 @@ final class OutsideReader {
         if (row.row().nested()) {
             return row.row().firstHandedOver().plus(row.row().laterHandedOver());
         }
-        return row.later().isEmpty() ? row.own(Phase.COLD) : row.own(Phase.COLD).plus(row.own(Phase.STEADY));
+        return row.ownInAllRuns();
     }
 
     private Counts doubtful(ThreadCounts thread) {

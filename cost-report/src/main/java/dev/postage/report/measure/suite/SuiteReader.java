@@ -199,7 +199,7 @@ public final class SuiteReader {
         }
         if (tests.isEmpty()) {
             throw new NoTestsException(
-                    "the counts files contain no tests or listeners. Name yours with the agent option"
+                    "the counts files contain no tests or listeners. Check that none was skipped or failed in its set-up, or name yours with the agent option"
                             + " test=package.Class#method or delivery=package.Class#method. With apart=off or pin=on,"
                             + " the agent"
                             + " does not count tests separately"

@@ -7,52 +7,42 @@ import dev.postage.report.cost.MetricId;
 import dev.postage.report.cost.OutsideWork;
 import dev.postage.report.cost.RowKind;
 import dev.postage.report.cost.SuiteCost;
-import dev.postage.report.cost.code.CodeChange;
-import dev.postage.report.cost.code.CodeDiff;
-import dev.postage.report.cost.code.MethodCode;
-import dev.postage.report.cost.code.ProjectCode;
+import dev.postage.report.cost.TestCost;
 import dev.postage.report.runs.Counts;
-import dev.postage.report.runs.MethodKey;
 import dev.postage.report.runs.NoiseThresholds;
 import dev.postage.report.verdict.JudgedSuite;
+import dev.postage.report.verdict.JudgedTest;
 import dev.postage.report.verdict.LargeGrowth;
 import dev.postage.report.verdict.LargeGrowth.Part;
 import dev.postage.report.verdict.LargeGrowth.Site;
-import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Compares the {@link OutsideWork} of a suite with its baseline's. Like a row, the remainder fails only if changed code can explain its growth. */
 public final class OutsideGrowth {
-    private final JudgedSuite judged;
-    private final SavedSuite baseline;
+    private final SuiteCost suite;
     private final OutsideWork before;
     private final OutsideWork now;
-    private final ProjectCode code;
-    private final Map<MethodKey, Counts> inRows;
+    private final OutsideCode code;
 
-    private OutsideGrowth(JudgedSuite judged, SavedSuite baseline) {
-        this.judged = judged;
-        this.baseline = baseline;
+    private OutsideGrowth(SuiteCost suite, SavedSuite baseline) {
+        this.suite = suite;
         this.before = baseline.outside().orElseThrow();
-        this.now = judged.cost().outside().orElseThrow();
-        this.code = judged.cost().code();
-        this.inRows = judged.cost().methodCosts();
+        this.now = suite.outside().orElseThrow();
+        this.code = new OutsideCode(suite, baseline.code());
     }
 
     /** Empty if either side lacks the figures. */
     static List<LargeGrowth> of(JudgedSuite judged, SavedSuite baseline) {
-        Optional<OutsideWork> now = judged.cost().outside();
-        if (baseline.outside().isEmpty()
-                || now.isEmpty()
-                || !hasGrown(baseline.outside().get().scaledTo(now.get()), now.get())) {
+        if (baseline.outside().isEmpty() || judged.cost().outside().isEmpty()) {
             return List.of();
         }
-        OutsideGrowth growth = new OutsideGrowth(judged, baseline);
-        return Stream.concat(growth.remainder(), growth.startup()).toList();
+        OutsideGrowth growth = new OutsideGrowth(judged.cost(), baseline);
+        return Stream.concat(
+                        growth.remainder(judged.tests()),
+                        growth.startup(judged.platform().isPresent()))
+                .toList();
     }
 
     /** What a new save records. The totals differ in every run, so they are only replaced after a large change. */
@@ -63,10 +53,11 @@ public final class OutsideGrowth {
         }
         OutsideWork before = baseline.outside().get();
         OutsideWork now = suite.outside().get();
-        if (hasGrown(before, now)) {
+        if (hasGrown(before, now)
+                || new OutsideGrowth(suite, baseline).startup(false).findAny().isPresent()) {
             return Optional.of(whole ? now : now.max(before));
         }
-        return Optional.of(whole && hasGrown(now, before.scaledTo(now)) ? now : before);
+        return Optional.of(whole && hasGrown(now, before.scaledTo(now, true)) ? now : before);
     }
 
     private static boolean hasGrown(OutsideWork before, OutsideWork now) {
@@ -81,71 +72,68 @@ public final class OutsideGrowth {
                 .toList();
     }
 
-    private Stream<LargeGrowth> startup() {
-        Counts expected = before.scaledTo(now).startup();
-        int platformPercent = judged.platform().isPresent() ? NoiseThresholds.PLATFORM_PERCENT : 0;
-        Optional<Site> cause = cause(method -> !code.otherThreads().containsKey(method));
-        return grown(LimitProfile.STARTUP, expected.map(total -> total + total / 100 * platformPercent), now.startup())
-                .stream()
-                .map(metric -> new LargeGrowth(
-                        Part.STARTUP,
-                        metric,
-                        total(metric, before.startup()),
-                        total(metric, now.startup()),
-                        false,
-                        cause));
+    /** More tests keep growth from being mentioned only if no change can explain it. */
+    private OutsideWork expected(Optional<Site> cause) {
+        return before.scaledTo(now, cause.isEmpty() || !suite.hasTests());
     }
 
-    private Stream<LargeGrowth> remainder() {
-        Counts expected = before.scaledTo(now).remainder();
-        Optional<Site> cause = cause(code.otherThreads()::containsKey);
-        // a thread moves here from startup as soon as it runs any of the project's code
-        Counts moved = before.startup().minus(now.startup()).positivePart();
-        Counts certain = now.remainder().minus(now.doubtful()).minus(moved);
-        boolean fails = cause.isPresent()
-                && hasSameTests()
-                && !grown(LimitProfile.SUITE_REMAINDER, expected, certain).isEmpty();
-        Optional<Site> site = cause.or(this::busiestInBackground);
-        return grown(LimitProfile.SUITE_REMAINDER, expected, now.remainder()).stream()
+    private Stream<LargeGrowth> startup(boolean otherPlatform) {
+        Optional<Site> cause = code.causeAtStartup();
+        int platformPercent = otherPlatform ? NoiseThresholds.PLATFORM_PERCENT : 0;
+        Counts expected = expected(cause).startup().map(total -> total + total / 100 * platformPercent);
+        List<MetricId> grown = grown(LimitProfile.STARTUP, expected, now.startup());
+        return (grown.isEmpty() && cause.isPresent() && !otherPlatform ? largeBesideRows() : grown)
+                .stream()
+                        .map(metric -> new LargeGrowth(
+                                Part.STARTUP,
+                                metric,
+                                total(metric, before.startup()),
+                                total(metric, now.startup()),
+                                false,
+                                cause));
+    }
+
+    /** In a small suite, the start of the test framework would hide even a set-up that now costs more than all tests together. */
+    private List<MetricId> largeBesideRows() {
+        Counts expected = before.scaledTo(now, true).startup();
+        Counts rows = suite.tests().stream()
+                .map(TestCost::ownInAllRuns)
+                .reduce(expected.map(total -> total / NoiseThresholds.START_AND_END_DIVISOR), Counts::plus);
+        return grown(LimitProfile.STARTUP, rows, rows.plus(now.startup()).minus(expected));
+    }
+
+    private Stream<LargeGrowth> remainder(List<JudgedTest> rows) {
+        Optional<Site> cause = code.causeInBackground();
+        List<MetricId> grown =
+                grown(LimitProfile.SUITE_REMAINDER, expected(cause).remainder(), now.remainder());
+        boolean fails = !grown.isEmpty() && cause.isPresent() && isBeyondDoubt(rows);
+        return grown.stream()
                 .map(metric -> new LargeGrowth(
                         Part.REMAINDER,
                         metric,
                         total(metric, before.remainder()),
                         total(metric, now.remainder()),
                         fails,
-                        site));
+                        cause.or(code::busiestInBackground)));
     }
 
-    /** Other tests may well give the background more to do. */
-    private boolean hasSameTests() {
-        return judged.tests().stream()
-                .filter(row -> row.cost().row().kind() == RowKind.TEST)
-                .allMatch(row -> row.runsBefore() > 0 && !row.edited());
-    }
-
-    /** The likeliest of the changed methods that ran outside the rows, or else a changed library. */
-    private Optional<Site> cause(Predicate<MethodKey> eligible) {
-        return CodeDiff.between(baseline.code(), code).stream()
-                .filter(change -> !change.ofTests())
-                .filter(change -> change.kind() == CodeChange.Kind.LIBRARY
-                        || (eligible.test(change.key()) && outsideRows(change.key()) > 0))
-                .max(Comparator.comparing((CodeChange change) -> change.kind() != CodeChange.Kind.LIBRARY)
-                        .thenComparing(CodeChange::callsMore)
-                        .thenComparingLong(change -> outsideRows(change.key())))
-                .map(Site::of);
-    }
-
-    private Optional<Site> busiestInBackground() {
-        return code.methods().stream()
-                .map(MethodCode::key)
-                .filter(code.otherThreads()::containsKey)
-                .max(Comparator.comparingLong(this::outsideRows))
-                .map(Site::of);
-    }
-
-    private long outsideRows(MethodKey method) {
-        return code.executed().getOrDefault(method, 0L)
-                - inRows.getOrDefault(method, Counts.ZERO).instructions();
+    /** Whether neither timers, class loading nor other tests can explain the growth of the remainder. */
+    private boolean isBeyondDoubt(List<JudgedTest> rows) {
+        List<TestCost> otherTests = rows.stream()
+                .filter(row -> row.cost().row().kind() == RowKind.TEST && (row.runsBefore() == 0 || row.edited()))
+                .map(JudgedTest::cost)
+                .toList();
+        // a test can also reach the background in ways that its code does not show
+        int factor = otherTests.isEmpty() ? 1 : NoiseThresholds.INHERITED_WORK_FACTOR;
+        Counts expected = before.scaledTo(now, otherTests.isEmpty()).remainder().map(total -> factor * total);
+        // a thread moves here from startup as soon as it runs any of the project's code
+        Counts moved = before.startup().minus(now.startup()).positivePart();
+        return otherTests.stream().noneMatch(code::mayFeedBackground)
+                && !grown(
+                                LimitProfile.SUITE_REMAINDER,
+                                expected,
+                                now.remainder().minus(now.doubtful()).minus(moved))
+                        .isEmpty();
     }
 
     private static Amount total(MetricId metric, Counts counts) {

@@ -98,7 +98,10 @@ public record SuiteBooks(JudgedSuite judged, Optional<SavedSuite> baseline, bool
 
     /** Chance and test data must not fail a build, and nor must an edit to the tests alone. An older baseline keeps its verdict. */
     private Set<Unchecked> tolerated(List<CodeChange> changed) {
-        return changed.isEmpty() || baseline.filter(SavedSuite::followsTests).isEmpty()
+        if (baseline.filter(saved -> !saved.followsTests()).isPresent()) {
+            return EnumSet.complementOf(EnumSet.of(Unchecked.NEW));
+        }
+        return changed.isEmpty()
                 ? EnumSet.of(Unchecked.WAIVED, Unchecked.OTHER_DATA, Unchecked.EDITED)
                 : EnumSet.of(Unchecked.WAIVED, Unchecked.OTHER_DATA);
     }

@@ -50,6 +50,37 @@ final class RemainderTest {
     }
 
     @Test
+    void aNewTestHidesNothingAndExcusesOnlyWhatItCanReach() throws Exception {
+        Comparisons.save(folder, new Workload(USUAL), Optional.empty());
+
+        assertThat(Comparisons.text(
+                        Comparisons.check(folder, with(Place.REMAINDER, 16).withNewTest(false), EDITED)))
+                .startsWith("Broken limits, 17 times the work in the background")
+                .contains("save the baseline again", "(exit code 3)");
+        assertThat(Comparisons.text(
+                        Comparisons.check(folder, with(Place.REMAINDER, 16).withNewTest(true), EDITED)))
+                .contains("More work on background threads", "(exit code 0)");
+    }
+
+    @Test
+    void aChangedProducerIsBlamedForItsConsumer() throws Exception {
+        Comparisons.save(folder, new Workload(USUAL), Optional.empty());
+
+        assertThat(Comparisons.text(Comparisons.check(folder, with(Place.REMAINDER, 16), Optional.of(Place.ROW))))
+                .contains("cause is Shop.sell(Shop.java:2)", "(exit code 3)");
+    }
+
+    @Test
+    void aLongStartupDoesNotHideASlowerSetUp() throws Exception {
+        Comparisons.save(folder, with(Place.STARTUP, 20), Optional.empty());
+
+        assertThat(Comparisons.text(Comparisons.check(folder, with(Place.STARTUP, 21), Optional.of(Place.STARTUP))))
+                .contains("at startup", "cause is Shop.open");
+        assertThat(Comparisons.text(Comparisons.check(folder, with(Place.STARTUP, 21), Optional.empty())))
+                .doesNotContain("at startup");
+    }
+
+    @Test
     void loadingClassesInTheBackgroundIsOnlyANotice() throws Exception {
         Comparisons.save(folder, new Workload(USUAL), Optional.empty());
 
