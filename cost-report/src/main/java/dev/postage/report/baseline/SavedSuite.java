@@ -47,6 +47,9 @@ public record SavedSuite(
     /** The key of an entry's only sum of methods. */
     static final MethodKey JDK = PackageSummary.ofPackage(Owners.JDK);
 
+    /** Ends the data of an entry whose test was failing, and so did only a part of its work. */
+    static final String FAILED = "_failed";
+
     private static final Pattern DESCRIPTOR_AND_PHASE = Pattern.compile("(\\(\\S*\\)\\[*([A-Z]|L\\S+;))? \\w+$");
 
     /**
@@ -57,7 +60,7 @@ public record SavedSuite(
      * @param request empty for a test, and for a listener that was counted without the work that it hands over
      * @param ownThread whether it is a test that was counted without the work that it hands over
      * @param accepted if it has drifted past a gate that is not strict, its own cost per run before that or now, whichever is lower. Small steps add up from there
-     * @param data the digest of its test data; empty if it has none, or if that is unknown
+     * @param data the digest of its test data; empty if it has none, or if that is unknown. See also {@link SavedSuite#FAILED}
      */
     public record Details(
             Counts oneTime,
@@ -189,19 +192,31 @@ public record SavedSuite(
                         .isPresent();
     }
 
-    /** Whether a test of this suite ran with other data than in the baseline, so that its cost says nothing about the code. */
+    /** Whether a test of this suite ran with other data than in the baseline, or got further, so that its cost says nothing about the code. */
     public boolean hasOtherData(TestCost test, SuiteCost suite) {
         return followsTests()
                 && test.row().kind() == RowKind.TEST
-                && (hasOtherRuns(test) || hasOtherSources(test, suite));
+                && (hasOtherRuns(test) || hasOtherSources(test, suite) || isRepaired(test));
+    }
+
+    /** Whether a test failed when its entry was saved, and no longer does. */
+    public boolean isRepaired(TestCost test) {
+        return wasFailing(test) && !test.isFailing();
+    }
+
+    boolean wasFailing(TestCost test) {
+        return dataOf(test).filter(data -> data.endsWith(FAILED)).isPresent();
+    }
+
+    private Optional<String> dataOf(TestCost test) {
+        return findAsWritten(test, Phase.COLD).flatMap(Entry::details).flatMap(Details::data);
     }
 
     private boolean hasOtherSources(TestCost test, SuiteCost suite) {
         TestData.Sources now = suite.code().files().data().get(test.method());
-        return findAsWritten(test, Phase.COLD)
-                .flatMap(Entry::details)
-                .flatMap(Details::data)
-                .filter(saved -> now != null && now.differFrom(saved, code))
+        return dataOf(test)
+                .map(saved -> saved.replace(FAILED, ""))
+                .filter(saved -> !saved.isEmpty() && now != null && now.differFrom(saved, code))
                 .isPresent();
     }
 

@@ -118,15 +118,18 @@ final class SuiteUpdate {
     }
 
     private void renew(TestCost test) {
-        switch (earlier.hasOtherData(test, suite) ? Renewal.Action.REWRITE : renewal.of(test)) {
+        Renewal.Action action = earlier.hasOtherData(test, suite) ? Renewal.Action.REWRITE : renewal.of(test);
+        switch (action) {
             case REWRITE -> rewrite(test);
             case DRIFT -> addDrift(test);
             case KEEP -> {}
         }
         if (suite.code().files().isComplete()) {
-            Optional<String> data = Optional.ofNullable(
+            Optional<String> digest = Optional.ofNullable(
                             suite.code().files().data().get(test.method()))
                     .map(TestData.Sources::digest);
+            boolean cutShort = test.isFailing() && (action != Renewal.Action.KEEP || earlier.wasFailing(test));
+            Optional<String> data = cutShort ? Optional.of(digest.orElse("") + SavedSuite.FAILED) : digest;
             details.computeIfPresent(key(test.method(), Phase.COLD), (name, known) -> known.withData(data));
         }
     }

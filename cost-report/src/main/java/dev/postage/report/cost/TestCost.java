@@ -45,6 +45,13 @@ public record TestCost(
         return ownThread.orElse(this);
     }
 
+    /** Whether it is a test that has ended with an unexpected exception. */
+    public boolean isFailing() {
+        return row.kind() == RowKind.TEST
+                && thrown > 0
+                && details.filter(TestDetails::expectsException).isEmpty();
+    }
+
     /** Whether it is a test that has handed over work which this cost leaves out. */
     public boolean lacksHandedOver() {
         return row.kind() == RowKind.TEST && row.handsOver() && ownThread.isEmpty();

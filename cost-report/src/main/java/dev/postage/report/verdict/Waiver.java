@@ -12,6 +12,7 @@ public enum Waiver {
     POLLING("it had to wait longer for a server or another thread"),
     OTHER_TEST("the test itself has changed"),
     OTHER_DATA("its test data has changed"),
+    REPAIRED("it failed when the baseline was saved"),
     OUTLIER("it is the only one that grew among many tests that ran no changed code"),
     UNEXPLAINED("the changed code that it ran allocates nothing and calls nothing"),
     UNCONFIRMED("it ran changed code, but its growth is within the noise of this run");

@@ -80,6 +80,40 @@ final class ReadChangedCodeTest extends BuiltProjectFixture {
         assertThat(read(3, counts(), "--baseline", "main").out()).contains(culprit + "(Main.java:7)");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"tax|taxes", "Fee|tax", "Fee|tax|taxes"})
+    void renamesThatDependOnEachOtherHideNoRegression(String names) throws IOException {
+        String main = "class Fee { static int tax() { return 19; } }";
+        String tests = "class FeeTest { @org.junit.jupiter.api.Test void taxes() { Fee.tax(); } }";
+        String words = "\\b(" + names + ")\\b";
+        Files.delete(folder.resolve(BASELINE));
+        build(main, tests);
+        save();
+        instructions *= 70;
+        build(main.replace("19", "20").replaceAll(words, "my$1"), tests.replaceAll(words, "my$1"));
+
+        assertThat(read(3, counts(), "--baseline", "main").out()).contains("Fee.mytax");
+    }
+
+    @Test
+    void aTestThatFailedInTheBaselineIsNoMeasureUntilItIsSavedAgain() throws IOException {
+        Files.delete(folder.resolve(BASELINE));
+        thrown = 1;
+        build(MAIN, TESTS);
+        String failing = save();
+        assertThat(save()).isEqualTo(failing);
+        read(4, counts(), "--baseline", "main");
+        thrown = 0;
+        instructions *= 70;
+        build(SLOW, TESTS);
+
+        assertThat(read(0, counts(), "--baseline", "main", "--verbose").out()).contains("it failed when the baseline");
+        save();
+        instructions *= 7;
+        build(MAIN, TESTS);
+        read(3, counts(), "--baseline", "main");
+    }
+
     @Test
     void aTestThatDidNotRunIsNotRenamedToItsCopy() throws IOException {
         unloaded = "SkuTest.*";

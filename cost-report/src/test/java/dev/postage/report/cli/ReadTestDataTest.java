@@ -37,7 +37,9 @@ final class ReadTestDataTest extends BuiltProjectFixture {
               @Test void ofSmall() { Sku.check(SMALL); }
               @Test void ofLarge() { Sku.check(LARGE); }
               @Test void prepared() { Sku.check(order); }
-              @Test void folder() { Sku.check(new java.io.File("src/test/resources/all").list()); }
+              @Test void folder() { Sku.check(new java.io.File("src/test/resources/all").list()); Sku.check("all/a.xml"); }
+              @Test void outside() { Sku.check(new java.io.File("testdata/a.txt")); }
+              @Test void indexed() { Sku.check(Sku.class.getResource("/index.lst")); }
               @ParameterizedTest @CsvFileSource(resources = "/numbers.csv") void file(String text) {}
               @ParameterizedTest @CsvSource({"CD-1"}) void inline(String text) {}
               @ParameterizedTest @MethodSource("Samples#sizes") void provided(int size) {}
@@ -53,15 +55,22 @@ final class ReadTestDataTest extends BuiltProjectFixture {
 
     private void buildWithResources(String main, String tests) throws IOException {
         build(main, tests);
-        for (String name :
-                List.of("samples/small.json", "samples/large.json", "samples/order.json", "all/a.xml", "numbers.csv")) {
+        for (String name : List.of(
+                "samples/small.json",
+                "samples/large.json",
+                "samples/order.json",
+                "all/a.xml",
+                "numbers.csv",
+                "listed.txt",
+                "../../../testdata/a.txt")) {
             resource(name, "1\n");
         }
+        resource("index.lst", "listed.txt\n");
         Files.writeString(module.resolve("target/classes/rates.txt"), "1");
     }
 
     private void resource(String name, String content) throws IOException {
-        Path file = module.resolve("src/test/resources").resolve(name);
+        Path file = module.resolve("src/test/resources").resolve(name).normalize();
         Files.createDirectories(file.getParent());
         Files.writeString(file, content);
     }
@@ -80,6 +89,8 @@ final class ReadTestDataTest extends BuiltProjectFixture {
         "samples/large.json, ofLarge",
         "samples/order.json, prepared",
         "all/new.xml, folder",
+        "listed.txt, indexed",
+        "../../../testdata/a.txt, outside",
         "numbers.csv, file"
     })
     void aResourceAffectsOnlyTheTestThatUsesIt(String name, String test) throws IOException {
@@ -107,7 +118,7 @@ final class ReadTestDataTest extends BuiltProjectFixture {
         resource("numbers.csv", "2\n");
 
         assertThat(read(3, counts(), "--baseline", "main", "--verbose").out())
-                .contains("has changed, and 9 tests", "data has changed");
+                .contains("has changed, and 11 tests", "data has changed");
     }
 
     @Test
@@ -116,6 +127,7 @@ final class ReadTestDataTest extends BuiltProjectFixture {
                 MAIN.replace("Sku", "Article"), TESTS.replace("Sku", "Article").replace("Samples", "Examples"));
         resource("numbers.csv", "1\r\n");
         resource("samples/unrelated.json", "2");
+        resource("../../../testdata/unrelated.txt", "2");
         Files.writeString(module.resolve("target/classes/rates.txt"), "2");
 
         assertThat(baseline().absentFrom(suite())).isEmpty();

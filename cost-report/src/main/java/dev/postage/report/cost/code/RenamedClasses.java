@@ -8,6 +8,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.BiPredicate;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
@@ -21,14 +24,17 @@ import java.util.stream.Stream;
 final class RenamedClasses {
     private static final Pattern WORD_START = Pattern.compile("[.$]|(?<=\\w)(?=[A-Z])");
 
+    /** How many users of a class are asked whether it was renamed. */
+    private static final int WITNESSES = 5;
+
     private final SavedCode before;
     private final ProjectFiles now;
     private final Map<String, List<SavedMethod>> saved;
     private final Map<String, CompiledClass> classes;
     private final Set<CompiledClass> loaded;
 
-    /** The classes that other classes name now. */
-    private final Set<String> used = new HashSet<>();
+    /** The classes that other classes name now, each with those others. */
+    private final Map<String, Set<String>> users = new HashMap<>();
 
     /** The classes that unchanged methods name, which therefore had the same name before. */
     private final Set<String> usedBefore = new HashSet<>();
@@ -50,9 +56,13 @@ final class RenamedClasses {
     static ClassNames find(SavedCode before, ProjectFiles now) {
         RenamedClasses finder = new RenamedClasses(before, now);
         Predicate<String> topLevel = name -> SavedCode.topLevel(name).equals(name);
-        finder.pair(topLevel, SourceNames::withoutPackage);
-        finder.pair(topLevel, name -> "");
-        finder.pair(name -> SourceNames.stable(name).equals(name) && !name.endsWith("$N"), name -> "");
+        finder.pair(topLevel, SourceNames::withoutPackage, finder::sharesHalfItsMethods);
+        finder.pair(topLevel, name -> "", finder::sharesHalfItsMethods);
+        finder.pair(
+                name -> SourceNames.stable(name).equals(name) && !name.endsWith("$N"),
+                name -> "",
+                finder::sharesHalfItsMethods);
+        finder.pair(topLevel, name -> "", finder::sharesRenamedMethods);
         finder.pairPackages();
         return new ClassNames(finder.oldNames);
     }
@@ -79,11 +89,13 @@ final class RenamedClasses {
         Set<String> known = saved.getOrDefault(type.name(), List.of()).stream()
                 .map(CodeDiff::identity)
                 .collect(Collectors.toSet());
-        type.parents().forEach(used::add);
+        Consumer<String> use =
+                name -> users.computeIfAbsent(name, key -> new TreeSet<>()).add(type.name());
+        type.parents().forEach(use);
         for (MethodCode method : type.methods()) {
             method.classesUsed().stream()
                     .filter(name -> !name.equals(type.name()))
-                    .forEach(used::add);
+                    .forEach(use);
             if (known.contains(CodeDiff.identity(method))) {
                 usedBefore.addAll(method.classesUsed());
             }
@@ -91,7 +103,8 @@ final class RenamedClasses {
     }
 
     /** Pairs the eligible classes within each group, the most similar ones first. */
-    private void pair(Predicate<String> eligible, UnaryOperator<String> group) {
+    private void pair(
+            Predicate<String> eligible, UnaryOperator<String> group, BiPredicate<CompiledClass, String> resembles) {
         ClassNames soFar = new ClassNames(oldNames);
         Set<String> present = classes.keySet().stream().map(soFar::of).collect(Collectors.toCollection(HashSet::new));
         Map<String, List<String>> gone = saved.keySet().stream()
@@ -100,7 +113,7 @@ final class RenamedClasses {
         List<Pair> pairs = classes.keySet().stream()
                 .filter(name -> eligible.test(name) && !saved.containsKey(soFar.of(name)) && !usedBefore.contains(name))
                 .flatMap(name -> gone.getOrDefault(group.apply(name), List.of()).stream()
-                        .filter(old -> mayReplace(classes.get(name), old))
+                        .filter(old -> mayReplace(classes.get(name), old) && resembles.test(classes.get(name), old))
                         .map(old -> new Pair(old, name, likeness(classes.get(name), old))))
                 .sorted(Comparator.comparingDouble(Pair::likeness).reversed())
                 .toList();
@@ -112,7 +125,7 @@ final class RenamedClasses {
     }
 
     private boolean mayBeGone(String name) {
-        return !used.contains(name)
+        return !users.containsKey(name)
                 && saved.get(name).stream().anyMatch(method -> method.name().equals(MethodCode.DECLARATION));
     }
 
@@ -121,8 +134,27 @@ final class RenamedClasses {
         boolean wasTest = before.classes().containsKey(old)
                 && saved.get(old).get(0).exact().isEmpty();
         boolean moved = SourceNames.withoutPackage(old).equals(SourceNames.withoutPackage(type.name()));
-        boolean plausible = type.ofTests() ? loaded.contains(type) : now.isComplete() || used.contains(type.name());
-        return wasTest == type.ofTests() && (moved || plausible) && sharesHalfItsMethods(type, old);
+        boolean plausible = type.ofTests() ? loaded.contains(type) : now.isComplete() || users.containsKey(type.name());
+        return wasTest == type.ofTests() && (moved || plausible);
+    }
+
+    /** Tries the old name out, so that the callers of the class can show which of its methods were renamed with it. */
+    private boolean sharesRenamedMethods(CompiledClass type, String old) {
+        Map<String, String> names = new HashMap<>(oldNames);
+        names.put(type.name(), old);
+        List<CompiledClass> involved = Stream.concat(
+                        Stream.of(type),
+                        users.getOrDefault(type.name(), Set.of()).stream()
+                                .filter(user -> saved.containsKey(oldNames.getOrDefault(user, user)))
+                                .limit(WITNESSES)
+                                .map(classes::get))
+                .toList();
+        if (involved.size() == 1) {
+            return false;
+        }
+        List<CompiledClass> copies =
+                involved.stream().map(new ClassNames(names)::in).toList();
+        return sharesHalfItsMethods(new RenamedMethods(saved, copies).undoIn(copies.get(0)), old);
     }
 
     private boolean sharesHalfItsMethods(CompiledClass type, String old) {

@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
@@ -59,7 +60,10 @@ final class RenamedMethods {
         // a renamed method that calls another one is only recognised after it
         for (int found = -1; found < oldNames.size(); ) {
             found = oldNames.size();
-            edited.forEach(this::pair);
+            edited.forEach(type -> pair(type, this::bestSupported));
+            if (found == oldNames.size()) {
+                edited.forEach(type -> pair(type, this::calledByRenamed));
+            }
         }
     }
 
@@ -84,7 +88,7 @@ final class RenamedMethods {
                 }));
     }
 
-    private void pair(CompiledClass type) {
+    private void pair(CompiledClass type, BiFunction<Member, Set<String>, Optional<String>> choice) {
         List<String> before =
                 savedIn(type.name()).stream().map(SavedMethod::name).toList();
         List<Member> now = type.methods().stream()
@@ -96,36 +100,58 @@ final class RenamedMethods {
         now.forEach(member -> gone.remove(oldName(member)));
         for (Member member : now) {
             if (isChosen(member.name()) && !before.contains(oldName(member))) {
-                Optional<String> best = gone.stream()
-                        .filter(old -> evidence(member, old) > 0)
-                        .max(Comparator.comparingLong(old -> evidence(member, old)));
+                Optional<String> best = choice.apply(member, gone);
                 best.ifPresent(old -> oldNames.put(member, old));
                 best.ifPresent(gone::remove);
             }
         }
     }
 
+    private Optional<String> bestSupported(Member member, Set<String> gone) {
+        return gone.stream()
+                .filter(old -> evidence(member, old) > 0)
+                .max(Comparator.comparingLong(old -> evidence(member, old)));
+    }
+
+    /** The only old name that gives a caller a body of the baseline, whatever that caller's own name was. */
+    private Optional<String> calledByRenamed(Member member, Set<String> gone) {
+        List<String> fitting = gone.stream()
+                .filter(old -> mentions.getOrDefault(member.name(), Set.of()).stream()
+                        .anyMatch(body -> hasSavedBody(digest(body, assuming(member, old)))
+                                && !hasSavedBody(digest(body, this::oldName))))
+                .toList();
+        return fitting.stream().findFirst().filter(any -> fitting.size() == 1);
+    }
+
+    private Function<Member, String> assuming(Member member, String old) {
+        return used -> oldName(used, each -> each.equals(member) ? old : oldNames.get(each));
+    }
+
     /** How many callers the old name makes the same as before, plus one if it does so for the method with all its lambdas. */
     private long evidence(Member member, String old) {
-        Predicate<Body> restored =
-                body -> isSaved(body, used -> oldName(used, each -> each.equals(member) ? old : oldNames.get(each)));
+        Predicate<Body> restored = body -> isSaved(digest(body, assuming(member, old)));
         Map<Boolean, List<Body>> own = mentions.getOrDefault(member.name(), Set.of()).stream()
                 .collect(Collectors.partitioningBy(
                         body -> member.equals(new Member(body.className(), base(body.method().name)))));
         return own.get(false).stream()
-                        .filter(body -> restored.test(body) && !isSaved(body, this::oldName))
+                        .filter(body -> restored.test(body) && !isSaved(digest(body, this::oldName)))
                         .count()
                 + (own.get(true).stream().allMatch(restored) ? 1 : 0);
     }
 
-    private boolean isSaved(Body body, Function<Member, String> names) {
+    private static MethodCode digest(Body body, Function<Member, String> names) {
         MethodNode copy = new MethodNode(body.method().access, body.method().name, body.method().desc, null, null);
         body.method().accept(copy);
         rename(body.className(), copy, names);
         MethodDigester digester =
                 new MethodDigester(new MethodKey(body.className(), copy.name, copy.desc), copy.access);
         copy.accept(digester);
-        return isSaved(digester.result("", false));
+        return digester.result("", false);
+    }
+
+    private boolean hasSavedBody(MethodCode method) {
+        return savedIn(method.key().className()).stream()
+                .anyMatch(each -> each.digest().equals(method.digest()));
     }
 
     private boolean isSaved(MethodCode method) {

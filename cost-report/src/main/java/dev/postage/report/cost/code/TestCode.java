@@ -48,6 +48,14 @@ final class TestCode {
         classes.stream().filter(CompiledClass::ofTests).forEach(this::add);
     }
 
+    /** All its string constants. */
+    Stream<String> texts() {
+        return fragments.values().stream()
+                .flatMap(List::stream)
+                .distinct()
+                .flatMap(fragment -> fragment.texts.stream());
+    }
+
     /** The test, its helpers and its set-up. */
     Set<TestFragment> usedBy(MethodKey test) {
         return reach(test.className(), test.name() + test.descriptor(), TestFragment.SHARED);

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.ToLongFunction;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -34,6 +35,8 @@ public final class TestData {
     private final Set<String> resources;
     private final ToLongFunction<String> checksum;
     private final Map<String, Long> checksums = new HashMap<>();
+    private final UnaryOperator<String> content;
+    private final Map<String, List<String>> references = new HashMap<>();
 
     /** The resources by each ending of their path. */
     private final Map<String, Set<String>> byName = new HashMap<>();
@@ -58,11 +61,17 @@ public final class TestData {
      *
      * @param resources their paths, with forward slashes and without a leading one
      * @param checksum of a resource's content; only called for those that a test names
+     * @param content the text of such a resource, or its start
      */
-    public TestData(Collection<CompiledClass> classes, Set<String> resources, ToLongFunction<String> checksum) {
+    public TestData(
+            Collection<CompiledClass> classes,
+            Set<String> resources,
+            ToLongFunction<String> checksum,
+            UnaryOperator<String> content) {
         this.code = new TestCode(classes);
         this.resources = resources;
         this.checksum = checksum;
+        this.content = content;
         for (String path : resources) {
             index(byName, path, path);
 
@@ -70,6 +79,14 @@ public final class TestData {
                 index(byGroup, path.substring(0, end), path);
             }
         }
+    }
+
+    /** The first part of each text in the test code, if it were a relative path. */
+    public static Set<String> topFolders(Collection<CompiledClass> classes) {
+        return new TestCode(classes)
+                .texts()
+                .map(text -> text.replaceFirst("^(file:)?(\\./)?", "").split("/", 2)[0])
+                .collect(Collectors.toSet());
     }
 
     private static void index(Map<String, Set<String>> index, String name, String path) {
@@ -85,7 +102,9 @@ public final class TestData {
         Set<TestFragment> arguments = code.argumentsOf(test);
         Set<TestFragment> all = new HashSet<>(code.usedBy(test));
         all.addAll(arguments);
-        Set<String> files = resources.isEmpty() ? Set.of() : named(names(test, all));
+        Set<String> files = resources.isEmpty()
+                ? Set.of()
+                : withReferences(named(names(test, all), all.stream().anyMatch(fragment -> fragment.listsFiles)));
         Digest digest = new Digest();
         arguments.stream().map(fragment -> fragment.values.hex()).sorted().forEach(digest::text);
         files.stream()
@@ -127,8 +146,26 @@ public final class TestData {
                 .collect(Collectors.toSet());
     }
 
-    /** A folder or a pattern stands for all its files, unless the test also names some of them more precisely. */
-    private Set<String> named(Set<String> names) {
+    /** Adds the files that these name in turn, as an index does. */
+    private Set<String> withReferences(Set<String> files) {
+        Set<String> all = new HashSet<>(files);
+        files.forEach(path -> all.addAll(references.computeIfAbsent(path, this::namedIn)));
+        return all;
+    }
+
+    private List<String> namedIn(String path) {
+        String folder = path.substring(0, path.lastIndexOf('/') + 1);
+        return SEPARATOR
+                .splitAsStream(content.apply(path).replaceAll("[=<>]", " "))
+                .filter(word -> word.length() <= MAX_PATH && word.contains("."))
+                .map(word -> ROOT.matcher(word).replaceFirst(""))
+                .flatMap(name ->
+                        resources.contains(folder + name) ? Stream.of(folder + name) : files(name, List.of()).stream())
+                .toList();
+    }
+
+    /** A folder or a pattern stands for all its files, unless the test lists no folder and names some of them more precisely. */
+    private Set<String> named(Set<String> names, boolean listsFiles) {
         List<Set<String>> groups = names.stream()
                 .sorted()
                 .map(this::group)
@@ -139,11 +176,13 @@ public final class TestData {
         for (String ending : endings(names)) {
             names.forEach(name -> files.addAll(files(name + ending, groups)));
         }
+        Set<String> picked = new HashSet<>(listsFiles ? Set.of() : files);
         for (Set<String> group : groups) {
-            if (Collections.disjoint(group, files)) {
-                files.addAll(group);
+            if (Collections.disjoint(group, picked)) {
+                picked.addAll(group);
             }
         }
+        files.addAll(picked);
         return files;
     }
 

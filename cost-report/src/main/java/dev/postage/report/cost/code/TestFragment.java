@@ -29,6 +29,8 @@ final class TestFragment {
     static final String PARAMETERS = "<parameters>";
 
     private static final Pattern READS_FILES = Pattern.compile("Resource|File|^java/nio/file/");
+    private static final Pattern LISTS_FILES =
+            Pattern.compile("File\\w*\\.(list|walk|find$|iterateFiles|newDirectoryStream)|PathsKt\\.(list|walk)");
 
     final Set<String> texts = new HashSet<>();
     final Set<Member> uses = new HashSet<>();
@@ -37,6 +39,7 @@ final class TestFragment {
     final Digest values = new Digest();
 
     boolean readsFiles;
+    boolean listsFiles;
 
     /** Empty unless it is a whole method. */
     Optional<MethodCode> method = Optional.empty();
@@ -71,6 +74,7 @@ final class TestFragment {
         boolean anonymous = name.equals("<init>") && !SourceNames.stable(owner).equals(owner);
         uses.add(new Member(owner, anonymous ? ALL : name));
         readsFiles |= READS_FILES.matcher(owner + name).find();
+        listsFiles |= LISTS_FILES.matcher(owner + "." + name).find();
         values.text(owner.startsWith("java/") ? name : "");
     }
 

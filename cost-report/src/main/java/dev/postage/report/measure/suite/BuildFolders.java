@@ -1,6 +1,7 @@
 package dev.postage.report.measure.suite;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.postage.report.cost.code.CompiledClass;
 import dev.postage.report.cost.code.TestData;
@@ -10,9 +11,11 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -27,6 +30,9 @@ import java.util.zip.CRC32;
 public record BuildFolders(Path module, Path output) {
     private static final List<String> LANGUAGES = List.of("java", "kotlin", "groovy", "scala");
     private static final Pattern CODE = Pattern.compile(".*\\.(class|java|kt|kotlin_module|groovy|scala)|postage/.*");
+    private static final Pattern NOT_DATA =
+            Pattern.compile("\\..*|src|target|build|bin|out(put)?|logs?|te?mp|node_modules|postage.*");
+    private static final int MAX_INDEX = 1 << 16;
 
     /** As far as from {@code build/postage/test} to its module. */
     private static final int LEVELS = 4;
@@ -112,7 +118,30 @@ public record BuildFolders(Path module, Path output) {
             resources.putAll(files(sources.resolveSibling(folder.getFileName()).resolve("resources")));
         }
         resources.putAll(files(sources.resolve("resources")));
-        return new TestData(classes, resources.keySet(), path -> checksum(resources.get(path)));
+        for (File folder : dataFolders(TestData.topFolders(classes))) {
+            files(folder.toPath()).forEach((path, file) -> resources.putIfAbsent(folder.getName() + "/" + path, file));
+        }
+        return new TestData(
+                classes, resources.keySet(), path -> checksum(resources.get(path)), path -> start(resources.get(path)));
+    }
+
+    /** The module's folders with these names, except other modules and the usual places for output. */
+    private List<File> dataFolders(Set<String> names) {
+        return Stream.ofNullable(module.toFile().listFiles())
+                .flatMap(Arrays::stream)
+                .filter(folder -> names.contains(folder.getName())
+                        && !NOT_DATA.matcher(folder.getName()).matches())
+                .filter(folder -> !output.startsWith(folder.toPath()) && !new File(folder, "src").exists())
+                .toList();
+    }
+
+    /** Empty for a file that cannot be read. */
+    private static String start(Path file) {
+        try (InputStream in = Files.newInputStream(file)) {
+            return new String(in.readNBytes(MAX_INDEX), UTF_8);
+        } catch (IOException e) {
+            return "";
+        }
     }
 
     /** Ignores carriage returns, which depend on the checkout; 0 for a file that cannot be read, which no test has read either. */

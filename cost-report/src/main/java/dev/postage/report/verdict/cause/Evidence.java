@@ -89,6 +89,10 @@ final class Evidence {
         return changesReaching(row).stream().anyMatch(CodeChange::ofTests) || hasOtherData(row);
     }
 
+    boolean isRepaired(OwnGrowth row) {
+        return baseline.isRepaired(row.test().cost());
+    }
+
     boolean hasOtherData(OwnGrowth row) {
         return baseline.hasOtherData(row.test().cost(), now);
     }

@@ -51,6 +51,7 @@ final class TestRules {
 
     private List<Rule> rules() {
         return List.of(
+                Rule.waiveIf(evidence::isRepaired, Waiver.REPAIRED),
                 Rule.waiveIf(evidence::hasOtherData, Waiver.OTHER_DATA),
                 Rule.countIf(test -> !evidence.hasKnownCode(test)),
                 Rule.waiveIf(this::onlyPolledLonger, Waiver.POLLING),
