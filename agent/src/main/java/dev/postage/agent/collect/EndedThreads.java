@@ -1,6 +1,7 @@
 package dev.postage.agent.collect;
 
 import dev.postage.agent.boot.PostageBuffers;
+import dev.postage.agent.boot.PostageDeliveries;
 import dev.postage.agent.boot.PostageEndedThreads;
 import dev.postage.agent.boot.PostageRequests;
 import dev.postage.agent.boot.PostageThread;
@@ -17,8 +18,8 @@ final class EndedThreads {
     private static final int GROUPS_IN_SERVICE = 200;
     private static final String OTHERS = "(other ended threads)";
 
-    /** Each snapshot copies all totals, so these 16 MB of counters can take over 100 MB by the end of a run. */
-    private static final long MOST_COUNTERS = 2_000_000;
+    /** Each snapshot of a delivery copies all totals, so a sixteenth of the heap becomes over half of it by the end of a run. */
+    private final long mostCounters = Runtime.getRuntime().maxMemory() / 16 / Long.BYTES;
 
     /** How many counters the totals had when each was created. */
     private long counters;
@@ -96,7 +97,7 @@ final class EndedThreads {
     private String nameOf(PostageThread state) {
         boolean listed = state.name != null;
         String name = CounterSnapshot.name(state);
-        if (listed || counters < MOST_COUNTERS || sums.size() >= MOST_NAMES) {
+        if (listed || counters < mostCounters || PostageDeliveries.deliveries == 0 || sums.size() >= MOST_NAMES) {
             return name;
         }
         String first = pools.putIfAbsent(withoutNumbers(name), name);

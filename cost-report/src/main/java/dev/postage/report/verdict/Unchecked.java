@@ -4,6 +4,8 @@ package dev.postage.report.verdict;
 public enum Unchecked {
     /** It ended with an unexpected exception, now or at the base. */
     FAILING,
+    /** It failed when the baseline was saved. */
+    REPAIRED,
     /** The baseline has no comparable entry for it. */
     NEW,
     /** Its test data has changed. */

@@ -86,6 +86,7 @@ final class AccountNotes {
     private static String word(Unchecked reason) {
         return switch (reason) {
             case FAILING -> "failing";
+            case REPAIRED -> "failed when the baseline was saved";
             case NEW -> "new";
             case OTHER_DATA -> "other test data";
             case EDITED -> "edited";

@@ -13,6 +13,7 @@ import dev.postage.report.document.text.UncountedMetrics;
 import dev.postage.report.verdict.LimitCheck.Outcome;
 import dev.postage.report.verdict.Unchecked;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -39,7 +40,11 @@ record SuiteWarnings(TestSuite suite, boolean upgrade) {
         notes.addAll(serviceWarnings());
         notes.addAll(countingWarnings());
         notes.addAll(growth(false));
-        addList(notes, "test", "Not checked, because their code or data has changed: %s.", editedWithoutGrowth());
+        addList(
+                notes,
+                "test",
+                "Not checked, because their code, data or outcome has changed: %s.",
+                editedWithoutGrowth());
         addList(
                 notes,
                 "test",
@@ -66,7 +71,8 @@ record SuiteWarnings(TestSuite suite, boolean upgrade) {
     private List<String> editedWithoutGrowth() {
         Set<String> grown = Set.copyOf(checked(check -> check.waiver().isPresent()));
         return suite.checked().notChecked().stream()
-                .filter(row -> row.reason() == Unchecked.EDITED || row.reason() == Unchecked.OTHER_DATA)
+                .filter(row -> EnumSet.of(Unchecked.EDITED, Unchecked.OTHER_DATA, Unchecked.REPAIRED)
+                        .contains(row.reason()))
                 .map(Checked.Row::name)
                 .filter(name -> !grown.contains(name))
                 .toList();

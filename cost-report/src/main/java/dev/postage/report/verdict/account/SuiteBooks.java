@@ -1,10 +1,7 @@
 package dev.postage.report.verdict.account;
 
 import dev.postage.report.baseline.SavedSuite;
-import dev.postage.report.cost.RowKind;
 import dev.postage.report.cost.SuiteCost;
-import dev.postage.report.cost.TestCost;
-import dev.postage.report.cost.TestDetails;
 import dev.postage.report.cost.code.ChangedMethods;
 import dev.postage.report.cost.code.CodeChange;
 import dev.postage.report.runs.MethodKey;
@@ -61,22 +58,18 @@ public record SuiteBooks(JudgedSuite judged, Optional<SavedSuite> baseline, bool
                 || row.checks().stream().anyMatch(check -> check.outcome() == LimitCheck.Outcome.BROKEN)) {
             return Optional.empty();
         }
-        if (isFailing(row.cost())) {
+        if (row.cost().isFailing()) {
             return Optional.of(Unchecked.FAILING);
         }
         return baseline.flatMap(saved -> notCompared(row, saved));
     }
 
-    /** A request that fails has a row of its own, and a listener may well be sent a bad message. */
-    private static boolean isFailing(TestCost row) {
-        return row.row().kind() == RowKind.TEST
-                && row.thrown() > 0
-                && row.details().filter(TestDetails::expectsException).isEmpty();
-    }
-
     private Optional<Unchecked> notCompared(JudgedTest row, SavedSuite saved) {
         if (row.checks().stream().allMatch(check -> check.before().isEmpty())) {
             return Optional.of(Unchecked.NEW);
+        }
+        if (saved.isRepaired(row.cost())) {
+            return Optional.of(Unchecked.REPAIRED);
         }
         if (saved.hasOtherData(row.cost(), judged.cost())) {
             return Optional.of(Unchecked.OTHER_DATA);
@@ -102,7 +95,7 @@ public record SuiteBooks(JudgedSuite judged, Optional<SavedSuite> baseline, bool
             return EnumSet.complementOf(EnumSet.of(Unchecked.NEW));
         }
         return changed.isEmpty()
-                ? EnumSet.of(Unchecked.WAIVED, Unchecked.OTHER_DATA, Unchecked.EDITED)
-                : EnumSet.of(Unchecked.WAIVED, Unchecked.OTHER_DATA);
+                ? EnumSet.of(Unchecked.WAIVED, Unchecked.REPAIRED, Unchecked.OTHER_DATA, Unchecked.EDITED)
+                : EnumSet.of(Unchecked.WAIVED, Unchecked.REPAIRED, Unchecked.OTHER_DATA);
     }
 }
