@@ -45,7 +45,9 @@ public final class Severity {
             MetricType.SOCKET_MICROS,
             MetricType.WAIT_MICROS,
             MetricType.WAITS,
-            MetricType.FILE_SYNCS);
+            MetricType.FILE_SYNCS,
+            // only counted because the user cares about them
+            MetricType.CALLS);
 
     private Severity() {}
 

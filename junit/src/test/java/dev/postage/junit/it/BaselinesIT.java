@@ -73,7 +73,7 @@ class BaselinesIT {
         assertThat(ended.exitCode()).isEqualTo(1);
         assertThat(ended.failureOf("growth"))
                 .containsPattern(
-                        "per message:\\s+FrameCosts.allocate\\(FrameCosts.java:\\d+\\) allocates byte\\[]: \\+1 object")
+                        "\\nFrameCosts.allocate\\(FrameCosts.java:\\d+\\) allocates byte\\[]: \\+416 bytes, \\+1 object")
                 .contains("Error: 832.0 bytes per message exceeds")
                 .contains("2.0 objects per message exceeds the limit of 1.0 (the baseline)");
         assertThat(ended.failureOf("looksUp"))

@@ -38,6 +38,11 @@ record Blame(Measured measured, Culprits culprits) {
     /** The line behind a cold start that has a notice, or that broke a limit along with the steady cost. */
     static Content atStartup(Measured measured) {
         Culprits startup = measured.sourceLines().flatMap(SourceLines::startup).orElse(Culprits.NONE);
+        List<String> named =
+                of(measured).named().stream().map(LineCost::position).toList();
+        if (startup.lines().stream().limit(1).anyMatch(line -> named.contains(line.position()))) {
+            return new Content();
+        }
         Blame blame = new Blame(measured, startup);
         if (startup.lines().isEmpty()
                 || (startup.compared() && Breaches.ranked(measured).isEmpty())) {
