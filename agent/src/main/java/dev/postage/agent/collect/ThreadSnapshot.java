@@ -12,6 +12,9 @@ import java.util.Arrays;
 final class ThreadSnapshot {
     private static final long[] NONE = new long[0];
 
+    /** Writing the counts file takes several times the memory of the tree itself. */
+    private static final long ELEMENTS_PER_PATH = 20;
+
     final String name;
     long[][] pages = new long[0][];
 
@@ -78,9 +81,7 @@ final class ThreadSnapshot {
 
     /** How many array elements it has, or would have if its tree took the same memory. */
     long size() {
-        long size = pages.length
-                + paths.counts.length
-                + (tree == null ? 0 : tree.number * PostageTree.nodeBytes / Long.BYTES);
+        long size = pages.length + paths.counts.length + (tree == null ? 0 : tree.number * ELEMENTS_PER_PATH);
         for (long[] page : pages) {
             size += page == null ? 0 : page.length;
         }
