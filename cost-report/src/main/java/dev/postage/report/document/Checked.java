@@ -27,7 +27,7 @@ public record Checked(
         @OmittedIfEmpty List<Method> changedMethods,
         @OmittedIfEmpty List<LargeGrowth> outside,
         boolean required) {
-    /** Stands in for the account that JSON of earlier releases lacks. */
+    /** The default for JSON without an account. */
     static final Checked UNKNOWN = new Checked(true, List.of(), List.of(), List.of(), List.of(), false);
 
     /** A row that was not checked. */

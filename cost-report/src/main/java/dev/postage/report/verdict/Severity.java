@@ -19,7 +19,7 @@ import java.util.Optional;
  * work does, unless it has grown too little to explain another metric.
  */
 public final class Severity {
-    /** Stands in for zero, so that growth from nothing ranks first. */
+    /** Replaces a divisor of zero, so that growth from nothing ranks first. */
     private static final BigDecimal TINY = new BigDecimal("1e-12");
 
     /** The work explains a metric that grew by up to so many times its own percentage. */

@@ -85,7 +85,7 @@ final class OtherThreadsIT {
     }
 
     @Test
-    void aNewPoolForEachMessageDoesNotFillTheHeap() throws Exception {
+    void countsOnePoolPerMessageWithoutFillingTheHeap() throws Exception {
         Sources.compile(folder.resolve("pools"), "", Map.of("Pools", """
                 public class Pools {
                     static Object work() { return String.format("%.1f %s", 1.5, java.time.LocalDate.parse("2020-01-01")); }

@@ -53,7 +53,7 @@ final class CallGrowthTest {
     }
 
     @Test
-    void aNewImplementationIsBlamedOnItsCaller() {
+    void blamesTheCallerOfANewImplementation() {
         Version now = new Version()
                 .path(RUN, 5)
                 .path(RUN + " > SlowCache.get > Key.hash", 100)

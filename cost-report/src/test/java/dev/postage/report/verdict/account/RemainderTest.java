@@ -30,7 +30,7 @@ final class RemainderTest {
     @ParameterizedTest(name = "{0}")
     @CsvSource(textBlock = """
             a slower machine,           REMAINDER, 2,  0, 0, false
-            a dearer consumer,          REMAINDER, 4,  0, 3, true
+            a slower consumer,          REMAINDER, 4,  0, 3, true
             a periodic task,            TIMER,     50, 0, 0, true
             more polling,               REMAINDER, 6,  7, 0, true
             more than polling explains, REMAINDER, 50, 7, 3, true
@@ -50,7 +50,7 @@ final class RemainderTest {
     }
 
     @Test
-    void aNewTestHidesNothingAndExcusesOnlyWhatItCanReach() throws Exception {
+    void failsOnBackgroundGrowthUnlessANewTestCanCauseIt() throws Exception {
         Comparisons.save(folder, new Workload(USUAL), Optional.empty());
 
         assertThat(Comparisons.text(
