@@ -7,6 +7,7 @@ import dev.postage.report.cli.session.FlameOutput;
 import dev.postage.report.cli.session.Invocation;
 import dev.postage.report.cli.session.Requests;
 import dev.postage.report.cli.session.UsageException;
+import dev.postage.report.cli.upgrade.CommitOptions;
 import dev.postage.report.cli.upgrade.RangeSearch;
 import dev.postage.report.cli.upgrade.UpgradeRun;
 import dev.postage.report.config.ConfigurationException;
@@ -264,7 +265,9 @@ final class UpgradeCommand extends LaunchingCommand {
         program.requireNone();
         // only validates, before anything is built
         limits(List.of());
-        return run.compareWithCommit(commit, limits, tests, strict, requireChecked);
+        CommitOptions.Subject subject = tests ? CommitOptions.Subject.TESTS : CommitOptions.Subject.SCENARIOS_OR_TESTS;
+        return run.compareWithCommit(
+                commit, new CommitOptions(limits, strict, requireChecked, subject, List.of(), List.of()));
     }
 
     private List<ScopedLimit> limits(List<String> scenarios) {

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
@@ -19,6 +20,9 @@ import java.util.stream.Collectors;
  * not even a killed process leaves anything in it. Not thread-safe.
  */
 public final class WorkingCopy {
+    /** A file in the output of {@code diff-tree -z}. */
+    private static final Pattern CHANGE = Pattern.compile(":[0-9a-f ]+[A-Z]\0([^\0]+)");
+
     private final Path directory;
     private final Path root;
     private final String prefix;
@@ -53,6 +57,11 @@ public final class WorkingCopy {
         return directory;
     }
 
+    /** The top folder of the working tree. */
+    public Path root() {
+        return root;
+    }
+
     /** The path of {@link #directory} within the repository; empty at its root. */
     public String prefix() {
         return prefix;
@@ -77,6 +86,17 @@ public final class WorkingCopy {
     /** The hash of a commit's files, which commits with the same content share. */
     public String tree(String commit) throws LaunchException, InterruptedException {
         return store(repository).git().created("rev-parse", commit + "^{tree}");
+    }
+
+    /**
+     * The paths from the {@link #root} that differ between two commits or snapshots. A renamed file has both of its
+     * names, and a submodule only its own path.
+     */
+    public List<String> changedFiles(String from, String to) throws LaunchException, InterruptedException {
+        String changes = store(repository)
+                .git()
+                .required("diff-tree", "-r", "-z", "--no-renames", "--ignore-submodules=none", from, to, "--");
+        return CHANGE.matcher(changes).results().map(change -> change.group(1)).toList();
     }
 
     /**

@@ -141,17 +141,12 @@ public record UpgradeRun(
     /**
      * Compares the project in the working directory with another of its commits.
      *
-     * @param limits as the user wrote them
-     * @param byTests whether to compare the ordinary tests even if there are scenarios or tests with {@code @MessageCost}
-     * @param strict whether small growth fails ordinary tests too
-     * @param requireChecked whether every changed method must run in a checked test
      * @throws ConfigurationException if its configuration is invalid
      * @throws LimitException if a limit cannot apply
      * @throws LaunchException if a side cannot be built or measured
      * @throws IOException if a file cannot be read or written
      */
-    public int compareWithCommit(
-            String commit, List<String> limits, boolean byTests, boolean strict, boolean requireChecked)
+    public int compareWithCommit(String commit, CommitOptions options)
             throws ConfigurationException, LimitException, LaunchException, IOException, InterruptedException {
         session.console().err().println("Comparing the working tree with " + commit);
         Cleanup cleanup = session.cleanup();
@@ -165,14 +160,14 @@ public record UpgradeRun(
             CommitComparison comparison = new CommitComparison(checkout, base, now, cache, folder);
             UpgradeMeter meter =
                     new UpgradeMeter(session, new RunSeries(messages.deliveries(), false, 1), messages, timed);
-            ReportDocument report = byTests
-                    ? comparison.compareTests(limits, strict, "the build ran no tests")
+            ReportDocument report = options.subject() == CommitOptions.Subject.TESTS
+                    ? comparison.compareTests(options.limits(), options.strict(), "the build ran no tests")
                     : comparison.compare(
                             meter,
-                            limits,
-                            strict,
+                            options.limits(),
+                            options.strict(),
                             typed.running("init", "--help").toString());
-            return write(new Account(report).settled(requireChecked));
+            return write(new Account(report).settled(options.requireChecked()));
         }
     }
 
