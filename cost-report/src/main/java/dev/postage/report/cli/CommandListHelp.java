@@ -10,13 +10,13 @@ import picocli.CommandLine.Model.UsageMessageSpec;
  */
 final class CommandListHelp {
     private static final String COMMANDS = """
-            Measure and check limits:
+            Measure, check and report:
+              compare      Check what your branch costs, in any Maven or Gradle project
               count        Measure the cost per message of any Java program
               init         Measure a program and write a postage.yaml with limits for it
               bench-code   Measure the scenarios in postage.yaml and check their limits
               read         Report the cost of tests and requests that the agent counted
               upgrade      Compare two releases of a library, or two commits
-            Analyse and report:
               top          Show a live table of what requests cost a running service
               snapshot     Save the counts of a running service, also for Prometheus
               flame        Draw a flame graph from exact counts

@@ -30,6 +30,14 @@ final class ExitCodeHelp {
         for (String writing : List.of("flame", "profile", "bench")) {
             describe(line, writing, "0:the result was written", FAILED, WRONG);
         }
+        describe(
+                line,
+                "compare",
+                "0:all limits are met",
+                "1:Git, the build or a test failed",
+                WRONG,
+                "3:a limit is broken",
+                "4:no verdict, or too little was checked");
         describe(line, "init", "0:postage.yaml was written", FAILED, WRONG, UNCLEAR);
     }
 

@@ -27,11 +27,7 @@ import picocli.CommandLine.Spec;
         mixinStandardHelpOptions = true,
         versionProvider = Postage.Version.class,
         synopsisSubcommandLabel = "COMMAND",
-        footer = {
-            "Examples:",
-            "  postage count -- -cp app.jar com.example.Import {n}",
-            "  postage bench-code --baseline main"
-        })
+        footer = {"Examples:", "  postage compare", "  postage count -- -cp app.jar com.example.Import {n}"})
 final class Postage implements Runnable {
     @Spec
     private CommandSpec spec;
@@ -87,6 +83,7 @@ final class Postage implements Runnable {
 
     private static List<Object> subcommands(Console console, Cleanup cleanup) {
         return List.of(
+                new CompareCommand(console, cleanup),
                 new BenchCodeCommand(console, cleanup),
                 new CountCommand(console, cleanup),
                 new InitCommand(console, cleanup),

@@ -27,7 +27,7 @@ import picocli.CommandLine.Spec;
 /** The options for running and counting a program that is given after {@code --}. */
 final class ProgramOptions {
 
-    private static final List<Long> USUAL = List.of(1L, 1_000L, 2_000L);
+    static final List<Long> USUAL = List.of(1L, 1_000L, 2_000L);
 
     @Spec(Spec.Target.MIXEE)
     private CommandSpec command;

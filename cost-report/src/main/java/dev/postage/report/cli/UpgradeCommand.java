@@ -1,12 +1,11 @@
 package dev.postage.report.cli;
 
 import dev.postage.report.cli.session.Console;
-import dev.postage.report.cli.session.DocumentWriter;
 import dev.postage.report.cli.session.DocumentWriter.Format;
 import dev.postage.report.cli.session.FlameOutput;
-import dev.postage.report.cli.session.Invocation;
 import dev.postage.report.cli.session.Requests;
 import dev.postage.report.cli.session.UsageException;
+import dev.postage.report.cli.upgrade.BaseChoice;
 import dev.postage.report.cli.upgrade.CommitOptions;
 import dev.postage.report.cli.upgrade.RangeSearch;
 import dev.postage.report.cli.upgrade.UpgradeRun;
@@ -15,7 +14,6 @@ import dev.postage.report.cost.MetricId;
 import dev.postage.report.launch.Cleanup;
 import dev.postage.report.launch.LaunchException;
 import dev.postage.report.launch.ScenarioPlan;
-import dev.postage.report.launch.Secrets;
 import dev.postage.report.verdict.LimitException;
 import dev.postage.report.verdict.ScopedLimit;
 import java.io.IOException;
@@ -36,7 +34,7 @@ import picocli.CommandLine.Parameters;
             "Measures a program with two releases of a library, each with its own dependencies, and shows how the"
                     + " cost per message changes and why. The releases are resolved with your Maven settings.",
             "Given a range FIRST..LAST, it finds the release that changed the cost most. With --base, it builds a Maven"
-                    + " or Gradle project and compares the working tree with another commit.",
+                    + " or Gradle project and compares the working tree with exactly that commit. To check a branch, use 'postage compare'.",
             "Add :CLASSIFIER to the library to choose another of its jars. Write a release as GROUP:ARTIFACT:VERSION if"
                     + " the library had different coordinates at the time."
         },
@@ -44,7 +42,7 @@ import picocli.CommandLine.Parameters;
             "postage upgrade [OPTIONS] GROUP:ARTIFACT OLD NEW -- -cp CLASSES MAIN {n}",
             "       postage upgrade [--bisect METRIC] [OPTIONS] GROUP:ARTIFACT FIRST..LAST -- ...",
             "       postage upgrade --history [OPTIONS] GROUP:ARTIFACT [RELEASE,...] -- ...",
-            "       postage upgrade --base COMMIT [--tests] [OPTIONS]"
+            "       postage upgrade --base COMMIT [--tests] [OPTIONS] [-- BUILD ARGUMENTS]"
         },
         sortOptions = false,
         exitCodeListHeading =
@@ -81,22 +79,6 @@ final class UpgradeCommand extends LaunchingCommand {
     private Optional<String> base = Optional.empty();
 
     @Option(
-            names = "--tests",
-            description =
-                    "With --base: compare the project's ordinary unit tests instead, as 'postage read' does. The project needs no setup.")
-    private boolean tests;
-
-    @Option(
-            names = "--strict",
-            description = "With --base: fail ordinary tests on small growth too, such as one more object.")
-    private boolean strict;
-
-    @Option(
-            names = "--require-checked",
-            description = "With --tests: exit with code 4 if no checked test ran one of the changed methods.")
-    private boolean requireChecked;
-
-    @Option(
             names = "--history",
             description = "Show the cost per message across several releases, separated by commas. Default: the latest"
                     + " patch of each of the last ten minor releases.")
@@ -110,29 +92,8 @@ final class UpgradeCommand extends LaunchingCommand {
                     + " calls(package.Class#method); can be repeated.")
     private List<MetricId> metrics = new ArrayList<>();
 
-    @Option(
-            names = "--limit",
-            paramLabel = "GLOB:METRIC<=VALUE",
-            description =
-                    "A limit, as in 'postage count'; growth is relative to the old release. Default: 5 %% more"
-                            + " instructions (more if the estimated time fell), 25 %% more estimated time, no extra objects,"
-                            + " and only slightly more memory, I/O, SQL or waiting. Ordinary tests have the defaults of 'postage read'.")
-    private List<String> limits = new ArrayList<>();
-
     @Option(names = "--flame", paramLabel = "FILE", description = "Write a flame graph of what has changed.")
     private Optional<Path> flame = Optional.empty();
-
-    @Option(names = "--json", paramLabel = "FILE|-", description = "Write the result as JSON.")
-    private Optional<Path> json = Optional.empty();
-
-    @Option(names = "--markdown", paramLabel = "FILE", description = "Write the result as Markdown for a pull request.")
-    private Optional<Path> markdown = Optional.empty();
-
-    @Option(
-            names = {"-o", "--output"},
-            paramLabel = "FILE",
-            description = "Write the result as an HTML page.")
-    private Optional<Path> page = Optional.empty();
 
     @Option(
             names = "--chart",
@@ -141,19 +102,13 @@ final class UpgradeCommand extends LaunchingCommand {
     private Optional<Path> chart = Optional.empty();
 
     @Mixin
-    private VerboseOption verbose = new VerboseOption();
-
-    @Mixin
-    private TimedOption timed = new TimedOption();
+    private ComparisonOptions options = new ComparisonOptions();
 
     @Mixin
     private LibraryOptions library = new LibraryOptions();
 
     @Mixin
     private ProgramOptions program = new ProgramOptions();
-
-    @Mixin
-    private JvmOptions jvmOptions = new JvmOptions();
 
     UpgradeCommand(Console console, Cleanup cleanup) {
         super(console, cleanup);
@@ -162,22 +117,12 @@ final class UpgradeCommand extends LaunchingCommand {
     @Override
     public Integer call()
             throws ConfigurationException, LimitException, LaunchException, IOException, InterruptedException {
-        DocumentWriter writer = verbose.writer(console)
-                .to(Format.JSON, json)
-                .to(Format.MARKDOWN, markdown)
-                .to(Format.PAGE, page)
-                .to(Format.CHART, chart);
-        writer.requireWritable();
+        UpgradeRun run = options.run(this, options.writer(console).to(Format.CHART, chart), program.messages());
         requireFitting();
-        List<String> all = spec.root().commandLine().getParseResult().expandedArgs();
-        Secrets secrets = Secrets.inCommandLine(all, console.directory());
-        Invocation typed = new Invocation(all.stream().map(secrets::hideIn).toList());
-        UpgradeRun run =
-                new UpgradeRun(jvmOptions.session(console, cleanup), writer, program.messages(), timed.isSet(), typed);
-        if (base.isPresent()) {
-            return compareWithCommit(run, base.get());
-        }
         PositionalArguments arguments = PositionalArguments.of(spec.commandLine(), words);
+        if (base.isPresent()) {
+            return compareWithCommit(run, base.get(), arguments);
+        }
         return history ? history(run, arguments) : compareReleases(run, arguments);
     }
 
@@ -188,15 +133,18 @@ final class UpgradeCommand extends LaunchingCommand {
                 .toList();
         refuse(given, "--history", List.of("--base", "--bisect", "--flame", "--limit", "--timed", "--verbose"));
         refuse(given, "--base", List.of("--bisect", "--flame", "--with", "--sources", "--prepare"));
-        refuse(given, "--tests", List.of("--timed", "--at"));
-        if (tests && base.isEmpty()) {
+        refuse(given, "--tests", List.of("--at"));
+        if (given.contains("--tests") && base.isEmpty()) {
             throw new UsageException("--tests needs --base: it compares the tests of two commits");
         }
-        if (requireChecked && !tests) {
+        if (given.contains("--require-checked") && !given.contains("--tests")) {
             throw new UsageException(
                     "--require-checked needs --base and --tests: only ordinary tests show which changed methods ran");
         }
-        if (strict && base.isEmpty()) {
+        if (given.contains("--include") && base.isEmpty()) {
+            throw new UsageException("--include needs --base: it copies files into the checkouts of two commits");
+        }
+        if (given.contains("--strict") && base.isEmpty()) {
             throw new UsageException("--strict needs --base: releases of a library are always compared strictly");
         }
         if (given.contains("--chart") && !history) {
@@ -228,7 +176,7 @@ final class UpgradeCommand extends LaunchingCommand {
                     + spec.usageMessage().footer()[bisected.isPresent() ? 1 : 0].strip());
         }
         ScenarioPlan plan = program.plan(typed.program().get(), console);
-        List<ScopedLimit> parsed = limits(List.of(plan.name()));
+        List<ScopedLimit> parsed = options.limits(List.of(plan.name()));
         Requests.requireSizes(parsed, List.of(plan));
         if (flame.isPresent()) {
             // both only validate, before anything is measured
@@ -256,21 +204,14 @@ final class UpgradeCommand extends LaunchingCommand {
                 metrics);
     }
 
-    private int compareWithCommit(UpgradeRun run, String commit)
+    private int compareWithCommit(UpgradeRun run, String commit, PositionalArguments arguments)
             throws ConfigurationException, LimitException, LaunchException, IOException, InterruptedException {
-        if (!words.isEmpty()) {
+        if (!arguments.names().isEmpty() || words.contains("{n}")) {
             throw new UsageException("--base cannot be combined with a library or a program: the project's"
                     + " postage.yaml says what is measured");
         }
         program.requireNone();
-        // only validates, before anything is built
-        limits(List.of());
-        CommitOptions.Subject subject = tests ? CommitOptions.Subject.TESTS : CommitOptions.Subject.SCENARIOS_OR_TESTS;
         return run.compareWithCommit(
-                commit, new CommitOptions(limits, strict, requireChecked, subject, List.of(), List.of()));
-    }
-
-    private List<ScopedLimit> limits(List<String> scenarios) {
-        return limits.stream().map(text -> Requests.limit(text, scenarios)).toList();
+                BaseChoice.exactly(commit), options.forCommits(CommitOptions.Subject.SCENARIOS_OR_TESTS, arguments));
     }
 }

@@ -36,6 +36,9 @@ final class UsageTest {
     private static final List<String> MISTAKES = List.of(
             "",
             "bench-cod",
+            "compare main verify",
+            "compare --tests --timed",
+            "compare -Ppassword=hunter2-secret",
             "bench-code --foo",
             "bench-code 1",
             "bench-code many",
@@ -181,6 +184,7 @@ final class UsageTest {
         StringBuilder report = new StringBuilder();
         for (String command : List.of(
                 "--help",
+                "compare --help",
                 "bench-code --help",
                 "count --help",
                 "report --help",

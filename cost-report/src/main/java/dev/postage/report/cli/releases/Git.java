@@ -21,7 +21,11 @@ import java.util.stream.Stream;
 record Git(Path directory, Map<String, String> variables, List<String> settings, Cleanup cleanup) {
     /** No hooks, an author for temporary commits, and no side effects on the user's submodules. */
     private static final List<String> SETTINGS = List.of(
-            "core.hooksPath=/dev/null", "user.name=Postage", "user.email=postage@localhost", "submodule.recurse=false");
+            "core.hooksPath=/dev/null",
+            "core.fsmonitor=",
+            "user.name=Postage",
+            "user.email=postage@localhost",
+            "submodule.recurse=false");
 
     /** The variables that tie Git to one repository or command. Git sets them for its hooks, aliases and rebases. */
     static final Pattern LOCAL_VARIABLE = Pattern.compile(
@@ -32,6 +36,9 @@ record Git(Path directory, Map<String, String> variables, List<String> settings,
     /** A submodule in the output of {@code ls-files --stage -z}. */
     private static final Pattern GITLINK = Pattern.compile("(?:^|\0)160000 ([0-9a-f]+) \\d\t([^\0]+)");
 
+    /** A file in the output of {@code ls-files --others -t -z}, which may follow a warning. */
+    private static final Pattern UNTRACKED = Pattern.compile("(?:^|[\0\n])[?] ([^\0]+)");
+
     Git(Path directory, Cleanup cleanup) {
         this(directory, Map.of(), SETTINGS, cleanup);
     }
@@ -40,6 +47,10 @@ record Git(Path directory, Map<String, String> variables, List<String> settings,
         Map<String, String> all = new HashMap<>(variables);
         all.put(variable, value);
         return new Git(directory, all, settings, cleanup);
+    }
+
+    Git in(Path folder) {
+        return new Git(folder, variables, settings, cleanup);
     }
 
     Git configured(List<String> more) {
@@ -58,19 +69,23 @@ record Git(Path directory, Map<String, String> variables, List<String> settings,
 
     /** The hash of the commit that a revision names; empty if the repository lacks it. */
     Optional<String> commit(String revision) throws LaunchException, InterruptedException {
-        ExternalTool.Result result =
-                run("rev-parse", "--verify", "--quiet", "--end-of-options", revision + "^{commit}");
-        return result.exitCode() == 0 ? hash(result.text()) : Optional.empty();
+        return hash("rev-parse", "--verify", "--quiet", "--end-of-options", revision + "^{commit}");
+    }
+
+    /** The hash that a command prints; empty if it fails. */
+    Optional<String> hash(String... words) throws LaunchException, InterruptedException {
+        ExternalTool.Result result = run(words);
+        return result.exitCode() == 0 ? hashIn(result.text()) : Optional.empty();
     }
 
     /** Runs a command that prints a hash. */
     String created(String... words) throws LaunchException, InterruptedException {
         String text = required(words);
-        return hash(text).orElseThrow(() -> new LaunchException("git " + words[0] + " printed no hash: " + text));
+        return hashIn(text).orElseThrow(() -> new LaunchException("git " + words[0] + " printed no hash: " + text));
     }
 
     /** Warnings may surround it. */
-    private static Optional<String> hash(String text) {
+    private static Optional<String> hashIn(String text) {
         return text.lines().filter(line -> line.matches("[0-9a-f]{40,64}")).findFirst();
     }
 
@@ -81,6 +96,18 @@ record Git(Path directory, Map<String, String> variables, List<String> settings,
                 .results()
                 .forEach(link -> commits.put(link.group(2), link.group(1)));
         return commits;
+    }
+
+    /** The files that are not in the index. A nested repository is one path, which ends with a slash. */
+    List<String> untracked(String... arguments) throws LaunchException, InterruptedException {
+        String text = required(words("ls-files --others -t -z", List.of(arguments)));
+        return UNTRACKED.matcher(text).results().map(file -> file.group(1)).toList();
+    }
+
+    /** The words of a command, followed by arguments that may contain spaces. */
+    static String[] words(String command, List<String> arguments) {
+        return Stream.concat(Stream.of(command.split(" ", -1)), arguments.stream())
+                .toArray(String[]::new);
     }
 
     /**

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -117,6 +118,22 @@ record PrivateClone(SourceRepository source, Path folder) {
         }
     }
 
+    /** Commits its index, unless that equals {@code HEAD}. This completes a merge that the user has begun. */
+    String commitIndex() throws LaunchException, InterruptedException {
+        String tree = git().created("write-tree");
+        Optional<String> merged = source.commit("MERGE_HEAD");
+        if (merged.isEmpty() && tree.equals(git().created("rev-parse", "HEAD^{tree}"))) {
+            return git().created("rev-parse", "HEAD");
+        }
+        List<String> arguments = new ArrayList<>(List.of("-m", "Uncommitted changes", tree));
+        merged.ifPresent(parent -> arguments.addAll(0, List.of("-p", parent)));
+        // a submodule's commit is part of its parent's tree, and so of the cache key, which must not depend on the time
+        String date = git().required("log", "-1", "--no-show-signature", "--format=@%ct +0000");
+        return git().with("GIT_AUTHOR_DATE", date)
+                .with("GIT_COMMITTER_DATE", date)
+                .created(Git.words("commit-tree --no-gpg-sign -p HEAD", arguments));
+    }
+
     /**
      * Writes the files of its {@code HEAD}.
      *
@@ -167,10 +184,12 @@ record PrivateClone(SourceRepository source, Path folder) {
      */
     Git converting(Path files) throws LaunchException, InterruptedException {
         List<String> settings = new ArrayList<>();
-        source.settings("^(filter[.].*|core[.](autocrlf|eol|attributesfile))$").forEach((name, value) -> {
-            boolean command = name.matches("filter[.](?!lfs[.]).*[.](clean|smudge|process)") && !value.isEmpty();
-            settings.add(name + "=" + (command ? "GIT_DIR=$POSTAGE_SOURCE; " : "") + value);
-        });
+        source.settings("^(filter[.].*|core[.](autocrlf|eol|attributesfile|excludesfile))$")
+                .forEach((name, value) -> {
+                    boolean command =
+                            name.matches("filter[.](?!lfs[.]).*[.](clean|smudge|process)") && !value.isEmpty();
+                    settings.add(name + "=" + (command ? "GIT_DIR=$POSTAGE_SOURCE; " : "") + value);
+                });
         return gitIn(files)
                 .configured(settings)
                 .with("POSTAGE_SOURCE", source.directory().toString());

@@ -10,6 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The user's repository or one of its submodules, which is only ever read.
@@ -72,14 +73,37 @@ record SourceRepository(Path directory, Path common, Cleanup cleanup) {
         return settings;
     }
 
+    /** The ref that a symbolic ref points to; empty for any other, such as a detached {@code HEAD}. */
+    Optional<String> target(String ref) throws LaunchException, InterruptedException {
+        String text =
+                reader(directory, cleanup).run("symbolic-ref", "--quiet", ref).text();
+        return text.lines().filter(line -> line.startsWith("refs/")).findFirst();
+    }
+
+    /** The remotes {@code upstream} and {@code origin}, or all if it has neither. Others tend to be contributors' forks. */
+    List<String> mainRemotes() throws LaunchException, InterruptedException {
+        List<String> all = reader(directory, cleanup).required("remote").lines().toList();
+        List<String> usual =
+                Stream.of("upstream", "origin").filter(all::contains).toList();
+        return usual.isEmpty() ? all : usual;
+    }
+
+    /** The error for a revision that it lacks. */
+    LaunchException missing(String revision) throws LaunchException, InterruptedException {
+        return new LaunchException("there is no commit '" + revision + "' in this repository"
+                + (isShallow()
+                        ? ", which is a shallow clone. Fetch its history with: " + fetchCommand()
+                        : ". Check the name"
+                                + (mainRemotes().isEmpty() ? "" : ", or fetch all branches with: " + fetchCommand())));
+    }
+
     boolean isShallow() {
         return Files.exists(common.resolve("shallow"));
     }
 
     /** The command that fetches all history. A shallow clone usually tracks a single branch, so it asks for all. */
     String fetchCommand(String... gitOptions) throws LaunchException, InterruptedException {
-        List<String> remotes =
-                reader(directory, cleanup).required("remote").lines().toList();
+        List<String> remotes = mainRemotes();
         String remote = remotes.isEmpty() || remotes.contains("origin") ? "origin" : remotes.get(0);
         List<String> words = new ArrayList<>(List.of("git"));
         words.addAll(List.of(gitOptions));

@@ -4,6 +4,7 @@ import dev.postage.report.cli.session.ShellQuoting;
 import dev.postage.report.launch.Cleanup;
 import dev.postage.report.launch.LaunchException;
 import dev.postage.report.launch.TempFolder;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -12,8 +13,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
 /**
  * The user's Git repository with its submodules. It is only read: snapshots and checkouts are {@link PrivateClone}s, so
@@ -32,6 +33,8 @@ public final class WorkingCopy {
     private final Map<SourceRepository, PrivateClone> stores = new HashMap<>();
     private final List<String> missingSubmodules = new ArrayList<>();
     private final List<String> lfsFetches = new ArrayList<>();
+    private final Git usersGit;
+    private IncludedFiles included;
 
     /**
      * @param directory any folder of the repository
@@ -48,6 +51,8 @@ public final class WorkingCopy {
         this.root = Path.of(git.required("rev-parse", "--show-toplevel"));
         this.prefix = git.required("rev-parse", "--show-prefix");
         this.repository = SourceRepository.of(git);
+        this.usersGit = git;
+        this.included = new IncludedFiles(root, Set.of());
         this.scratch = scratch;
         this.cleanup = cleanup;
     }
@@ -75,10 +80,7 @@ public final class WorkingCopy {
     public String commit(String revision) throws LaunchException, InterruptedException {
         Optional<String> commit = repository.commit(revision);
         if (commit.isEmpty()) {
-            throw new LaunchException("there is no commit '" + revision + "' in the repository at " + directory
-                    + (repository.isShallow()
-                            ? ", which is a shallow clone. Fetch its history with: " + repository.fetchCommand()
-                            : ". Check the name, or fetch the commit first"));
+            throw repository.missing(revision);
         }
         return commit.get();
     }
@@ -99,64 +101,70 @@ public final class WorkingCopy {
         return CHANGE.matcher(changes).results().map(change -> change.group(1)).toList();
     }
 
-    /**
-     * The environment variables that a commit's code or build may read: the names in capitals that occur in quotes, after
-     * {@code env.} or in a placeholder. Scripts, workflows and documentation are not searched.
-     */
-    public Set<String> variablesNamedIn(String commit) throws LaunchException, InterruptedException {
-        String pattern = "(env[.]|[$][{]|['\"])[A-Z][A-Z0-9_]+";
-        return store(repository)
-                .git()
-                .run(
-                        "grep",
-                        "-IohE",
-                        "--no-color",
-                        pattern,
-                        commit,
-                        "--",
-                        ":!.github",
-                        ":!*mvnw*",
-                        ":!*gradlew*",
-                        ":!*.sh",
-                        ":!*.md")
-                .text()
-                .lines()
-                .map(match -> match.replaceFirst("^[^A-Z]*", ""))
-                .collect(Collectors.toSet());
+    /** How a commit or snapshot relates to the branches. */
+    public History history(String commit) throws LaunchException, InterruptedException {
+        return new History(store(repository), commit);
+    }
+
+    /** The matches of a POSIX extended expression in a commit's text files, and in the submodules that have been read. */
+    public List<String> search(String commit, String pattern, String... pathspecs)
+            throws LaunchException, InterruptedException {
+        PrivateClone top = store(repository);
+        List<String> matches = new ArrayList<>();
+        for (PrivateClone store : stores.values()) {
+            List<String> arguments = new ArrayList<>(List.of(pattern, store.equals(top) ? commit : "HEAD", "--"));
+            arguments.addAll(List.of(pathspecs));
+            store.git()
+                    .run(Git.words("grep -IohE --no-color", arguments))
+                    .text()
+                    .lines()
+                    .distinct()
+                    .forEach(matches::add);
+        }
+        return matches;
+    }
+
+    /** Gives later checkouts the untracked files that these paths or globs match, and an untracked build wrapper. */
+    public void include(List<String> patterns) throws LaunchException, InterruptedException {
+        included = IncludedFiles.find(usersGit.in(root.resolve(prefix)), root, patterns);
+    }
+
+    /** A text that changes with the included files. It could confirm a guess at a secret in them, so it must not be stored. */
+    public String includedDigest() throws IOException {
+        return included.digest();
     }
 
     /**
-     * Commits the tracked files as they are now, outside the user's repository. That includes files added with {@code git
-     * add -N} and changes inside submodules.
+     * Commits the files as they are now, outside the user's repository. That includes changes inside submodules, and the
+     * {@link NewFiles} that Git doesn't ignore.
      *
+     * @param outputs the real paths of the files and folders that the command writes
+     * @param warnings is told about files that may break the build
      * @return the hash of that commit; that of {@code HEAD} if nothing has changed
      */
-    public String snapshot() throws LaunchException, InterruptedException {
-        return snapshot(repository, root);
+    public String snapshot(List<Path> outputs, Consumer<String> warnings) throws LaunchException, InterruptedException {
+        return snapshot(repository, root, outputs, warnings);
     }
 
-    private String snapshot(SourceRepository source, Path files) throws LaunchException, InterruptedException {
+    private String snapshot(SourceRepository source, Path files, List<Path> outputs, Consumer<String> warnings)
+            throws LaunchException, InterruptedException {
         Git git = store(source).converting(files);
-        List<String> add = new ArrayList<>(List.of("add", "--update", "--"));
+        if (!git.required("ls-files", "--unmerged").isEmpty()) {
+            warnings.accept("files with unresolved conflicts are built as they are. 'git status' lists them");
+        }
+        List<String> excluded = new ArrayList<>();
         for (String path : git.submodules().keySet()) {
             Optional<SourceRepository> submodule = repositoryIn(files.resolve(path));
             if (submodule.isPresent()) {
-                git.required(
-                        "update-index",
-                        "--add",
-                        "--cacheinfo",
-                        "160000",
-                        snapshot(submodule.get(), files.resolve(path)),
-                        path);
+                String commit = snapshot(submodule.get(), files.resolve(path), outputs, warnings);
+                git.required("update-index", "--add", "--cacheinfo", "160000", commit, path);
                 // Git would ask for its status, which rewrites its index
-                add.add(":(exclude,literal)" + path);
+                excluded.add(":(exclude,literal)" + path);
             }
         }
-        git.required(add.toArray(String[]::new));
-        String tree = git.created("write-tree");
-        return tree.equals(git.created("rev-parse", "HEAD^{tree}"))
-                ? git.created("rev-parse", "HEAD")
-                : git.created("commit-tree", "--no-gpg-sign", "-p", "HEAD", "-m", "Uncommitted changes", tree);
+        git.required(Git.words("add --update --", excluded));
+        new NewFiles(git, outputs, included).add(excluded, warnings);
+        return store(source).commitIndex();
     }
 
     /** The clone that holds a repository's snapshot, and outlives the checkouts. */
@@ -186,6 +194,7 @@ public final class WorkingCopy {
         missingSubmodules.clear();
         lfsFetches.clear();
         checkOut(repository, commit, root, folder);
+        included.copyTo(folder);
         return held;
     }
 

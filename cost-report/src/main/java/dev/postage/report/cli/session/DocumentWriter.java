@@ -13,6 +13,7 @@ import dev.postage.report.files.OutputFile;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -50,6 +51,16 @@ public final class DocumentWriter {
     public DocumentWriter to(Format format, Optional<Path> file) {
         file.ifPresent(path -> files.put(format, path));
         return this;
+    }
+
+    /** The files that it writes, including those that the shell may have redirected the terminal to. */
+    public List<Path> destinations() {
+        List<Path> all = new ArrayList<>(files.values());
+        all.addAll(List.of(Path.of("/dev/stdout"), Path.of("/dev/stderr")));
+        Optional.ofNullable(console.environment().get("GITHUB_STEP_SUMMARY"))
+                .map(Path::of)
+                .ifPresent(all::add);
+        return all.stream().map(console.directory()::resolve).toList();
     }
 
     /** Whether the terminal gets the details. */

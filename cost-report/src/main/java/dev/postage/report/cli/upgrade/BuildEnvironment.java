@@ -11,22 +11,22 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
  * What can change the counts of a build from outside its repository. Most variables cannot, and many differ in every job or
- * terminal, so only those count that tools read or that the project names.
+ * terminal, so only those count that tools read or that the {@link SettingNames} cover.
  */
 record BuildEnvironment(Map<String, String> variables) {
     private static final Pattern READ_BY_TOOLS = Pattern.compile(
             "CI|TZ|LANG|LANGUAGE|JAVA_HOME|.*JAVA.*_OPT(ION)?S|MAVEN_(OPTS|ARGS|CONFIG|HOME)|GRADLE_OPTS|(LC|ORG_GRADLE_PROJECT|SPRING|QUARKUS|MICRONAUT)_.*");
 
     /** These identify a job or a shell. */
-    private static final Pattern PER_RUN =
-            Pattern.compile("(GITHUB|RUNNER|ACTIONS|CI|BUILD|GIT|POSTAGE)_.*|(OLD)?PWD|HOSTNAME");
+    private static final Pattern PER_RUN = Pattern.compile(
+            "(GITHUB|RUNNER|ACTIONS|CI|BUILD|GIT|POSTAGE|BUILDKITE|CIRCLE|BITBUCKET)_.*"
+                    + "|SSH_(AUTH_SOCK|AGENT_PID|CLIENT|CONNECTION|TTY)|JOB_(ID|.*NAME|.*URL)|INVOCATION_ID|JOURNAL_STREAM|(OLD)?PWD|HOSTNAME");
 
     /** Settings may hold passwords and build servers upload the cache, so their digest is too short to confirm a guess. */
     private static final int DIGEST_DIGITS = 4;
@@ -34,13 +34,13 @@ record BuildEnvironment(Map<String, String> variables) {
     /**
      * A text that changes with the environment, and contains no secret.
      *
-     * @param named the variables that the project may read
+     * @param inputs describes further inputs of the build, and may contain secrets
      */
-    String describe(Set<String> named) throws IOException {
+    String describe(SettingNames named, String inputs) throws IOException {
         Map<String, String> settings = new TreeMap<>();
         variables.forEach((name, value) -> {
             if (READ_BY_TOOLS.matcher(name).matches()
-                    || (named.contains(name) && !PER_RUN.matcher(name).matches())) {
+                    || (named.covers(name) && !PER_RUN.matcher(name).matches())) {
                 // a token may be new in every job
                 settings.put(name, Redaction.suggestsSecret(name) && !value.isEmpty() ? "set" : value);
             }
@@ -49,7 +49,7 @@ record BuildEnvironment(Map<String, String> variables) {
             settings.put(file.toString(), FileTree.digest(file));
         }
         return machine() + ", " + tools() + ", "
-                + ResultCache.digest(settings.toString()).substring(0, DIGEST_DIGITS);
+                + ResultCache.digest(settings + inputs).substring(0, DIGEST_DIGITS);
     }
 
     private List<Path> settingsFiles() {

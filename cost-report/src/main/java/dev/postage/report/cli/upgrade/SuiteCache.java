@@ -47,7 +47,7 @@ final class SuiteCache {
                 results.find(key, text -> parse(text).filter(saved -> !saved.lacksTestsOf(now.outcomes())));
         found.ifPresent(any -> log.accept(
                 added.contains(key)
-                        ? "no tracked file differs from " + commit.name() + ", so the tests ran only once"
+                        ? "no file differs from " + commit.name() + ", so the tests ran only once"
                         : "reusing the counts of " + commit.name() + " from the cache"));
         return found;
     }
@@ -74,9 +74,11 @@ final class SuiteCache {
             throws LaunchException, IOException, InterruptedException {
         Set<String> parts = new TreeSet<>();
         parts.add("tests of " + repository.tree(commit.hash()) + " in " + repository.prefix());
-        parts.add("checkout " + repository.missingFiles().orElse("complete"));
+        // the suggested commands name the repository's folder, which may differ in every job
+        parts.add("checkout " + repository.missingFiles().orElse("complete").replaceAll(" with: .*", ""));
         parts.add("postage " + FileTree.digest(AgentJar.find()));
-        parts.add("environment " + environment.describe(repository.variablesNamedIn(commit.hash())));
+        parts.add("environment "
+                + environment.describe(SettingNames.of(repository, commit, libraries), repository.includedDigest()));
         run.suites()
                 .values()
                 .forEach(suite -> parts.add("jvm " + suite.fingerprint().entries()));

@@ -15,6 +15,7 @@ import dev.postage.report.cost.MetricId;
 import dev.postage.report.document.Account;
 import dev.postage.report.document.ReportDocument;
 import dev.postage.report.document.Timing;
+import dev.postage.report.document.Upgrade;
 import dev.postage.report.launch.Cleanup;
 import dev.postage.report.launch.LaunchException;
 import dev.postage.report.launch.ScenarioPlan;
@@ -23,6 +24,7 @@ import dev.postage.report.measure.Engine;
 import dev.postage.report.measure.MessageCount;
 import dev.postage.report.measure.RunSeries;
 import dev.postage.report.measure.TreeShape;
+import dev.postage.report.measure.runner.ResultCache;
 import dev.postage.report.measure.timing.SecondOpinion;
 import dev.postage.report.measure.timing.Subject;
 import dev.postage.report.verdict.ExitCode;
@@ -30,6 +32,7 @@ import dev.postage.report.verdict.LimitException;
 import dev.postage.report.verdict.ScopedLimit;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -146,15 +149,17 @@ public record UpgradeRun(
      * @throws LaunchException if a side cannot be built or measured
      * @throws IOException if a file cannot be read or written
      */
-    public int compareWithCommit(String commit, CommitOptions options)
+    public int compareWithCommit(BaseChoice choice, CommitOptions options)
             throws ConfigurationException, LimitException, LaunchException, IOException, InterruptedException {
-        session.console().err().println("Comparing the working tree with " + commit);
         Cleanup cleanup = session.cleanup();
         Path folder = TempFolder.make(cleanup).toRealPath();
         Progress.Activity activity = session.console().progress().begin("reading the repository");
         WorkingCopy repository = new WorkingCopy(session.console().directory(), folder, cleanup);
-        Commit base = new Commit(commit, repository.commit(commit));
-        Commit now = new Commit("the working tree", repository.snapshot());
+        repository.include(options.included());
+        Commit now = new Commit("the working tree", repository.snapshot(outputs(folder), session.console()::note));
+        BaseChoice.Base chosen = choice.choose(repository, now.hash());
+        session.console().err().println("Comparing the working tree with " + chosen.description());
+        Commit base = new Commit(chosen.name(), chosen.hash());
         SuiteCache cache = new SuiteCache(repository, session.console().environment(), session.console()::note);
         try (Checkout checkout = new Checkout(repository, folder, cleanup, activity::describe)) {
             CommitComparison comparison = new CommitComparison(checkout, base, now, cache, folder);
@@ -167,8 +172,27 @@ public record UpgradeRun(
                             options.limits(),
                             options.strict(),
                             typed.running("init", "--help").toString());
-            return write(new Account(report).settled(options.requireChecked()));
+            return write(new Account(withNotes(chosen.notes(), report)).settled(options.requireChecked()));
         }
+    }
+
+    /** The real paths of what this command writes, which is no part of the user's change. */
+    private List<Path> outputs(Path scratch) throws IOException {
+        List<Path> all = new ArrayList<>(writer.destinations());
+        new ResultCache(session.console().environment()).root().ifPresent(all::add);
+        List<Path> real = new ArrayList<>(List.of(scratch));
+        for (Path path : all) {
+            real.add(path.toFile().getCanonicalFile().toPath());
+        }
+        return real;
+    }
+
+    /** They come first, because a failure has room for only a few notes. */
+    private static ReportDocument withNotes(List<String> notes, ReportDocument report) {
+        Upgrade upgrade = report.upgrade().orElseThrow();
+        List<String> all = new ArrayList<>(notes);
+        all.addAll(upgrade.notes());
+        return report.of(new Upgrade(upgrade.jars(), all));
     }
 
     private int write(ReportDocument comparison) throws IOException {

@@ -33,6 +33,11 @@ public final class ResultCache {
         this.environment = environment;
     }
 
+    /** The folder of the whole cache, including the classes; empty if it is off. */
+    public Optional<Path> root() {
+        return folder.map(Path::getParent);
+    }
+
     /** A text to add to any key that may contain a secret. Such a key is only found again on this machine. */
     public String salt() {
         return folder.isEmpty() ? "" : LocalSalt.of(environment);

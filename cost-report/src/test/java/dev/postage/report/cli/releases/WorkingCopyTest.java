@@ -7,8 +7,8 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import dev.postage.report.launch.Cleanup;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -18,14 +18,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 final class WorkingCopyTest {
-    private static final Map<String, String> GIT = Map.of(
-            "GIT_AUTHOR_NAME", "Ann",
-            "GIT_AUTHOR_EMAIL", "ann@acme.example",
-            "GIT_COMMITTER_NAME", "Ann",
-            "GIT_COMMITTER_EMAIL", "ann@acme.example",
-            "GIT_ALLOW_PROTOCOL", "file");
-
     private final Cleanup cleanup = new Cleanup();
+    private final List<String> warnings = new ArrayList<>();
 
     @TempDir
     private Path folder;
@@ -42,15 +36,63 @@ final class WorkingCopyTest {
     }
 
     @Test
-    void includesIntentToAddFilesAndChangesInSubmodules() throws Exception {
+    void includesNewFilesAndChangesInSubmodules() throws Exception {
         String status = sh("app", "echo new > 'the lib/a'; echo b > b; git add -N b; echo c > c; git status -s");
         WorkingCopy app = copy("app");
         assertThat(checkOut(app, "HEAD").resolve("the lib/a")).hasContent("old");
-        Path now = checkOut(app, app.snapshot());
+        Path now = checkOut(app, snapshot(app));
         assertThat(now.resolve("the lib/a")).hasContent("new");
         assertThat(now.resolve("b")).hasContent("b");
-        assertThat(now.resolve("c")).doesNotExist();
+        assertThat(now.resolve("c")).hasContent("c");
         assertThat(sh("app", "git status -s")).isEqualTo(status);
+    }
+
+    @Test
+    void leavesOutIgnoredFilesOutputAndNestedRepositories() throws Exception {
+        create("pom.xml", "build/rules.xml", "core/src/A.java");
+        sh(
+                "app",
+                "echo .env > .gitignore && git add . && git commit -qm b && git init -q empty && git clone -q ../lib");
+        create(".env", "target/A.class", ".gradle/lock", "core/build/A.class", "out/r.json", "cache/results/a");
+        WorkingCopy app = copy("app");
+        assertThat(snapshot(app)).isEqualTo(app.commit("HEAD"));
+        assertThat(warnings).hasSize(2).allMatch(warning -> warning.contains("nested repository"));
+
+        create("build/more.xml", "core/src/target/B.java", "core/target/pom.xml", "out/mine", "the lib/new");
+        sh("app", "mv core/src/A.java core/src/C.java");
+        assertThat(app.changedFiles(app.commit("HEAD"), snapshot(app)))
+                .containsExactly(
+                        "build/more.xml",
+                        "core/src/A.java",
+                        "core/src/C.java",
+                        "core/src/target/B.java",
+                        "core/target/pom.xml",
+                        "out/mine",
+                        "the lib");
+    }
+
+    @Test
+    void givesEveryCheckoutTheIncludedFilesAndAnUntrackedWrapper() throws Exception {
+        create("core/data/tracked");
+        sh("app", "printf '.env\\n*.key\\n' > .gitignore && git add . && git commit -qm b && git clone -q ../lib");
+        create(".env", "core/a/b.key", "other.key", "core/data/new", "the lib/local", "mvnw");
+        sh("app", "chmod +x mvnw");
+        WorkingCopy core = copy("app/core");
+        core.include(List.of("../.env", "*.key", "data/", "../the lib/local", "../lib"));
+
+        Path base = checkOut(core, "HEAD~");
+        assertThat(List.of(".env", "core/a/b.key", "core/data/new", "the lib/local", "lib/a"))
+                .allMatch(name -> Files.exists(base.resolve(name)));
+        assertThat(List.of("other.key", "core/data/tracked")).noneMatch(name -> Files.exists(base.resolve(name)));
+        assertThat(base.resolve("mvnw")).isExecutable();
+        assertThat(checkOut(core, snapshot(core)).resolve(".env")).hasContent(".env");
+        assertThat(warnings).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "*.key", "nowhere/a", ".gitmodules", "../lib/a"})
+    void refusesToIncludeNothing(String pattern) {
+        assertThatThrownBy(() -> copy("app").include(List.of(pattern))).hasMessageContaining("matches no ignored");
     }
 
     @ParameterizedTest
@@ -69,10 +111,10 @@ final class WorkingCopyTest {
     void neitherPostageNorABuildChangesAnyKindOfRepository(String setup) throws Exception {
         sh("app", "echo old > b && git add b && git commit -qm b");
         sh(".", setup);
-        sh("user", "git config core.hooksPath \"$PWD\" && echo new > b");
+        sh("user", "git config core.hooksPath \"$PWD\" && echo new > b && touch untracked");
         String before = usersFiles();
         WorkingCopy user = copy("user");
-        Path now = checkOut(user, user.snapshot());
+        Path now = checkOut(user, snapshot(user));
         assertThat(now.resolve("b")).hasContent("new");
         assertThat(checkOut(user, "HEAD").resolve("b")).hasContent("old");
         sh(
@@ -88,7 +130,7 @@ final class WorkingCopyTest {
         String questions =
                 "git describe --dirty && git rev-parse mine --abbrev-ref origin/HEAD && git config remote.origin.url";
         WorkingCopy user = copy("user");
-        Path now = checkOut(user, user.snapshot());
+        Path now = checkOut(user, snapshot(user));
         assertThat(now.resolve(".git")).isDirectory();
         assertThat(sh(now.toString(), questions)).isEqualTo(sh("user", questions));
     }
@@ -113,7 +155,7 @@ final class WorkingCopyTest {
                 """);
         WorkingCopy lib = copy("lib");
         assertThat(checkOut(lib, "HEAD").resolve("b")).hasContent("old");
-        assertThat(checkOut(lib, lib.snapshot()).resolve("b")).hasContent("new");
+        assertThat(checkOut(lib, snapshot(lib)).resolve("b")).hasContent("new");
     }
 
     @ParameterizedTest
@@ -128,7 +170,7 @@ final class WorkingCopyTest {
         sh("user", setup + " && git lfs install --local && git lfs pull -I here.png && echo new > edited.png");
         String before = usersFiles();
         WorkingCopy user = copy("user");
-        Path now = checkOut(user, user.snapshot());
+        Path now = checkOut(user, snapshot(user));
         assertThat(now.resolve("here.png")).hasContent("here");
         assertThat(now.resolve("edited.png")).hasContent("new");
         assertThat(now.resolve("absent.png")).content().contains("oid sha256:");
@@ -174,6 +216,19 @@ final class WorkingCopyTest {
         }
     }
 
+    private String snapshot(WorkingCopy copy) throws Exception {
+        return copy.snapshot(
+                List.of(copy.root().resolve("out/r.json"), copy.root().resolve("cache")), warnings::add);
+    }
+
+    private void create(String... names) throws Exception {
+        for (String name : names) {
+            Path file = folder.resolve("app").resolve(name);
+            Files.createDirectories(file.getParent());
+            Files.writeString(file, name);
+        }
+    }
+
     private String usersFiles() throws Exception {
         return sh(".", "find user* -print -type f -exec cksum {} + | sort");
     }
@@ -194,9 +249,6 @@ final class WorkingCopyTest {
     }
 
     private String sh(String directory, String script) throws Exception {
-        ExternalTool.Result result =
-                new ExternalTool(folder.resolve(directory), GIT, "no sh").run(List.of("sh", "-c", script), cleanup);
-        assertThat(result.exitCode()).as(result.text()).isZero();
-        return result.text();
+        return GitShell.run(folder.resolve(directory), script);
     }
 }

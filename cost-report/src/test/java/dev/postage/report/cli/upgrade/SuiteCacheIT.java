@@ -3,11 +3,13 @@ package dev.postage.report.cli.upgrade;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.postage.report.cli.releases.FileTree;
+import dev.postage.report.cli.releases.GitShell;
 import dev.postage.report.cli.releases.Jar;
 import dev.postage.report.cli.releases.Library;
 import dev.postage.report.cli.releases.WorkingCopy;
 import dev.postage.report.cost.code.ProjectCode;
 import dev.postage.report.launch.Cleanup;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -16,6 +18,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -27,27 +31,30 @@ final class SuiteCacheIT {
     private static final SavedSuites SAVED =
             new SavedSuites(Map.of("", "costs"), List.of(), List.of(), List.of(), List.of(SKIPPED), Map.of());
 
+    private static final String ADD_SUBMODULE =
+            "git clone -q . lib && git submodule add -q ./lib && git commit -qm Lib";
+
     private final Cleanup cleanup = new Cleanup();
     private final Map<String, String> variables = new HashMap<>();
 
     @TempDir
     private Path folder;
 
+    private Path project;
     private WorkingCopy repository;
     private List<Jar> libraries;
 
     @BeforeEach
     void cacheACommit() throws Exception {
-        Files.writeString(
-                folder.resolve("Till.java"), "getenv(\"TILL_SIZE\"); getenv(\"TILL_TOKEN\"); getenv(\"GITHUB_SHA\")");
-        String script =
-                "git init -q && git add . && git -c user.name=Ann -c user.email=ann@acme.example commit -qm Start";
-        assertThat(new ProcessBuilder("sh", "-c", script)
-                        .directory(folder.toFile())
-                        .start()
-                        .waitFor())
-                .isZero();
-        repository = new WorkingCopy(folder, folder, cleanup);
+        project = Files.createDirectory(folder.resolve("till"));
+        Files.writeString(project.resolve("Till.java"), """
+                getenv("TILL_SIZE"); getenv("TILL_TOKEN"); getenv("GITHUB_SHA"); print("term", "${session}");
+                @ConfigurationProperties("shop") @ConfigMapping(prefix = "my-cart") @Value("${tax.top-rate:19}")
+                @Value("${discount}") @ConfigProperty(name = "greeting")
+                """);
+        Files.writeString(project.resolve("application.yml"), "stock:\n  term: 1\nbuild:\n  id: 1\n");
+        sh("git init -q && echo .env > .gitignore && git add . && git commit -qm Start");
+        open(project);
         libraries = List.of(
                 new Jar(new Library("", "tax", ""), "1-SNAPSHOT", Files.writeString(folder.resolve("tax.jar"), "one")));
         variables.putAll(Map.of("HOME", folder.toString(), "TILL_TOKEN", "first-secret"));
@@ -61,13 +68,25 @@ final class SuiteCacheIT {
 
     @Test
     void findsTheSameFilesInAnotherCommitAndJob() throws Exception {
-        variables.putAll(Map.of("GITHUB_SHA", "1", "TERM", "xterm", "TILL_TOKEN", "second-secret"));
+        variables.putAll(Map.of(
+                "GITHUB_SHA",
+                "1",
+                "TERM",
+                "xterm",
+                "SESSION_ID",
+                "2",
+                "BUILD_ID",
+                "3",
+                "SHOPPING",
+                "4",
+                "TILL_TOKEN",
+                "second-secret"));
         assertThat(find(Set.of())).contains(SAVED);
     }
 
     @Test
     void missesAfterAnEdit() throws Exception {
-        Files.writeString(folder.resolve("Till.java"), ";", StandardOpenOption.APPEND);
+        Files.writeString(project.resolve("Till.java"), ";", StandardOpenOption.APPEND);
         assertThat(find(Set.of())).isEmpty();
     }
 
@@ -78,9 +97,63 @@ final class SuiteCacheIT {
     }
 
     @Test
-    void missesIfAVariableThatTheProjectReadsHasChanged() throws Exception {
-        variables.put("TILL_SIZE", "9");
+    void missesIfAVariableThatTheProjectReadsOrBindsHasChanged() throws Exception {
+        for (String name : List.of(
+                "TILL_SIZE",
+                "SHOP_PAGE_SIZE",
+                "MYCART_SIZE",
+                "_TEST_MY_CART_SIZE",
+                "TAX_TOPRATE",
+                "TAX_TOP_RATE",
+                "DISCOUNT",
+                "GREETING",
+                "STOCK_TERM")) {
+            variables.put(name, "9");
+            assertThat(find(Set.of())).as(name).isEmpty();
+            variables.remove(name);
+        }
+    }
+
+    @Test
+    void missesIfAVariableThatALibraryBindsHasChanged() throws Exception {
+        try (ZipOutputStream jar = new ZipOutputStream(Files.newOutputStream(folder.resolve("tax.jar")))) {
+            jar.putNextEntry(new ZipEntry("META-INF/spring-configuration-metadata.json"));
+            jar.write("{\"properties\": [{\"name\": \"logging.level\"}]}".getBytes(StandardCharsets.UTF_8));
+        }
+        cacheTheWorkingTree();
+        variables.put("LOGGING_LEVEL_ROOT", "debug");
         assertThat(find(Set.of())).isEmpty();
+    }
+
+    @Test
+    void missesIfAnIncludedFileHasChanged() throws Exception {
+        sh("echo one > .env");
+        repository.include(List.of(".env"));
+        cacheTheWorkingTree();
+        sh("echo two > .env");
+        assertThat(find(Set.of())).isEmpty();
+    }
+
+    @Test
+    void findsAProjectWithAnEditedSubmoduleLater() throws Exception {
+        sh(ADD_SUBMODULE + " && echo edit > lib/Till.java");
+        open(project);
+        cacheTheWorkingTree();
+        // Git's dates have whole seconds
+        sh("sleep 1");
+        open(project);
+        assertThat(find(Set.of())).contains(SAVED);
+    }
+
+    @Test
+    void findsAProjectWithAnUnclonedSubmoduleInAnotherFolder() throws Exception {
+        sh(ADD_SUBMODULE + " && git clone -q . ../first && git clone -q . ../second");
+        open(folder.resolve("first"));
+        repository.checkOut(snapshot(), folder.resolve("first checkout"));
+        cacheTheWorkingTree();
+        open(folder.resolve("second"));
+        repository.checkOut(snapshot(), folder.resolve("second checkout"));
+        assertThat(find(Set.of())).contains(SAVED);
     }
 
     @Test
@@ -101,8 +174,25 @@ final class SuiteCacheIT {
         assertThat(find(Set.of())).isEmpty();
     }
 
+    private void open(Path directory) throws Exception {
+        repository = new WorkingCopy(directory, Files.createTempDirectory(folder, "scratch"), cleanup);
+    }
+
+    private void sh(String script) throws Exception {
+        GitShell.run(project, script);
+    }
+
+    private String snapshot() throws Exception {
+        return repository.snapshot(List.of(), warning -> {});
+    }
+
+    private void cacheTheWorkingTree() throws Exception {
+        cache().add(new Commit("now", snapshot()), libraries, passing(Set.of()), SAVED);
+        assertThat(find(Set.of())).contains(SAVED);
+    }
+
     private Optional<SavedSuites> find(Set<ReportedTest> passed) throws Exception {
-        return cache().find(new Commit("main", repository.snapshot()), libraries, passing(passed));
+        return cache().find(new Commit("main", snapshot()), libraries, passing(passed));
     }
 
     private SuiteCache cache() {

@@ -1,0 +1,58 @@
+package dev.postage.report.cli;
+
+import dev.postage.report.cli.session.Console;
+import dev.postage.report.cli.session.UsageException;
+import dev.postage.report.cli.upgrade.BaseChoice;
+import dev.postage.report.cli.upgrade.CommitOptions;
+import dev.postage.report.config.ConfigurationException;
+import dev.postage.report.launch.Cleanup;
+import dev.postage.report.launch.LaunchException;
+import dev.postage.report.measure.MessageCount;
+import dev.postage.report.verdict.LimitException;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
+
+/** {@code postage compare}: checks what the changes of a branch cost. */
+@Command(
+        name = "compare",
+        description = "Builds a Maven or Gradle project as it is now and at its merge base with another branch, and"
+                + " compares the cost of its tests, @MessageCost tests and scenarios. The project needs no setup."
+                + " Arguments after '--' go to the build.",
+        customSynopsis = "postage compare [REF] [OPTIONS] [-- BUILD ARGUMENTS]",
+        sortOptions = false,
+        footer = {
+            "  postage compare",
+            "  postage compare HEAD --include .env",
+            "  postage compare release-2 -- -Pfast -Dtest='Cart*'"
+        })
+final class CompareCommand extends LaunchingCommand {
+    @Parameters(
+            paramLabel = "REF",
+            hideParamSyntax = true,
+            description = "A branch, tag or commit. Default: the target of the pull request, or the default branch.")
+    private List<String> words = new ArrayList<>();
+
+    @Mixin
+    private ComparisonOptions options = new ComparisonOptions();
+
+    CompareCommand(Console console, Cleanup cleanup) {
+        super(console, cleanup);
+    }
+
+    @Override
+    public Integer call()
+            throws ConfigurationException, LimitException, LaunchException, IOException, InterruptedException {
+        PositionalArguments arguments = PositionalArguments.of(spec.commandLine(), words);
+        if (arguments.names().size() > 1) {
+            throw new UsageException("name at most one branch or commit. Arguments for the build go after '--'");
+        }
+        return options.run(this, options.writer(console), MessageCount.atMost(ProgramOptions.USUAL))
+                .compareWithCommit(
+                        BaseChoice.mergeBase(arguments.names().stream().findFirst(), console.environment()),
+                        options.forCommits(CommitOptions.Subject.ALL, arguments));
+    }
+}

@@ -1,0 +1,103 @@
+package dev.postage.report.cli;
+
+import dev.postage.report.cli.session.Console;
+import dev.postage.report.cli.session.DocumentWriter;
+import dev.postage.report.cli.session.DocumentWriter.Format;
+import dev.postage.report.cli.session.Invocation;
+import dev.postage.report.cli.session.Requests;
+import dev.postage.report.cli.session.UsageException;
+import dev.postage.report.cli.upgrade.CommitOptions;
+import dev.postage.report.cli.upgrade.UpgradeRun;
+import dev.postage.report.launch.Secrets;
+import dev.postage.report.measure.MessageCount;
+import dev.postage.report.verdict.ScopedLimit;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** The options that {@code compare} and {@code upgrade} share. */
+final class ComparisonOptions {
+    @Option(names = "--tests", description = "Compare only the project's ordinary tests, as 'postage read' does.")
+    private boolean tests;
+
+    @Option(names = "--strict", description = "Fail ordinary tests on small growth too, such as one more object.")
+    private boolean strict;
+
+    @Option(
+            names = "--require-checked",
+            description = "Exit with code 4 if no checked ordinary test ran one of the changed methods.")
+    private boolean requireChecked;
+
+    @Option(
+            names = "--include",
+            paramLabel = "PATH_OR_GLOB",
+            description = "Copy files that Git ignores into the checkouts of both commits; can be repeated.")
+    private List<String> included = new ArrayList<>();
+
+    @Option(
+            names = "--limit",
+            paramLabel = "GLOB:METRIC<=VALUE",
+            description =
+                    "A limit, as in 'postage count'; growth is relative to the old side. Default: 5 %% more"
+                            + " instructions (more if the estimated time fell), 25 %% more estimated time, no extra objects,"
+                            + " and only slightly more memory, I/O, SQL or waiting. Ordinary tests have the defaults of 'postage read'.")
+    private List<String> limits = new ArrayList<>();
+
+    @Option(names = "--json", paramLabel = "FILE|-", description = "Write the result as JSON.")
+    private Optional<Path> json = Optional.empty();
+
+    @Option(names = "--markdown", paramLabel = "FILE", description = "Write the result as Markdown for a pull request.")
+    private Optional<Path> markdown = Optional.empty();
+
+    @Option(
+            names = {"-o", "--output"},
+            paramLabel = "FILE",
+            description = "Write the result as an HTML page.")
+    private Optional<Path> page = Optional.empty();
+
+    @Mixin
+    private VerboseOption verbose = new VerboseOption();
+
+    @Mixin
+    private TimedOption timed = new TimedOption();
+
+    @Mixin
+    private JvmOptions jvmOptions = new JvmOptions();
+
+    DocumentWriter writer(Console console) {
+        return verbose.writer(console)
+                .to(Format.JSON, json)
+                .to(Format.MARKDOWN, markdown)
+                .to(Format.PAGE, page);
+    }
+
+    /** @throws IOException if one of the writer's files could not be written */
+    UpgradeRun run(LaunchingCommand command, DocumentWriter writer, MessageCount messages) throws IOException {
+        writer.requireWritable();
+        List<String> all = command.spec.root().commandLine().getParseResult().expandedArgs();
+        Secrets secrets = Secrets.inCommandLine(all, command.console.directory());
+        Invocation typed = new Invocation(all.stream().map(secrets::hideIn).toList());
+        return new UpgradeRun(
+                jvmOptions.session(command.console, command.cleanup), writer, messages, timed.isSet(), typed);
+    }
+
+    /** @param usual what is measured without {@code --tests} */
+    CommitOptions forCommits(CommitOptions.Subject usual, PositionalArguments arguments) {
+        if (tests && timed.isSet()) {
+            throw new UsageException("--timed cannot be combined with --tests");
+        }
+        // only validates, before anything is built
+        limits(List.of());
+        CommitOptions.Subject subject = tests ? CommitOptions.Subject.TESTS : usual;
+        return new CommitOptions(
+                limits, strict, requireChecked, subject, arguments.program().orElse(List.of()), included);
+    }
+
+    List<ScopedLimit> limits(List<String> scenarios) {
+        return limits.stream().map(text -> Requests.limit(text, scenarios)).toList();
+    }
+}

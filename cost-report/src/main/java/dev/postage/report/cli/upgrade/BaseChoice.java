@@ -1,0 +1,58 @@
+package dev.postage.report.cli.upgrade;
+
+import dev.postage.report.cli.releases.History;
+import dev.postage.report.cli.releases.WorkingCopy;
+import dev.postage.report.cli.session.Invocation;
+import dev.postage.report.document.text.PlainText;
+import dev.postage.report.launch.LaunchException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Chooses the commit that the working tree is compared with. */
+public interface BaseChoice {
+    /**
+     * The chosen commit.
+     *
+     * @param name what the report calls it
+     * @param description also says why it was chosen
+     * @param notes for the report
+     */
+    record Base(String name, String hash, String description, List<String> notes) {}
+
+    /**
+     * Chooses it for a snapshot of the repository.
+     *
+     * @throws LaunchException if there is no such commit
+     */
+    Base choose(WorkingCopy repository, String snapshot) throws LaunchException, InterruptedException;
+
+    /** The named commit, even if it has changes that the working tree lacks. */
+    static BaseChoice exactly(String revision) {
+        return (repository, snapshot) -> {
+            String hash = repository.commit(revision);
+            int behind = repository.history(snapshot).commitsBehind(hash);
+            String note = "This branch is " + PlainText.counted(behind, "commit") + " behind " + revision
+                    + ", so it may be blamed for code that it never touched. To compare with the merge base, run: "
+                    + new Invocation(List.of("compare", revision));
+            return new Base(revision, hash, revision, behind > 0 ? List.of(note) : List.of());
+        };
+    }
+
+    /** The merge base with the named branch, or else with the default one. */
+    static BaseChoice mergeBase(Optional<String> branch, Map<String, String> environment) {
+        return (repository, snapshot) -> {
+            History history = repository.history(snapshot);
+            History.MergeBase base =
+                    branch.isPresent() ? history.mergeBase(branch.get()) : history.defaultMergeBase(environment);
+            String shortHash = base.hash().substring(0, 8);
+            String note = "There is no change to check, because " + base.branch()
+                    + " already has everything in the working tree. To check the last commit, run: postage compare HEAD~";
+            return new Base(
+                    base.isTip() ? base.branch() : shortHash,
+                    base.hash(),
+                    shortHash + ", its merge base with " + base.branch(),
+                    base.hash().equals(snapshot) ? List.of(note) : List.of());
+        };
+    }
+}
