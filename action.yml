@@ -2,7 +2,7 @@ name: Postage
 description: Measures what one message costs a JVM program, in instructions, objects and bytes, and fails when it costs more, with an annotation on the line that caused it.
 inputs:
   run:
-    description: The arguments to pass to "postage", one per line. The action adds the options that write its result files.
+    description: The arguments to pass to "postage", one per line. Use "compare" to check a pull request without any setup. The action adds the options that write its result files.
     default: bench-code
   working-directory:
     description: The directory to run Postage in.
@@ -55,6 +55,16 @@ runs:
         path: ${{ steps.cache.outputs.folder }}
         key: ${{ steps.cache.outputs.prefix }}
         restore-keys: ${{ steps.cache.outputs.prefix }}
+    - name: Fetch the history
+      continue-on-error: true
+      if: startsWith(inputs.run, 'compare')
+      shell: bash
+      working-directory: ${{ inputs.working-directory }}
+      run: |
+        # the merge base and the commit messages are missing from a checkout of the default depth
+        [ "$(git rev-parse --is-shallow-repository)" = true ] || exit 0
+        git fetch --quiet --unshallow --no-recurse-submodules origin '+refs/heads/*:refs/remotes/origin/*' "$(git rev-parse HEAD)" ||
+          echo "::warning::Could not fetch the history. Set fetch-depth: 0 in actions/checkout."
     - name: Measure
       id: measure
       shell: bash

@@ -111,6 +111,24 @@ final class ActionTest {
     }
 
     @Test
+    void fetchesTheTargetAndTheCommitsOfAPullRequest() throws Exception {
+        String checkout = """
+                commit() { git -c user.name=Ann -c user.email=ann@acme.example commit -q --allow-empty -m $1; }
+                git init -q -b main server; cd server; commit Base
+                git switch -q --detach; commit One; commit Two; git update-ref refs/pull/7/merge HEAD
+                git switch -q main; cd ..
+                git init -q -b main; git remote add origin "file://$PWD/server"
+                git fetch -q --depth 1 origin refs/pull/7/merge; git switch -q --detach FETCH_HEAD
+                """;
+        run(checkout, Map.of());
+
+        runStep("Fetch the history", Map.of());
+
+        run("git log --format=%s origin/main..HEAD >messages", Map.of());
+        assertThat(folder.resolve("messages")).hasContent("Two\nOne");
+    }
+
+    @Test
     void writesTheJobSummaryOnce() throws Exception {
         script("postage", POSTAGE);
         runStep(
@@ -205,9 +223,12 @@ final class ActionTest {
     }
 
     private void runStep(String name, Map<String, String> environment) throws Exception {
+        run(step(name), environment);
+    }
+
+    private void run(String script, Map<String, String> environment) throws Exception {
         // the options with which GitHub starts "shell: bash"
-        ProcessBuilder builder = new ProcessBuilder(
-                        "bash", "--noprofile", "--norc", "-eo", "pipefail", "-c", step(name))
+        ProcessBuilder builder = new ProcessBuilder("bash", "--noprofile", "--norc", "-eo", "pipefail", "-c", script)
                 .directory(folder.toFile())
                 .redirectErrorStream(true);
         builder.environment().putAll(environment);
