@@ -3,6 +3,8 @@ package dev.postage.agent.cache;
 import dev.postage.agent.instrument.InstrumentedClass;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 
 /** A read-only cache, loaded from a file. Each class is decoded when it is looked up. Thread-safe. */
@@ -88,6 +90,17 @@ final class FileClassCache implements InstrumentedClassCache, CacheLookup {
         } catch (IOException e) {
             return Optional.empty();
         }
+    }
+
+    /** The keys of its classes. */
+    List<Long> keys() {
+        List<Long> all = new ArrayList<>();
+        for (int place = 0; place < keys.length; place++) {
+            if (offsets[place] != 0) {
+                all.add(keys[place]);
+            }
+        }
+        return all;
     }
 
     /** The bytes that were allocated to instrument a class that this cache has. */

@@ -34,13 +34,16 @@ public interface InstrumentedClassCache {
 
     /**
      * Opens the file read-only if it exists. Otherwise returns a cache that records classes and {@linkplain #save
-     * saves} them to that file, reusing those in the {@linkplain #EARLIER earlier} file if possible.
+     * saves} them to that file, reusing those in the {@linkplain #EARLIER earlier} file if possible. A folder holds a {@link GrowingClassCache}.
      *
      * @param cacheKey describes the options that affect instrumentation; must equal the key that the file was saved
      *     with
      * @throws IOException if the file is unreadable, damaged or has another key
      */
     static InstrumentedClassCache at(Path file, String cacheKey) throws IOException {
+        if (file.toFile().isDirectory()) {
+            return new GrowingClassCache(file, cacheKey);
+        }
         return Files.exists(file) ? FileClassCache.open(file, cacheKey) : new RecordingClassCache(file, cacheKey);
     }
 

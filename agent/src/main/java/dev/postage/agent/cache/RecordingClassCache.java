@@ -26,16 +26,23 @@ final class RecordingClassCache implements InstrumentedClassCache, CacheLookup {
     private int unsaved;
 
     RecordingClassCache(Path file, String cacheKey) {
+        this(
+                file,
+                cacheKey,
+                earlier(file.resolveSibling(file.getFileName() + InstrumentedClassCache.EARLIER), cacheKey));
+    }
+
+    RecordingClassCache(Path file, String cacheKey, Optional<FileClassCache> earlier) {
         this.file = file;
         this.cacheKey = cacheKey;
-        this.earlier = earlier(file.resolveSibling(file.getFileName() + InstrumentedClassCache.EARLIER), cacheKey);
+        this.earlier = earlier;
         // initialising these classes later would take some of the program's identity hash codes
         var unused = new Item(0, null, 0);
         Ballast.allocate(0);
     }
 
     /** An unusable file is ignored silently: that only costs time, and whoever put it there has already checked it. */
-    private static Optional<FileClassCache> earlier(Path file, String cacheKey) {
+    static Optional<FileClassCache> earlier(Path file, String cacheKey) {
         if (!Files.exists(file)) {
             return Optional.empty();
         }
@@ -69,6 +76,11 @@ final class RecordingClassCache implements InstrumentedClassCache, CacheLookup {
     @Override
     public void put(byte[] classFile, InstrumentedClass instrumented, long allocatedBytes) {
         add(new Item(ClassKey.of(classFile), instrumented, (int) Math.min(allocatedBytes, Integer.MAX_VALUE)));
+    }
+
+    /** Carries a class of the earlier cache over to the new file. */
+    void keep(long key) {
+        add(new Item(key, null, 0));
     }
 
     private synchronized void add(Item item) {

@@ -16,6 +16,7 @@ import java.lang.management.ManagementFactory;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
@@ -40,6 +41,47 @@ class InstrumentedClassCacheTest {
             recorded.put(bytes(type), instrumented(type), 0);
         }
         recorded.save();
+    }
+
+    @Test
+    void aFolderGrowsByLargeAdditionsAndKeepsOtherOptionsApart() throws IOException {
+        addToFolder(OWNER, List.class, 1);
+        addToFolder("other", Integer.class, 1);
+        addToFolder(OWNER, Long.class, 1);
+        addToFolder(OWNER, String.class, 40);
+
+        InstrumentedClassCache cache = InstrumentedClassCache.at(folder, OWNER);
+        assertThat(cache.find(bytes(List.class)).orElseThrow().classFile())
+                .isEqualTo(instrumented(List.class).classFile());
+        assertThat(cache.find(bytes(String.class))).isPresent();
+        assertThat(cache.find(bytes(Long.class))).isEmpty();
+        assertThat(cache.find(bytes(Integer.class))).isEmpty();
+        assertThat(InstrumentedClassCache.at(folder, "other").find(bytes(Integer.class)))
+                .isPresent();
+    }
+
+    @Test
+    void aFolderReplacesDamagedFilesAndDeletesOnlyItsOwnOldOnes() throws IOException {
+        Files.writeString(folder.resolve("postage-classes-" + Integer.toHexString(OWNER.hashCode())), "damaged");
+        Path old = Files.setLastModifiedTime(
+                Files.createFile(folder.resolve("postage-classes-0")), FileTime.fromMillis(0));
+        Files.setLastModifiedTime(file, FileTime.fromMillis(0));
+
+        addToFolder(OWNER, List.class, 1);
+
+        assertThat(InstrumentedClassCache.at(folder, OWNER).find(bytes(List.class)))
+                .isPresent();
+        assertThat(old).doesNotExist();
+        assertThat(file).exists();
+    }
+
+    private void addToFolder(String key, Class<?> type, int times) throws IOException {
+        InstrumentedClassCache cache = InstrumentedClassCache.at(folder, key);
+        InstrumentedClass instrumented = instrumented(type);
+        for (int i = 0; i < times; i++) {
+            cache.put(bytes(type), instrumented, 0);
+        }
+        cache.save();
     }
 
     @Test
