@@ -19,6 +19,7 @@ import dev.postage.agent.instrument.InstrumentationException;
 import dev.postage.agent.instrument.InstrumentedClass;
 import dev.postage.agent.instrument.LineClasses;
 import dev.postage.agent.instrument.OversizedMethods;
+import dev.postage.agent.instrument.UncountedCodeTracer;
 import dev.postage.agent.library.LibraryCheck;
 import dev.postage.agent.sites.SiteRegistry;
 import java.io.IOException;
@@ -30,7 +31,7 @@ import java.util.Optional;
 
 /**
  * Instruments each class that the JVM loads. It never breaks the program: if anything goes wrong, the class keeps its
- * original bytes and is reported as not counted.
+ * original code and is reported as not counted.
  */
 final class CountingTransformer implements ClassFileTransformer {
     /** Reading an annotation boxes its values, which loads these classes. */
@@ -220,15 +221,26 @@ final class CountingTransformer implements ClassFileTransformer {
             }
             PostagePages.reserve(number, instrumented.extent().slots());
             coverage.counted(name, instrumented.extent().methods(), source == Source.HIDDEN, instrumented.tooLarge());
-            return instrumented.withClassNumber(number);
+            byte[] counting = instrumented.withClassNumber(number);
+            return instrumented.tooLarge().isEmpty()
+                    ? counting
+                    : traced(name, counting, instrumented.tooLarge()).orElse(counting);
         } catch (InstrumentationException e) {
             coverage.failed(name, e.getMessage());
-            return null;
         } catch (RuntimeException | Error e) {
             // includes stack overflow and out of memory: the program goes on, and other classes are still counted
             coverage.failed(name, "it could not be instrumented:  " + e);
-            return null;
         }
+        return traced(name, classFile, List.of()).orElse(null);
+    }
+
+    /** Empty unless tests are counted separately. */
+    private Optional<byte[]> traced(String name, byte[] classFile, List<String> methods) {
+        Optional<byte[]> traced = origins.isEmpty() ? Optional.empty() : UncountedCodeTracer.trace(classFile, methods);
+        if (traced.isPresent()) {
+            coverage.traced(name, methods);
+        }
+        return traced;
     }
 
     private InstrumentedClass fromCacheOrInstrument(String className, byte[] classFile) {

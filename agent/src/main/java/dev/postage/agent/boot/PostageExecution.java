@@ -23,6 +23,9 @@ public class PostageExecution {
     /** Whether a {@code StackOverflowError} was thrown. */
     public boolean overflowed;
 
+    /** The name of code that ran uncounted, other than as one-time work; null if none has. */
+    public String uncounted;
+
     /** The class of the last exception that left a method during this invocation; null if none has. */
     public Class<?> lastThrown;
 

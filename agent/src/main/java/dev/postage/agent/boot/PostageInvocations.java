@@ -37,6 +37,14 @@ public final class PostageInvocations {
         }
     }
 
+    /** Called on entry to a method that could not be instrumented. */
+    public static void runsUncounted(String name) {
+        PostageExecution each = PostageThreads.current().execution;
+        for (; each != null && each.oneTimeDepth == 0; each = each.around) {
+            each.uncounted = name;
+        }
+    }
+
     /** The innermost invocation that has counters of its own; null if there is none or the thread is muted. */
     private static PostageExecution counting(PostageThread state) {
         // scratch counters have no invocation

@@ -1,6 +1,7 @@
 package dev.postage.agent.collect;
 
 import dev.postage.agent.counts.Coverage;
+import dev.postage.agent.counts.UncountedCode;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -35,6 +36,16 @@ public final class CoverageLog {
     /** Records a class that could not be instrumented. */
     public synchronized void failed(String name, String reason) {
         failed.put(name, reason);
+    }
+
+    /** Records that these methods of a class report which tests run them; without any, that the whole class does. */
+    public synchronized void traced(String name, List<String> methods) {
+        for (String method : methods) {
+            traced(name + "#" + method, List.of());
+        }
+        if (methods.isEmpty()) {
+            failed.put(name, failed.get(name) + UncountedCode.TRACED);
+        }
     }
 
     /** Records a hidden class that was defined before the agent started. */

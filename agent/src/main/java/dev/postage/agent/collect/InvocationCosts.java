@@ -10,6 +10,7 @@ import dev.postage.agent.boot.PostageThread;
 import dev.postage.agent.counts.CodeCounts;
 import dev.postage.agent.counts.PointCounts;
 import dev.postage.agent.counts.ServiceCounts;
+import dev.postage.agent.counts.UncountedCode;
 import dev.postage.agent.library.Libraries;
 import dev.postage.agent.sites.SiteRegistry;
 import java.lang.instrument.Instrumentation;
@@ -206,7 +207,11 @@ public final class InvocationCosts {
 
     /** Adds what the thread has noticed during an invocation to its cost. */
     static InvocationCost observed(PostageExecution execution, InvocationCost counted, boolean thrown) {
-        String problem = !execution.overflowed ? "" : thrown ? OVERFLOWED + ADVICE : OVERFLOWED;
+        if (!execution.overflowed && execution.uncounted == null && execution.arguments == 0) {
+            return counted;
+        }
+        String uncounted = execution.uncounted == null ? "" : UncountedCode.PROBLEM + execution.uncounted;
+        String problem = !execution.overflowed ? uncounted : thrown ? OVERFLOWED + ADVICE : OVERFLOWED;
         return counted.with(counted.details.plus(
                 new InvocationDetails(InvocationDetails.NONE.oneTime, CodeUse.NONE, execution.arguments, problem), 1));
     }

@@ -183,8 +183,7 @@ public final class RequestCosts {
             cost = staysOnThread ? drainToThread(state, slice) : drain(slice);
             sheets(slice).takeBack(slice);
         }
-        request.add(
-                slice, slice.overflowed ? InvocationCosts.observed(slice, cost, thrown) : cost, inTest, withCounters);
+        request.add(slice, InvocationCosts.observed(slice, cost, thrown), inTest, withCounters);
     }
 
     private InvocationCost readPaths(PostageThread state, PostageSlice slice, boolean staysOnThread) {

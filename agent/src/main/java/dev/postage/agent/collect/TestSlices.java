@@ -148,6 +148,6 @@ final class TestSlices {
 
     private static void charge(PostageSlice slice, InvocationCost counted) {
         InvocationCost cost = slice.inOtherRows instanceof InvocationCost others ? counted.minus(others) : counted;
-        ((TestRun) slice.test).add(slice.overflowed ? InvocationCosts.observed(slice, cost, false) : cost);
+        ((TestRun) slice.test).add(InvocationCosts.observed(slice, cost, false));
     }
 }

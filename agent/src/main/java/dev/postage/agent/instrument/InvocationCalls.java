@@ -47,6 +47,12 @@ final class InvocationCalls {
         };
     }
 
+    /** Stack: unchanged; code of this name is entered, which could not be instrumented. */
+    static void runsUncounted(MethodVisitor mv, String name) {
+        mv.visitLdcInsn(name); // name
+        CounterCalls.call(mv, INVOCATIONS, "runsUncounted", "(Ljava/lang/String;)V"); // (empty)
+    }
+
     /** Stack: exception -> exception. */
     static void unwinds(MethodVisitor mv) {
         mv.visitInsn(Opcodes.DUP); // exception, exception

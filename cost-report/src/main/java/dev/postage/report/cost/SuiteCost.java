@@ -31,6 +31,7 @@ import java.util.SortedMap;
  * @param snapshots the names of the files that were written while their JVMs were still running
  * @param libraryWarnings the agent's sentences about libraries that it does not support
  * @param outside the rest of their work; empty unless every counts file has it
+ * @param whyIncomplete the problems that may affect any row, as sentences that name the code or file
  */
 public record SuiteCost(
         int jvms,
@@ -48,12 +49,12 @@ public record SuiteCost(
         Optional<ProcessCost> process,
         List<String> snapshots,
         List<String> libraryWarnings,
-        Optional<OutsideWork> outside) {
+        Optional<OutsideWork> outside,
+        List<String> whyIncomplete) {
 
-    /** Whether every JVM and all code was counted, except for static initialisers, which are no part of a test's own cost. */
+    /** Whether the rows can be saved and can pass a limit. */
     public boolean isComplete() {
-        return failedClasses.stream().allMatch(code -> code.className().endsWith("#<clinit>()V"))
-                && unfinishedFiles.isEmpty();
+        return whyIncomplete.isEmpty();
     }
 
     /** What each of the project's methods and each library cost in all tests together, without callees and one-time work. */
@@ -93,6 +94,7 @@ public record SuiteCost(
                 process,
                 snapshots,
                 libraryWarnings,
-                outside);
+                outside,
+                whyIncomplete);
     }
 }

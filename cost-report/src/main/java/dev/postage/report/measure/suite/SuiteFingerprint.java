@@ -25,6 +25,17 @@ final class SuiteFingerprint {
 
     private SuiteFingerprint() {}
 
+    /** The conditions of several JVMs, with all values of those that differ. */
+    static Fingerprint union(List<Fingerprint> all) {
+        TreeMap<String, String> entries = new TreeMap<>();
+        all.stream()
+                .flatMap(each -> each.entries().entrySet().stream())
+                .distinct()
+                .sorted(Map.Entry.comparingByValue())
+                .forEach(entry -> entries.merge(entry.getKey(), entry.getValue(), (one, other) -> one + " | " + other));
+        return new Fingerprint(entries);
+    }
+
     static Fingerprint of(RawCounts counts) {
         Map<String, String> entries = counts.fingerprint();
         TreeMap<String, String> relevant = new TreeMap<>(entries);

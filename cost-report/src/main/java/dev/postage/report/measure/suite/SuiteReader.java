@@ -2,6 +2,7 @@ package dev.postage.report.measure.suite;
 
 import dev.postage.agent.counts.CodeCounts;
 import dev.postage.agent.counts.CountedMetric;
+import dev.postage.agent.counts.CountsFormatException;
 import dev.postage.agent.counts.CountsReader;
 import dev.postage.agent.counts.PointCounts;
 import dev.postage.agent.counts.RawCounts;
@@ -11,10 +12,10 @@ import dev.postage.report.cost.ProcessCost;
 import dev.postage.report.cost.SuiteCost;
 import dev.postage.report.cost.TestCost;
 import dev.postage.report.cost.TestDetails;
+import dev.postage.report.cost.code.ProjectCode;
 import dev.postage.report.files.TextFile;
 import dev.postage.report.runs.CallTreeBuilder;
 import dev.postage.report.runs.CountsDecoder;
-import dev.postage.report.runs.Coverage;
 import dev.postage.report.runs.Fingerprint;
 import dev.postage.report.runs.MethodKey;
 import dev.postage.report.runs.MetricLabels;
@@ -22,7 +23,6 @@ import dev.postage.report.runs.Observations;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -37,24 +37,28 @@ import java.util.TreeSet;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Adds up the counts files of several JVMs, such as the forks of a build. */
 public final class SuiteReader {
 
-    private final Path firstFile;
-    private final Fingerprint fingerprint;
-    private final SortedSet<String> requested;
+    /** Whether all files come from one build that has ended, so that none is outdated or still to come. */
+    private final boolean oneBuild;
+
+    private final List<Path> files = new ArrayList<>();
+    private final SortedSet<String> unfinished = new TreeSet<>();
+    private final List<Fingerprint> conditions = new ArrayList<>();
+    private final SortedSet<String> requested = new TreeSet<>();
 
     /** The metrics that every file so far has. Files of earlier releases lack the built-in ones. */
-    private final SortedSet<String> metrics;
+    private final SortedSet<String> metrics = new TreeSet<>();
 
     private final TreeMap<String, String> uncountedBuiltIns = new TreeMap<>();
     private final Set<String> countedMetrics = new HashSet<>();
     private final SortedMap<String, String> metricProblems = new TreeMap<>();
     private final SortedMap<String, String> uncountable = new TreeMap<>();
     private final SortedMap<MethodKey, TestCost> tests = new TreeMap<>();
-    private final Set<Coverage.Uncounted> failed = new HashSet<>();
-    private final SortedMap<MethodKey, String> leftOut = new TreeMap<>();
+    private final CountingProblems problems = new CountingProblems();
     private final CodeReader code = new CodeReader();
     private final CallTreeBuilder paths = new CallTreeBuilder();
     private final Map<MethodKey, Long> runsInPaths = new HashMap<>();
@@ -63,11 +67,8 @@ public final class SuiteReader {
     private final List<String> snapshots = new ArrayList<>();
     private final Set<String> libraryWarnings = new TreeSet<>();
 
-    private SuiteReader(Path firstFile, RawCounts first) {
-        this.firstFile = firstFile;
-        this.fingerprint = SuiteFingerprint.of(first);
-        this.requested = requested(first);
-        this.metrics = labels(first);
+    private SuiteReader(boolean oneBuild) {
+        this.oneBuild = oneBuild;
     }
 
     /**
@@ -79,26 +80,32 @@ public final class SuiteReader {
      *     a requested metric could not be counted. The message tells the user what to do
      */
     public static SuiteCost read(Path directory, List<String> names) throws IOException {
-        return read(directory, names, file -> BuildFolders.around(file, directory));
+        return new SuiteReader(false).readAll(directory, names, file -> BuildFolders.around(file, directory));
     }
 
-    /** The same for counts files that have been moved away from their build. */
+    /**
+     * The same for the files of a build that Postage has run. Its JVMs may have different options, and one whose file is missing or
+     * damaged only loses its own tests.
+     */
     public static SuiteCost read(Path directory, List<String> names, BuildFolders build) throws IOException {
-        return read(directory, names, file -> List.of(build));
+        return new SuiteReader(true).readAll(directory, names, file -> List.of(build));
     }
 
-    private static SuiteCost read(Path directory, List<String> names, Function<Path, List<BuildFolders>> builds)
+    private SuiteCost readAll(Path directory, List<String> names, Function<Path, List<BuildFolders>> builds)
             throws IOException {
-        List<Path> files = List.copyOf(new CountsFiles(directory).find(names));
-        RawCounts first = counts(files.get(0));
-        SuiteReader reader = new SuiteReader(files.get(0), first);
-        reader.add(files.get(0), first);
-        for (Path file : files.subList(1, files.size())) {
-            RawCounts counts = counts(file);
-            reader.requireSameConditions(file, counts);
-            reader.add(file, counts);
+        Set<Path> found = new CountsFiles(directory).find(names);
+        unfinished.addAll(CountsFiles.unfinished(found));
+        for (Path file : found) {
+            try {
+                add(file, counts(file));
+            } catch (IOException e) {
+                if (!oneBuild || !(e.getCause() instanceof CountsFormatException)) {
+                    throw e;
+                }
+                unfinished.add(file.getFileName().toString());
+            }
         }
-        return reader.suite(files, files.stream().map(builds).collect(Collectors.toCollection(LinkedHashSet::new)));
+        return suite(files.stream().map(builds).collect(Collectors.toCollection(LinkedHashSet::new)));
     }
 
     private static RawCounts counts(Path file) throws IOException {
@@ -112,7 +119,7 @@ public final class SuiteReader {
     }
 
     private void requireSameConditions(Path file, RawCounts counts) throws IOException {
-        List<Fingerprint.Difference> differences = fingerprint.differencesTo(SuiteFingerprint.of(counts));
+        List<Fingerprint.Difference> differences = conditions.get(0).differencesTo(SuiteFingerprint.of(counts));
         if (!differences.isEmpty()) {
             Fingerprint.Difference first = differences.get(0);
             throw incompatible(
@@ -124,12 +131,13 @@ public final class SuiteReader {
     }
 
     private IOException incompatible(Path file, String condition, String value, String firstValue) {
-        return new IOException(
-                file + " was counted with " + condition + " '" + value + "' and " + firstFile + " with '" + firstValue
-                        + "', so their numbers cannot be added. Delete the outdated file, or read them one by one");
+        return new IOException(file + " was counted with " + condition + " '" + value + "' and " + files.get(0)
+                + " with '" + firstValue
+                + "', so their numbers cannot be added. Delete the outdated file, or read them one by one");
     }
 
-    private void add(Path file, RawCounts counts) {
+    private void add(Path file, RawCounts counts) throws IOException {
+        addConditions(file, counts);
         CountsDecoder decoder = new CountsDecoder(counts);
         List<TestCost> rows = addRows(counts, decoder);
         counts.service().ifPresent(service -> processes.add(ServiceReader.process(service, rows, decoder)));
@@ -140,11 +148,19 @@ public final class SuiteReader {
         Optional.ofNullable(counts.fingerprint().get(Observations.LIBRARY_WARNINGS))
                 .ifPresent(libraryWarnings::add);
         addMetrics(counts, decoder);
-        failed.addAll(CountsDecoder.uncounted(counts.coverage().failed().stream()
-                // the agent has named the tests that such a problem affects
-                .filter(problem -> counts.code().isEmpty() || !problem.isTransient())
-                .toList()));
+        problems.add(counts, rows);
         SuiteCallTree.add(counts, paths);
+    }
+
+    private void addConditions(Path file, RawCounts counts) throws IOException {
+        if (files.isEmpty()) {
+            requested.addAll(requested(counts));
+            metrics.addAll(labels(counts));
+        } else if (!oneBuild) {
+            requireSameConditions(file, counts);
+        }
+        files.add(file);
+        conditions.add(oneBuild || conditions.isEmpty() ? SuiteFingerprint.of(counts) : conditions.get(0));
     }
 
     private List<TestCost> addRows(RawCounts counts, CountsDecoder decoder) {
@@ -152,16 +168,11 @@ public final class SuiteReader {
                 counts.code().map(recorded -> code.add(counts, recorded, decoder));
         List<TestCost> rows = new ArrayList<>();
         for (int i = 0; i < counts.points().size(); i++) {
-            int index = i;
-            TestCost row = RowReader.read(counts, index, decoder, details);
+            TestCost row = RowReader.read(counts, i, decoder, details);
             rows.add(row);
             runsInPaths.merge(
                     row.method(), counts.paths().isEmpty() ? 0 : row.allRuns().runs(), Long::sum);
             tests.merge(row.method(), row, TestCost::plus);
-            counts.code()
-                    .map(recorded -> recorded.points().get(index).problem())
-                    .filter(problem -> !problem.isEmpty())
-                    .ifPresent(problem -> leftOut.put(row.method(), problem));
         }
         return rows;
     }
@@ -181,16 +192,17 @@ public final class SuiteReader {
         }
     }
 
-    private SuiteCost suite(List<Path> files, Set<List<BuildFolders>> builds) throws IOException {
+    private SuiteCost suite(Set<List<BuildFolders>> builds) throws IOException {
+        SortedMap<MethodKey, String> leftOut = problems.leaveOut(tests.values());
         tests.keySet().removeAll(leftOut.keySet());
         if (tests.isEmpty() && !leftOut.isEmpty()) {
             MethodKey test = leftOut.firstKey();
             throw new IOException("no test or listener could be counted. " + TestCost.nameOf(test)
                     + " is left out, because " + leftOut.get(test));
         }
-        if (tests.isEmpty() && !CountsFiles.unfinished(files).isEmpty()) {
+        if (tests.isEmpty() && !unfinished.isEmpty()) {
             throw new IOException("the counts files contain no tests, and "
-                    + CountsFiles.unfinished(files).get(0)
+                    + unfinished.first()
                     + " is missing because its JVM is still running or was killed. Run the tests again");
         }
         if (tests.isEmpty() && !snapshots.isEmpty()) {
@@ -211,44 +223,49 @@ public final class SuiteReader {
         requireAllCounted();
         for (String label : metrics) {
             if (MetricId.parse(label).isEmpty()) {
-                throw new IOException(firstFile + " has the metric " + label
+                throw new IOException(files.get(0) + " has the metric " + label
                         + ", which this release does not know. Read it with the release whose agent wrote it");
             }
         }
+        ProjectCode project = code.code(builds, tests.keySet());
+        Stream<String> missing = unfinished.stream()
+                .filter(file -> !oneBuild)
+                .map(file -> "The JVM that writes " + file + " is still running or was killed.");
         return new SuiteCost(
                 files.size(),
-                fingerprint,
+                SuiteFingerprint.union(conditions),
                 MetricId.standardAnd(metrics),
                 List.copyOf(tests.values()),
                 paths.build(),
                 tests.keySet().stream()
                         .mapToLong(row -> runsInPaths.getOrDefault(row, 0L))
                         .sum(),
-                failed.stream()
-                        .sorted(Comparator.comparing(Coverage.Uncounted::className))
-                        .toList(),
-                CountsFiles.unfinished(files),
+                problems.failed(),
+                List.copyOf(unfinished),
                 metricProblems,
                 uncountedBuiltIns,
                 leftOut,
-                code.code(builds, tests.keySet()),
+                project,
                 processes.stream()
                         .reduce(ProcessCost::plus)
                         .filter(any -> tests.values().stream()
                                 .anyMatch(test -> test.row().isRequest())),
                 List.copyOf(snapshots),
                 List.copyOf(libraryWarnings),
-                outside.stream().reduce(OutsideWork::plus).filter(all -> all.jvms() == files.size()));
+                outside.stream()
+                        .reduce(OutsideWork::plus)
+                        .filter(all -> all.jvms() == files.size() && unfinished.isEmpty()),
+                Stream.concat(problems.ofWholeSuite(project.files()), missing).toList());
     }
 
     /** A missing class is an error only if no JVM has it. */
     private void requireAllCounted() throws IOException {
-        SortedMap<String, String> problems = new TreeMap<>(metricProblems);
-        problems.keySet().removeAll(countedMetrics);
-        problems.putAll(uncountable);
-        if (!problems.isEmpty()) {
+        SortedMap<String, String> reasons = new TreeMap<>(metricProblems);
+        reasons.keySet().removeAll(countedMetrics);
+        reasons.putAll(uncountable);
+        if (!reasons.isEmpty()) {
             throw new IOException(
-                    CountsDecoder.cannotCount(problems) + " Correct the agent option metrics= and run the tests again");
+                    CountsDecoder.cannotCount(reasons) + " Correct the agent option metrics= and run the tests again");
         }
     }
 

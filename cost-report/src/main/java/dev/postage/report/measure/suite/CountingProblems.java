@@ -1,0 +1,83 @@
+package dev.postage.report.measure.suite;
+
+import dev.postage.agent.counts.CodeCounts;
+import dev.postage.agent.counts.RawCounts;
+import dev.postage.agent.counts.UncountedCode;
+import dev.postage.report.cost.TestCost;
+import dev.postage.report.cost.code.ProjectFiles;
+import dev.postage.report.runs.CountsDecoder;
+import dev.postage.report.runs.Coverage;
+import dev.postage.report.runs.MethodKey;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/** Decides whether something that the agent could not count affects some tests, the whole suite, or only needs a warning. */
+final class CountingProblems {
+    /** Any other name in parentheses stands for a failure of the agent's own bookkeeping. */
+    private static final Set<String> NAMELESS = Set.of("(hidden classes)", "(a class defined without a name)");
+
+    private final Set<Coverage.Uncounted> failed = new TreeSet<>(
+            Comparator.comparing(Coverage.Uncounted::className).thenComparing(Coverage.Uncounted::reason));
+    private final SortedMap<MethodKey, String> leftOut = new TreeMap<>();
+
+    /** Whether the rows that ran uncounted code can be left out. */
+    private boolean separable = true;
+
+    /** @param rows those of the file's points */
+    void add(RawCounts counts, List<TestCost> rows) {
+        separable &= rows.isEmpty() || counts.code().isPresent();
+        failed.addAll(CountsDecoder.uncounted(counts.coverage().failed().stream()
+                // the agent has named the tests that such a problem affects
+                .filter(problem -> !separable || !problem.isTransient())
+                .toList()));
+        List<CodeCounts.Point> points = counts.code().map(CodeCounts::points).orElse(List.of());
+        for (int i = 0; i < points.size(); i++) {
+            String own = points.get(i).problem();
+            String handedOver = points.get(i)
+                    .handedOver()
+                    .map(work -> work.details().problem())
+                    .orElse("");
+            if (!own.isEmpty() || handedOver.startsWith(UncountedCode.PROBLEM)) {
+                leftOut.put(rows.get(i).method(), own.isEmpty() ? handedOver : own);
+            }
+        }
+    }
+
+    /** Picks the rows to leave out, with the reasons. If no test would remain, lower bounds are more useful than nothing. */
+    SortedMap<MethodKey, String> leaveOut(Collection<TestCost> rows) {
+        if (rows.stream().allMatch(row -> row.row().isRequest() || leftOut.containsKey(row.method()))) {
+            separable &= !leftOut.values().removeIf(reason -> reason.startsWith(UncountedCode.PROBLEM));
+        }
+        return leftOut;
+    }
+
+    List<Coverage.Uncounted> failed() {
+        return List.copyOf(failed);
+    }
+
+    /** A sentence for each problem that may affect any row that {@link #leaveOut} has kept. */
+    Stream<String> ofWholeSuite(ProjectFiles project) {
+        return failed.stream()
+                .filter(code -> !code.className().endsWith("#<clinit>()V"))
+                .filter(code ->
+                        !separable || !(code.reason().endsWith(UncountedCode.TRACED) || isForeign(code, project)))
+                .map(code -> code.className() + " could not be counted: " + code.reason() + ".");
+    }
+
+    /** Whether it is known to be generated, or part of the JDK or a library. */
+    private static boolean isForeign(Coverage.Uncounted code, ProjectFiles project) {
+        String name = code.className().replaceFirst("#.*", "");
+        if (name.startsWith("(")) {
+            return NAMELESS.contains(name);
+        }
+        return project.isComplete()
+                && Stream.concat(project.loaded().stream(), project.built().stream())
+                        .noneMatch(type -> type.name().equals(name));
+    }
+}
