@@ -1,15 +1,18 @@
 package dev.postage.report.document;
 
+import dev.postage.report.runs.MethodKey;
 import dev.postage.report.verdict.ExitCode;
 import dev.postage.report.verdict.LargeGrowth;
 import dev.postage.report.verdict.LimitCheck;
 import dev.postage.report.verdict.LimitCheck.Outcome;
+import dev.postage.report.verdict.MethodGrowth;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Adds up what a report has checked, for scenarios, services and suites alike, and keeps it from passing if that is too little. */
@@ -19,6 +22,7 @@ public record Account(ReportDocument report) {
         PASS,
         IMPROVED,
         NOTICE,
+        ACCEPTED,
         OVER_LIMIT,
         NOT_CHECKED,
         NO_LIMITS,
@@ -44,15 +48,7 @@ public record Account(ReportDocument report) {
                         tooLittle ? exitCode : suite.exitCode(),
                         suite.account().map(own -> own.requiring(allChanges && tooLittle))))
                 .toList();
-        return new ReportDocument(
-                report.schema(),
-                exitCode,
-                report.fingerprint(),
-                report.scenarios(),
-                report.surcharges(),
-                report.upgrade(),
-                suites,
-                report.timings());
+        return report.with(exitCode, suites);
     }
 
     /** Whether a check was asked for, and no row has a result. */
@@ -62,7 +58,11 @@ public record Account(ReportDocument report) {
                         .anyMatch(measured -> measured.judgement().baseline().isPresent())
                 || report.suites().stream().anyMatch(suite -> !suite.limits().isEmpty());
         return asked
-                && report.scenarios().stream().allMatch(entry -> of(entry) == Result.NOT_CHECKED)
+                && report.scenarios().stream()
+                        .map(Account::of)
+                        .allMatch(result -> result == Result.NOT_CHECKED
+                                || (result == Result.NO_LIMITS
+                                        && !report.suites().isEmpty()))
                 && report.suites().stream().noneMatch(suite -> suite.checked().conclusive());
     }
 
@@ -71,10 +71,20 @@ public record Account(ReportDocument report) {
         return methods(method -> true);
     }
 
-    /** Those that no checked row of any suite ran. */
+    /** Those that no checked row of any suite ran, and that no compared scenario lists among its methods. */
     public List<ChangedCode> uncheckedMethods() {
         Set<ChangedCode> checked = Set.copyOf(methods(Checked.Method::checked));
-        return methods(method -> !checked.contains(method.code()));
+        Set<MethodKey> inScenarios = report.measured().stream()
+                .filter(measured -> measured.before().isPresent() && of(measured) != Result.NOT_CHECKED)
+                .map(Measured::causes)
+                .flatMap(causes -> Stream.concat(
+                        causes.topMethods().stream().map(Causes.MethodCost::method),
+                        causes.changedMethods().orElse(List.of()).stream()
+                                .filter(MethodGrowth::grew)
+                                .map(MethodGrowth::method)))
+                .collect(Collectors.toSet());
+        return methods(method -> !checked.contains(method.code())
+                && !inScenarios.contains(method.code().key()));
     }
 
     private List<ChangedCode> methods(Predicate<Checked.Method> chosen) {
@@ -91,6 +101,15 @@ public record Account(ReportDocument report) {
         return Stream.concat(
                 report.measured().stream().flatMap(measured -> measured.metricDetails().notices().stream()),
                 report.suites().stream().flatMap(suite -> suite.checked().outside().stream()));
+    }
+
+    /** The causes of growth in a comparison of commits, whether or not they are accepted. */
+    public List<Acceptance> acceptances() {
+        return Stream.concat(
+                        report.measured().stream().flatMap(measured -> measured.metricDetails().acceptances().stream()),
+                        report.suites().stream().flatMap(suite -> suite.checked().acceptances().stream()))
+                .distinct()
+                .toList();
     }
 
     /** How a scenario, a cost test or a row of a service ends. */
@@ -116,6 +135,9 @@ public record Account(ReportDocument report) {
             return Result.NOT_CHECKED;
         }
         MetricDetails details = measured.metricDetails();
+        if (!details.acceptances().isEmpty()) {
+            return Result.ACCEPTED;
+        }
         if (!details.notices().isEmpty()
                 || checks.stream().anyMatch(check -> check.waiver().isPresent())
                 || details.movement()
@@ -139,6 +161,9 @@ public record Account(ReportDocument report) {
         suite.limits(Outcome.UNCHECKED).forEach(check -> rows.put(check.test(), Result.NOT_CHECKED));
         suite.limits(Outcome.HELD).forEach(check -> rows.put(check.test(), Result.PASS));
         suite.notices().forEach(notice -> notice.tests().forEach(test -> rows.put(test, Result.NOTICE)));
+        suite.limits().stream()
+                .filter(check -> Acceptance.explains(check.waiver()))
+                .forEach(check -> rows.put(check.test(), Result.ACCEPTED));
         if (suite.outcome() == ExitCode.NOT_COMPARABLE && !suite.checked().required()) {
             rows.replaceAll((test, result) -> Result.NOT_COMPARABLE);
         }

@@ -2,6 +2,7 @@ package dev.postage.report.document;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.postage.report.cost.code.CodeChange;
+import dev.postage.report.runs.MethodKey;
 import java.util.Optional;
 
 /**
@@ -31,5 +32,9 @@ public record ChangedCode(
                 Optional.of(change.key().descriptor()).filter(descriptor -> method && !descriptor.isEmpty()),
                 Optional.of(change.sourceFile()).filter(file -> !file.isEmpty()),
                 Optional.of(change.line()).filter(line -> line > 0));
+    }
+
+    MethodKey key() {
+        return new MethodKey(className, method.orElse(""), descriptor.orElse(""));
     }
 }

@@ -2,12 +2,14 @@ package dev.postage.report.document;
 
 import dev.postage.report.cost.TestCost;
 import dev.postage.report.runs.MethodKey;
+import dev.postage.report.verdict.ExitCode;
 import dev.postage.report.verdict.JudgedSuite;
 import dev.postage.report.verdict.LargeGrowth;
 import dev.postage.report.verdict.SuiteAccount;
 import dev.postage.report.verdict.Unchecked;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -19,6 +21,8 @@ import java.util.Set;
  * @param changedMethods the methods of the main code that are new or have changed, as far as the baseline can tell
  * @param outside the large growth of startup and of the remainder
  * @param required whether the exit code is 4 because the user requires every changed method to be checked
+ * @param incomplete present and true if the suite cannot pass, even if no limit is broken
+ * @param acceptances the causes of its growth, in a comparison of commits
  */
 public record Checked(
         boolean conclusive,
@@ -26,9 +30,12 @@ public record Checked(
         @OmittedIfEmpty List<String> absent,
         @OmittedIfEmpty List<Method> changedMethods,
         @OmittedIfEmpty List<LargeGrowth> outside,
-        boolean required) {
+        boolean required,
+        Optional<Boolean> incomplete,
+        @OmittedIfEmpty List<Acceptance> acceptances) {
     /** The default for JSON without an account. */
-    static final Checked UNKNOWN = new Checked(true, List.of(), List.of(), List.of(), List.of(), false);
+    static final Checked UNKNOWN =
+            new Checked(true, List.of(), List.of(), List.of(), List.of(), false, Optional.empty(), List.of());
 
     /** A row that was not checked. */
     public record Row(String name, String descriptor, Unchecked reason) {}
@@ -55,10 +62,17 @@ public record Checked(
                         .map(change -> new Method(ChangedCode.of(change), ran.contains(change.key())))
                         .toList(),
                 account.outside(),
-                false);
+                false,
+                Optional.of(true).filter(any -> judged.exitCodeWithinLimits(false) != ExitCode.WITHIN_LIMITS),
+                List.of());
     }
 
     Checked requiring(boolean allChanges) {
-        return new Checked(conclusive, notChecked, absent, changedMethods, outside, allChanges);
+        return new Checked(
+                conclusive, notChecked, absent, changedMethods, outside, allChanges, incomplete, acceptances);
+    }
+
+    Checked with(List<LargeGrowth> growth, List<Acceptance> causes) {
+        return new Checked(conclusive, notChecked, absent, changedMethods, growth, required, incomplete, causes);
     }
 }

@@ -158,7 +158,7 @@ final class DocumentBuilder {
                 judged.replaced(),
                 verdict instanceof Verdict.Breach breach ? Optional.of(breach.grown()) : Optional.empty(),
                 verdict instanceof Verdict.Breach breach ? breach.types() : List.of(),
-                verdict instanceof Verdict.NotComparable not ? not.obstacles() : List.of(),
+                verdict.obstacles(),
                 judged.grownOwn());
     }
 

@@ -90,7 +90,7 @@ final class DocumentMerger {
     }
 
     /** The exit code that one measurement of everything would have had. */
-    private ExitCode exitCode() {
+    ExitCode exitCode() {
         Set<ExitCode> codes = EnumSet.noneOf(ExitCode.class);
         for (ReportDocument report : reports.values()) {
             if (!report.failed().isEmpty()) {

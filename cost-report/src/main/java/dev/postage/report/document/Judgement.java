@@ -116,6 +116,18 @@ public record Judgement(
                 grownOwnMethods);
     }
 
+    /** What remains of a breach with these checks. */
+    Judgement afterWaivers(List<LimitCheck> checks) {
+        Word word = checks.stream().anyMatch(LimitCheck::undecided) ? Word.NOT_EXACT : Word.PASS;
+        if (checks.stream().anyMatch(check -> check.outcome() == LimitCheck.Outcome.BROKEN)) {
+            word = Word.BREACH;
+        } else if (!obstacles.isEmpty()) {
+            word = Word.NOT_COMPARABLE;
+        }
+        return new Judgement(
+                word, baseline, checks, replacedLimits, grownMethods, grownTypes, obstacles, grownOwnMethods);
+    }
+
     /** The limits with this outcome. */
     public List<LimitCheck> limits(LimitCheck.Outcome outcome) {
         return limits.stream().filter(check -> check.outcome() == outcome).toList();

@@ -112,18 +112,22 @@ public record Measured(
 
     /** A copy in which the baseline has this name. */
     Measured against(String baseline) {
+        return with(judgement.against(baseline), metricDetails);
+    }
+
+    Measured with(Judgement other, MetricDetails details) {
         return new Measured(
                 name,
                 loop,
                 group,
                 costs,
                 certainty,
-                judgement.against(baseline),
+                other,
                 causes,
                 coverage,
                 fingerprint,
                 fresh,
-                metricDetails,
+                details,
                 sourceLines,
                 scaling);
     }

@@ -29,6 +29,7 @@ import java.util.Optional;
  * @param otherThreads where {@code background.instructions} ran; empty if no uncounted thread is busy
  * @param otherPlatform present if the baseline comes from another platform
  * @param notices large growth that breaks no limit
+ * @param acceptances the causes of its growth, in a comparison of commits
  */
 public record MetricDetails(
         Optional<PeerDetails> peers,
@@ -41,7 +42,8 @@ public record MetricDetails(
         @JsonProperty("estimatedTime") Optional<TimeDetails> time,
         Optional<OtherThreads> otherThreads,
         Optional<PlatformEffect> otherPlatform,
-        @OmittedIfEmpty List<LargeGrowth> notices) {
+        @OmittedIfEmpty List<LargeGrowth> notices,
+        @OmittedIfEmpty List<Acceptance> acceptances) {
 
     static final MetricDetails NONE = new MetricDetails(
             Optional.empty(),
@@ -54,6 +56,7 @@ public record MetricDetails(
             Optional.empty(),
             Optional.empty(),
             Optional.empty(),
+            List.of(),
             List.of());
 
     static MetricDetails of(Judged judged) {
@@ -69,7 +72,24 @@ public record MetricDetails(
                 TimeDetails.of(judged),
                 OtherThreads.of(judged.cost()),
                 ScenarioOnPlatform.of(judged).map(ScenarioOnPlatform::effect),
-                ScenarioBooks.notices(judged));
+                ScenarioBooks.notices(judged),
+                List.of());
+    }
+
+    MetricDetails with(List<Acceptance> causes) {
+        return new MetricDetails(
+                peers,
+                items,
+                uncounted,
+                movement,
+                grownItems,
+                changedItems,
+                skippedDefaults,
+                time,
+                otherThreads,
+                otherPlatform,
+                notices,
+                causes);
     }
 
     static List<MetricId> metrics(List<Verdict.Obstacle.UnmeasuredMetric> unmeasured) {

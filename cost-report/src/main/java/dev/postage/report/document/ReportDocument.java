@@ -167,6 +167,10 @@ public record ReportDocument(
                 schema, exitCode, fingerprint, scenarios, surcharges, Optional.of(other), suites, timings);
     }
 
+    ReportDocument with(int otherExitCode, List<TestSuite> others) {
+        return new ReportDocument(schema, otherExitCode, fingerprint, scenarios, surcharges, upgrade, others, timings);
+    }
+
     /** A copy with these timings. */
     public ReportDocument withTimings(List<Timing> others) {
         return new ReportDocument(

@@ -98,7 +98,8 @@ final class SuiteBuilder {
                 Optional.of(true).filter(any -> cost.row().continued()),
                 Optional.of(true)
                         .filter(any ->
-                                cost.row().kind() == RowKind.TEST && cost.row().handsOver()));
+                                cost.row().kind() == RowKind.TEST && cost.row().handsOver()),
+                test.contributors().stream().map(ChangedCode::of).toList());
     }
 
     private static TestSuite.Recorded oneTime(TestCost cost, TestDetails details) {

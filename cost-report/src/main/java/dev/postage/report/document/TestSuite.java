@@ -13,6 +13,7 @@ import dev.postage.report.runs.MethodKey;
 import dev.postage.report.runs.Unit;
 import dev.postage.report.verdict.Allowance;
 import dev.postage.report.verdict.ExitCode;
+import dev.postage.report.verdict.LargeGrowth;
 import dev.postage.report.verdict.Limit;
 import dev.postage.report.verdict.LimitCheck;
 import dev.postage.report.verdict.PlatformEffect;
@@ -20,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * The costs of the tests and listeners in JVMs that the user started, and the verdict on them. The JSON that
@@ -91,6 +93,7 @@ public record TestSuite(
      * @param request present if its runs are requests to a service
      * @param continued present and true in the difference of two snapshots, if the lowest and highest costs may be from before it
      * @param handsOver present and true if it is a test whose cost includes work on other threads
+     * @param contributors the changes that visibly add to its growth, if it ran several
      */
     public record Test(
             String name,
@@ -106,7 +109,8 @@ public record TestSuite(
             Optional<Boolean> expectsException,
             Optional<Request> request,
             Optional<Boolean> continued,
-            Optional<Boolean> handsOver) {}
+            Optional<Boolean> handsOver,
+            @OmittedIfEmpty List<ChangedCode> contributors) {}
 
     /**
      * What a row of requests stands for.
@@ -172,6 +176,20 @@ public record TestSuite(
         public TestName test() {
             return new TestName(name, descriptor);
         }
+
+        Check waived(String reason) {
+            return new Check(
+                    name,
+                    descriptor,
+                    measure,
+                    LimitCheck.Outcome.HELD,
+                    actual,
+                    baseline,
+                    allowed,
+                    limit,
+                    Optional.of(reason),
+                    lastSaved);
+        }
     }
 
     /**
@@ -235,7 +253,32 @@ public record TestSuite(
         return with(Optional.of(other), exitCode, account);
     }
 
+    /** What remains of a breach with these checks. */
+    TestSuite afterWaivers(List<Check> checks, Checked other) {
+        Set<TestName> broken = checks.stream()
+                .filter(check -> check.outcome() == LimitCheck.Outcome.BROKEN)
+                .map(Check::test)
+                .collect(Collectors.toSet());
+        List<Cause> open = causes.stream()
+                .map(it -> new Cause(
+                        it.code(), it.tests().stream().filter(broken::contains).toList(), it.alternatives()))
+                .filter(cause -> !cause.tests().isEmpty())
+                .toList();
+        boolean fails = !broken.isEmpty() || other.outside().stream().anyMatch(LargeGrowth::fails);
+        ExitCode otherwise = other.incomplete().orElse(false) ? ExitCode.NOT_COMPARABLE : ExitCode.WITHIN_LIMITS;
+        return with(label, fails ? exitCode : otherwise.code(), Optional.of(other), checks, open);
+    }
+
     TestSuite with(Optional<String> otherLabel, int otherExitCode, Optional<Checked> otherAccount) {
+        return with(otherLabel, otherExitCode, otherAccount, limits, causes);
+    }
+
+    private TestSuite with(
+            Optional<String> otherLabel,
+            int otherExitCode,
+            Optional<Checked> otherAccount,
+            List<Check> checks,
+            List<Cause> otherCauses) {
         return new TestSuite(
                 otherLabel,
                 otherExitCode,
@@ -244,14 +287,14 @@ public record TestSuite(
                 conditions,
                 extraMetrics,
                 tests,
-                limits,
+                checks,
                 baseline,
                 failedClasses,
                 unfinishedFiles,
                 metricProblems,
                 uncountedMetrics,
                 unmeasuredLimits,
-                causes,
+                otherCauses,
                 notices,
                 leftOut,
                 process,

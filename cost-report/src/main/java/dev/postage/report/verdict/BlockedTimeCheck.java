@@ -122,8 +122,12 @@ public record BlockedTimeCheck(List<Limit> limits, BlockedTime before, BlockedTi
         List<ItemGrowth> items = both(grown(BlockedTime.ON_PEERS), grown(BlockedTime.ON_SQL));
         return ofCounts instanceof Verdict.Breach other
                 ? new Verdict.Breach(
-                        both(other.broken(), broken()), other.grown(), other.types(), both(other.items(), items))
-                : new Verdict.Breach(broken(), List.of(), List.of(), items);
+                        both(other.broken(), broken()),
+                        other.grown(),
+                        other.types(),
+                        both(other.items(), items),
+                        other.obstacles())
+                : new Verdict.Breach(broken(), List.of(), List.of(), items, ofCounts.obstacles());
     }
 
     private List<ItemGrowth> grown(MetricId metric) {

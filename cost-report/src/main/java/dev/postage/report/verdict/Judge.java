@@ -243,7 +243,7 @@ public final class Judge {
             List<TypeGrowth> types = diff.map(both -> Rankings.most(both.types(), TypeGrowth::more, metrics))
                     .orElse(List.of());
             List<ItemGrowth> items = diff.map(both -> both.grownItems(metrics)).orElse(List.of());
-            return Optional.of(new Verdict.Breach(broken, grown, types, items));
+            return Optional.of(new Verdict.Breach(broken, grown, types, items, obstacles));
         }
 
         /**

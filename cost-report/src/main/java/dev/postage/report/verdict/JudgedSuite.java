@@ -105,12 +105,19 @@ public record JudgedSuite(
      * @param saving whether the costs are to be saved as a baseline, which also needs complete counts
      */
     public ExitCode exitCode(boolean saving) {
-        List<LimitCheck> checks =
-                tests.stream().flatMap(test -> test.checks().stream()).toList();
-        if (checks.stream().anyMatch(check -> check.outcome() == LimitCheck.Outcome.BROKEN)
+        if (tests.stream()
+                        .flatMap(test -> test.checks().stream())
+                        .anyMatch(check -> check.outcome() == LimitCheck.Outcome.BROKEN)
                 || account.outside().stream().anyMatch(LargeGrowth::fails)) {
             return ExitCode.LIMIT_BREACHED;
         }
+        return exitCodeWithinLimits(saving);
+    }
+
+    /** The same if no limit were broken. */
+    public ExitCode exitCodeWithinLimits(boolean saving) {
+        List<LimitCheck> checks =
+                tests.stream().flatMap(test -> test.checks().stream()).toList();
         boolean incomplete = cost.isComplete()
                 ? !cost.failedClasses().isEmpty() && tests.stream().anyMatch(JudgedSuite::limitsOneTimeWork)
                 : saving || !checks.isEmpty();

@@ -10,6 +10,7 @@ import dev.postage.report.cost.Phase;
 import dev.postage.report.cost.RowKind;
 import dev.postage.report.cost.RunCosts;
 import dev.postage.report.cost.TestCost;
+import dev.postage.report.cost.code.CodeChange;
 import dev.postage.report.runs.Counts;
 import java.util.List;
 import java.util.Optional;
@@ -23,13 +24,15 @@ import java.util.stream.Stream;
  * @param laterBefore the entry for its later runs in a comparable baseline
  * @param checks the limits of the command line that match it, then the default limits
  * @param edited whether it ran test code or read test data that has changed since the baseline, even if it did not grow
+ * @param contributors the changes that visibly add to its growth, if it ran several
  */
 public record JudgedTest(
         TestCost cost,
         Optional<SavedSuite.Entry> firstBefore,
         Optional<SavedSuite.Entry> laterBefore,
         List<LimitCheck> checks,
-        boolean edited) {
+        boolean edited,
+        List<CodeChange> contributors) {
 
     /** A test that is not known to have been edited. */
     public JudgedTest(
@@ -37,7 +40,7 @@ public record JudgedTest(
             Optional<SavedSuite.Entry> firstBefore,
             Optional<SavedSuite.Entry> laterBefore,
             List<LimitCheck> checks) {
-        this(cost, firstBefore, laterBefore, checks, false);
+        this(cost, firstBefore, laterBefore, checks, false, List.of());
     }
 
     /** Looks the test up in the baseline, without checking anything yet. */
@@ -182,11 +185,16 @@ public record JudgedTest(
 
     /** The same test, marked as edited. */
     public JudgedTest asEdited() {
-        return new JudgedTest(cost, firstBefore, laterBefore, checks, true);
+        return new JudgedTest(cost, firstBefore, laterBefore, checks, true, contributors);
+    }
+
+    /** The same test with these contributors. */
+    public JudgedTest grownBy(List<CodeChange> changes) {
+        return new JudgedTest(cost, firstBefore, laterBefore, checks, edited, changes);
     }
 
     JudgedTest with(List<LimitCheck> others) {
-        return new JudgedTest(cost, firstBefore, laterBefore, others, edited);
+        return new JudgedTest(cost, firstBefore, laterBefore, others, edited, contributors);
     }
 
     /** The metrics whose growth is limited but which the test's entry in the baseline did not measure. */

@@ -60,4 +60,9 @@ public record LargeGrowth(Part part, MetricId metric, Amount before, Amount now,
                 .anyMatch(limit ->
                         !Allowance.of((Bound.Growth) limit.bound(), before).permits(now));
     }
+
+    /** The same growth, which no longer fails. */
+    public LargeGrowth asNotice() {
+        return new LargeGrowth(part, metric, before, now, false, site);
+    }
 }

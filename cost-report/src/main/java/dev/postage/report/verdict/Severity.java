@@ -140,12 +140,12 @@ public final class Severity {
         return check.classes().isPresent() ? BigDecimal.ONE : factor(check.actual(), check.before());
     }
 
-    private static BigDecimal added(LimitCheck check) {
+    static BigDecimal added(LimitCheck check) {
         return value(check.actual())
                 .subtract(check.before().map(Severity::value).orElse(BigDecimal.ZERO));
     }
 
-    private static BigDecimal value(Amount amount) {
+    static BigDecimal value(Amount amount) {
         return BigDecimal.valueOf(amount.difference())
                 .divide(BigDecimal.valueOf(amount.messages()), MathContext.DECIMAL64);
     }

@@ -19,6 +19,11 @@ import java.util.TreeMap;
 /** The outcome of judging one scenario's cost. */
 public sealed interface Verdict {
 
+    /** Why the cost, or a part of it, cannot be compared. */
+    default List<Obstacle> obstacles() {
+        return List.of();
+    }
+
     /** All checked limits are met. Metrics may have moved in both directions, see {@link Judged#movement()}. */
     record Pass() implements Verdict {}
 
@@ -42,8 +47,14 @@ public sealed interface Verdict {
      * @param types at most five allocated types that grew most, if a broken limit is on objects or bytes; empty if
      *     {@code grown} is, or if the baseline has no types
      * @param items for each metric with a broken limit, at most five items that grew most; empty without a baseline
+     * @param obstacles why the rest of the cost cannot be compared
      */
-    record Breach(List<LimitCheck> broken, List<MethodGrowth> grown, List<TypeGrowth> types, List<ItemGrowth> items)
+    record Breach(
+            List<LimitCheck> broken,
+            List<MethodGrowth> grown,
+            List<TypeGrowth> types,
+            List<ItemGrowth> items,
+            List<Obstacle> obstacles)
             implements Verdict {
         public Breach {
             broken = List.copyOf(broken);

@@ -9,10 +9,12 @@ import dev.postage.agent.counts.CountsWriter;
 import dev.postage.agent.counts.MethodName;
 import dev.postage.agent.counts.PointCounts;
 import dev.postage.agent.counts.PointCounts.Cost;
+import dev.postage.report.document.Acceptor;
 import dev.postage.report.document.ReportDocument;
 import dev.postage.report.document.Upgrade;
 import dev.postage.report.sample.Golden;
 import dev.postage.report.sample.Sources;
+import dev.postage.report.verdict.AcceptLine;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,6 +24,7 @@ import java.util.Map;
 import java.util.function.IntToLongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -148,9 +151,30 @@ final class ReadCausesTest extends ReadCommandFixture {
 
         assertThat(List.of(out, text("x.xml")))
                 .allSatisfy(report -> assertThat(report)
-                        .contains(
-                                "(result, app)", "merge the change anyway, or allow it with --limit 'TEST:instructions")
+                        .contains("(result, app)", "allow it with --limit 'TEST:instructions")
                         .doesNotContain("save the baseline"));
+    }
+
+    @Test
+    void acceptingOneChangeDoesNotAcceptAnotherInTheSameTests(@TempDir Path scratch) throws Exception {
+        counts(rewordedAndSlower, TESTS, test -> test < PAYING ? 9_000 : 1_000, 0);
+        assertThat(exitCodeAccepting("Cart#pay")).isZero();
+
+        counts(Sources.classFiles(scratch, "Cart", CART.replace("\";", "\".split(\"a+\");")), TESTS, test -> 9_000, 0);
+        assertThat(exitCodeAccepting("Cart#add")).isEqualTo(3);
+        assertThat(exitCodeAccepting("Cart#pay")).isEqualTo(3);
+        assertThat(exitCodeAccepting("Cart#add", "Cart#pay")).isZero();
+    }
+
+    private int exitCodeAccepting(String... causes) throws Exception {
+        check(3, "--json", "x.json");
+        List<AcceptLine> lines = Stream.of(causes)
+                .map(cause -> AcceptLine.parse("abc1234", "Postage-Accept: " + cause + " +9000%")
+                        .orElseThrow())
+                .toList();
+        return new Acceptor(ReportDocument.read(text("x.json")), lines)
+                .accepted()
+                .exitCode();
     }
 
     @Test

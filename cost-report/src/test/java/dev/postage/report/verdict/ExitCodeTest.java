@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 final class ExitCodeTest {
     private static final Verdict PASS = new Verdict.Pass();
     private static final Verdict IMPROVED = new Verdict.Improved(List.of());
-    private static final Verdict BREACH = new Verdict.Breach(List.of(), List.of(), List.of(), List.of());
+    private static final Verdict BREACH = new Verdict.Breach(List.of(), List.of(), List.of(), List.of(), List.of());
     private static final Verdict NOT_COMPARABLE = new Verdict.NotComparable(List.of());
     private static final Verdict NOT_EXACT = new Verdict.NotExact(
             Optional.of(new Exactness.Differing(

@@ -97,6 +97,17 @@ record SourceRepository(Path directory, Path common, Cleanup cleanup) {
                                 + (mainRemotes().isEmpty() ? "" : ", or fetch all branches with: " + fetchCommand())));
     }
 
+    Map<String, String> messagesSince(String base) throws LaunchException, InterruptedException {
+        String log = reader(directory, cleanup)
+                .required("rev-list", "--encoding=UTF-8", "--format=%x00%h%x00%B%x00", base + "..HEAD", "--");
+        String[] fields = log.split("\0", -1);
+        Map<String, String> messages = new LinkedHashMap<>();
+        for (int i = 1; i + 1 < fields.length; i += 3) {
+            messages.put(fields[i], fields[i + 1]);
+        }
+        return messages;
+    }
+
     boolean isShallow() {
         return Files.exists(common.resolve("shallow"));
     }

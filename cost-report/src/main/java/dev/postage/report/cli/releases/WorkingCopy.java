@@ -85,6 +85,11 @@ public final class WorkingCopy {
         return commit.get();
     }
 
+    /** The messages of the commits that {@code HEAD} has and the base lacks, by abbreviated hash, the newest first. */
+    public Map<String, String> messagesSince(String base) throws LaunchException, InterruptedException {
+        return repository.messagesSince(base);
+    }
+
     /** The hash of a commit's files, which commits with the same content share. */
     public String tree(String commit) throws LaunchException, InterruptedException {
         return store(repository).git().created("rev-parse", commit + "^{tree}");

@@ -160,6 +160,8 @@ public record UpgradeRun(
         BaseChoice.Base chosen = choice.choose(repository, now.hash());
         session.console().err().println("Comparing the working tree with " + chosen.description());
         Commit base = new Commit(chosen.name(), chosen.hash());
+        CommitMessages accepting = CommitMessages.of(repository.messagesSince(base.hash()));
+        accepting.warnings().forEach(session.console()::note);
         SuiteCache cache = new SuiteCache(repository, session.console().environment(), session.console()::note);
         try (Checkout checkout = new Checkout(repository, folder, cleanup, activity::describe)) {
             CommitComparison comparison = new CommitComparison(checkout, base, now, cache, folder);
@@ -172,7 +174,8 @@ public record UpgradeRun(
                             options.limits(),
                             options.strict(),
                             typed.running("init", "--help").toString());
-            return write(new Account(withNotes(chosen.notes(), report)).settled(options.requireChecked()));
+            return write(new Account(withNotes(chosen.notes(), accepting.applyTo(report)))
+                    .settled(options.requireChecked()));
         }
     }
 

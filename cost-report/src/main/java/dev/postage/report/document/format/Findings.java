@@ -2,6 +2,7 @@ package dev.postage.report.document.format;
 
 import dev.postage.report.cost.lines.LineCost;
 import dev.postage.report.cost.size.Curve;
+import dev.postage.report.document.Account;
 import dev.postage.report.document.ChangedCode;
 import dev.postage.report.document.Measured;
 import dev.postage.report.document.ReportDocument;
@@ -26,7 +27,9 @@ final class Findings {
     static List<Finding> of(ReportDocument report) {
         Map<Place, Finding> byPlace = new LinkedHashMap<>();
         Stream.concat(
-                        report.measured().stream().flatMap(Findings::of),
+                        report.measured().stream()
+                                .filter(measured -> Account.of(measured) != Account.Result.ACCEPTED)
+                                .flatMap(Findings::of),
                         report.suites().stream().flatMap(suite -> Stream.concat(of(suite), outsideRows(suite))))
                 .sorted(Comparator.comparing(finding -> finding.level() == Finding.Level.NOTICE))
                 .forEach(finding -> byPlace.merge(finding.place(), finding, Finding::plus));

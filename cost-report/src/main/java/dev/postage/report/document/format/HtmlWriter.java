@@ -50,6 +50,10 @@ final class HtmlWriter {
         if (block instanceof Block.Items list) {
             return Html.each(list.items(), item -> toned(item, "li")).inBlock("ul");
         }
+        if (block instanceof Block.Verbatim verbatim) {
+            return Html.each(
+                    verbatim.lines(), line -> Html.text(line).in("code").inBlock("div"));
+        }
         if (block instanceof Table table) {
             return HtmlTable.of(table, title, false);
         }

@@ -52,6 +52,9 @@ record MarkdownWriter(boolean abridged, int visibleRows) {
         if (block instanceof Block.Items list) {
             return capped(list.items(), list.noun(), items -> join(items, item -> "- " + line(item), ""));
         }
+        if (block instanceof Block.Verbatim verbatim) {
+            return "```text\n" + String.join("\n", verbatim.lines()) + "\n```\n";
+        }
         if (block instanceof Table whole) {
             Table table = whole.withoutEmptyColumns();
             String header = header(table);

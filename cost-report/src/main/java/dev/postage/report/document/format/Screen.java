@@ -28,6 +28,7 @@ record Screen(int columns, int rows, Detail detail) {
     private static final int COLUMNS = 120;
     private static final int LINES = 25;
     private static final int LINES_PER_FURTHER_FAILURE = 12;
+    private static final int LINES_OF_ENDING = 7;
     private static final int USUAL_ROWS = 4;
     private static final int USUAL_LIMITS = 6;
     private static final int FEWEST_LIMITS = 2;
@@ -56,13 +57,13 @@ record Screen(int columns, int rows, Detail detail) {
      * Renders a failure with as much as fits on one screen. Explanations go first, then supporting lists, and broken limits last.
      *
      * @param failures how many scenarios or causes it is about; each further one gets half a screen
-     * @param ending what follows the body, and is never cut
+     * @param ending what follows the body, and is never cut; a long one adds to the screen
      */
     static String fit(long failures, Function<Screen, String> body, Function<Screen, String> ending) {
         String end = ending.apply(new Screen(COLUMNS, USUAL_ROWS, Detail.ALL));
         long room = LINES
                 + LINES_PER_FURTHER_FAILURE * Math.max(0, failures - 1)
-                - end.lines().count();
+                - Math.min(end.lines().count(), LINES_OF_ENDING);
         String text = "";
         // a list may have an entry for each failure
         for (Screen screen : shrinking((int) Math.max(USUAL_ROWS, Math.min(failures, LINES)))) {

@@ -3,6 +3,7 @@ package dev.postage.report.document.format;
 import dev.postage.report.document.ReportDocument;
 import dev.postage.report.document.layout.Content;
 import dev.postage.report.document.layout.Page;
+import dev.postage.report.document.layout.Prominence;
 import dev.postage.report.document.layout.Prominence.Display;
 import dev.postage.report.document.layout.Section;
 import dev.postage.report.document.layout.Tone;
@@ -34,13 +35,19 @@ public final class TerminalReport {
                 verbosity.verbose() || verbosity.allTests() || !report.timings().isEmpty();
         Set<Display> shown = verbosity.verbose() ? Set.of(Display.OPEN, Display.FOLDED) : Set.of(Display.OPEN);
         List<Section> sections = page.sections().stream()
+                .filter(section -> section.prominence() != Prominence.DECISION)
                 .filter(section -> shown.contains(section.prominence().inTerminal()))
                 .toList();
-        boolean oneScreen = ReportSections.comparesCommits(report);
+        List<Section> decisions = page.sections().stream()
+                .filter(section -> section.prominence() == Prominence.DECISION)
+                .toList();
+        boolean oneScreen =
+                ReportSections.comparesCommits(report) && report.measured().isEmpty();
         return (failures == 0 && !oneScreen && !(report.hasOnlySuites() && ReportSections.hasNotices(report)))
                         || askedForMore
                 ? new TerminalWriter(coloured)
                         .write(sections)
+                        .write(decisions)
                         .write(ending(page, List.of()))
                         .text()
                 : Screen.fit(
@@ -50,6 +57,7 @@ public final class TerminalReport {
                                 .text(),
                         screen -> "\n"
                                 + new TerminalWriter(coloured, screen)
+                                        .write(decisions)
                                         .write(ending(page, hint(report)))
                                         .text());
     }

@@ -64,6 +64,8 @@ public final class TerminalWriter {
                 sentence(explanation.text(), indent);
             } else if (block instanceof Block.Items list) {
                 items(list.noun(), list.items().stream().distinct().toList(), indent);
+            } else if (block instanceof Block.Verbatim verbatim) {
+                verbatim.lines().forEach(this::line);
             } else if (block instanceof Table table) {
                 table(table, indent);
             } else if (block instanceof Block.Labelled labelled) {

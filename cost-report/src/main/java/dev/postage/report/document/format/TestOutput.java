@@ -99,6 +99,7 @@ public final class TestOutput {
                                     + " writes to src/test/postage, or record it here with -Dpostage.cost=record."));
         }
         List<String> nextSteps = tests.stream()
+                .filter(test -> test.verdict() == Word.NOT_COMPARABLE)
                 .flatMap(test -> test.judgement().obstacles().stream())
                 .flatMap(TestOutput::nextStep)
                 .distinct()

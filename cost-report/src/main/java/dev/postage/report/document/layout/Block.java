@@ -10,6 +10,7 @@ public sealed interface Block
                 Block.Paragraph,
                 Block.Explanation,
                 Block.Items,
+                Block.Verbatim,
                 Block.Labelled,
                 Block.Subsection,
                 Block.Gap,
@@ -22,6 +23,9 @@ public sealed interface Block
 
     /** A paragraph that only helps to read the facts, and is the first to go if a terminal lacks room. */
     record Explanation(Text text) implements Block {}
+
+    /** Printable lines for the reader to copy, which are never wrapped or shortened. None may start with a backtick. */
+    record Verbatim(List<String> lines) implements Block {}
 
     /**
      * A bulleted list, which a terminal prints as plain lines.

@@ -11,6 +11,8 @@ import static dev.postage.report.document.layout.Prominence.Display.OPEN;
 public enum Prominence {
     /** A reason why the command failed. */
     PROBLEM(OPEN, OPEN, OPEN),
+    /** What was accepted, or can be. A terminal prints it last, and never cuts it. */
+    DECISION(OPEN, OPEN, OPEN),
     /** The main table. */
     LEAD(OPEN, OPEN, OPEN),
     /** A caveat that the reader must know about. */

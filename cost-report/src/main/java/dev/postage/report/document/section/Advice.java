@@ -3,6 +3,7 @@ package dev.postage.report.document.section;
 import dev.postage.report.cost.MetricId;
 import dev.postage.report.cost.size.Complexity;
 import dev.postage.report.cost.size.Curve;
+import dev.postage.report.document.Account;
 import dev.postage.report.document.Measured;
 import dev.postage.report.document.ReportDocument;
 import dev.postage.report.document.SizeDetails;
@@ -22,7 +23,7 @@ final class Advice {
     private Advice() {}
 
     /** How to accept the cost of a scenario that broke a limit. */
-    static String toAccept(ReportDocument report, Measured measured) {
+    static Optional<String> toAccept(ReportDocument report, Measured measured) {
         List<Limit> broken =
                 Breaches.ranked(measured).stream().map(LimitCheck::limit).toList();
         String renewal = measured.comesFromTest()
@@ -33,6 +34,7 @@ final class Advice {
                 : "let each metric grow by some amount N, as in --limit '*:"
                         + limit.measure().displayName() + "<=+0%+N'";
         return toAccept(
+                report,
                 broken,
                 report.upgrade().isPresent() ? allowance : limit -> renewal,
                 measured.comesFromTest() ? " in @MessageCost" : "");
@@ -51,30 +53,37 @@ final class Advice {
     }
 
     /** The same for the suites of a report, given their broken limits in the order in which it shows them. */
-    static String toAcceptSuites(ReportDocument report, List<TestSuite.Check> shown) {
+    static Optional<String> toAcceptSuites(ReportDocument report, List<TestSuite.Check> shown) {
         List<Limit> broken =
                 shown.stream().flatMap(check -> check.limit().stream()).toList();
         if (report.upgrade().isPresent()) {
             // a limit for '*' would loosen the gate for every other test too
             return toAccept(
+                    report,
                     broken,
-                    limit -> "merge the change anyway, or allow it with --limit 'TEST:"
-                            + limit.measure().displayName() + "<=+N%'",
+                    limit -> "allow it with --limit 'TEST:" + limit.measure().displayName() + "<=+N%'",
                     "");
         }
         // a save only rewrites the entries that break the limits which it is given
         boolean own =
                 broken.stream().anyMatch(limit -> limit.needsBaseline() && !(limit.origin() instanceof Origin.BuiltIn));
-        return toAccept(broken, limit -> "save the baseline again" + (own ? " with the same --limit" : ""), "");
+        return toAccept(report, broken, limit -> "save the baseline again" + (own ? " with the same --limit" : ""), "");
     }
 
     /** No option sets the limit on a suite's background threads. */
-    static String toAcceptRemainder(ReportDocument report) {
-        return "If this cost is intended, "
-                + (report.upgrade().isPresent() ? "merge the change anyway." : "save the baseline again.");
+    static Optional<String> toAcceptRemainder(ReportDocument report) {
+        return Optional.of("If this cost is intended, save the baseline again.")
+                .filter(any -> report.upgrade().isEmpty());
     }
 
-    private static String toAccept(List<Limit> broken, Function<Limit, String> acceptGrowth, String place) {
+    /** Empty if {@link AcceptSections} says it all. */
+    private static Optional<String> toAccept(
+            ReportDocument report, List<Limit> broken, Function<Limit, String> acceptGrowth, String place) {
+        if (!new Account(report).acceptances().isEmpty()) {
+            return Optional.of("A commit message cannot accept a cost above a fixed limit. Change that limit" + place
+                            + ".")
+                    .filter(any -> !broken.stream().allMatch(Limit::needsBaseline));
+        }
         List<String> steps = new ArrayList<>();
         broken.stream()
                 .filter(Limit::needsBaseline)
@@ -91,7 +100,7 @@ final class Advice {
                             : steps.isEmpty() ? "raise the limit" : "raise the fixed limit")
                     + place);
         }
-        return "If this cost is intended, " + String.join(" and ", steps) + ".";
+        return Optional.of("If this cost is intended, " + String.join(" and ", steps) + ".");
     }
 
     /** How to get a flame graph; empty for a test or an upgrade, which {@code postage flame} cannot measure again. */

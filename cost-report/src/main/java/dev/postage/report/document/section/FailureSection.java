@@ -40,7 +40,7 @@ final class FailureSection {
             }
         }
         List<String> advice = breaches(report)
-                .map(measured -> Advice.toAccept(report, measured))
+                .flatMap(measured -> Advice.toAccept(report, measured).stream())
                 .distinct()
                 .toList();
         if (!advice.isEmpty()) {

@@ -56,6 +56,7 @@ public final class ReportSections {
                 report, verbosity.allTests() || verbosity.verbose() ? Prominence.FINDING : Prominence.BREAKDOWN));
         sections.addAll(StatementChanges.sections(report));
         sections.add(UpgradeSections.jars(report));
+        sections.addAll(AcceptSections.of(report));
         return new Page(
                 ReportSummary.headline(report),
                 ReportSummary.verdictCounts(report),
@@ -121,11 +122,9 @@ public final class ReportSections {
                         !suite.notices().isEmpty() || !suite.checked().outside().isEmpty());
     }
 
-    /** Whether the report compares the ordinary tests of two commits, and measured nothing else. */
+    /** Whether the report compares the ordinary tests of two commits. */
     public static boolean comparesCommits(ReportDocument report) {
-        return report.upgrade().isPresent()
-                && !report.suites().isEmpty()
-                && report.measured().isEmpty();
+        return report.upgrade().isPresent() && !report.suites().isEmpty();
     }
 
     private static boolean hasBreach(ReportDocument report) {

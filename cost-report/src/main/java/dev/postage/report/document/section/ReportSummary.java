@@ -1,5 +1,6 @@
 package dev.postage.report.document.section;
 
+import dev.postage.report.document.Acceptance;
 import dev.postage.report.document.Account;
 import dev.postage.report.document.Judgement;
 import dev.postage.report.document.ReportDocument;
@@ -23,7 +24,9 @@ final class ReportSummary {
             case WITHIN_LIMITS ->
                 report.scenarios().isEmpty() && report.suites().isEmpty()
                         ? "Nothing was measured"
-                        : anyUnchecked(report) ? "Some costs were not checked" : "All limits are met";
+                        : anyUnchecked(report)
+                                ? "Some costs were not checked"
+                                : accepted(report) > 0 ? "Higher costs were accepted" : "All limits are met";
             case LIMIT_BREACHED ->
                 report.suites().isEmpty() ? "A message costs more than its limit" : "A limit is broken";
             case NOT_COMPARABLE -> "Some costs could not be checked";
@@ -36,6 +39,7 @@ final class ReportSummary {
         return switch (report.outcome()) {
             case WITHIN_LIMITS ->
                 anyUnchecked(report)
+                                || accepted(report) > 0
                                 || new Account(report).largeGrowth().findAny().isPresent()
                         ? Tone.WARNING
                         : Tone.GOOD;
@@ -43,6 +47,11 @@ final class ReportSummary {
             case NOT_COMPARABLE -> Tone.WARNING;
             default -> Tone.BAD;
         };
+    }
+
+    private static long accepted(ReportDocument report) {
+        return new Account(report)
+                .acceptances().stream().filter(Acceptance::accepted).count();
     }
 
     private static boolean anyUnchecked(ReportDocument report) {
@@ -56,13 +65,24 @@ final class ReportSummary {
     /** For example {@code 43 tests and listeners: 41 pass, 2 not checked; checked tests ran 5 of 6 changed methods}. */
     static String verdictCounts(ReportDocument report) {
         List<String> parts = new ArrayList<>();
-        if (!report.hasOnlySuites()) {
-            parts.add(scenarioCounts(report));
+        // beside ordinary tests, a failure may be that of a test or a module
+        boolean withTests = ReportSections.comparesCommits(report);
+        if (withTests && !report.failed().isEmpty()) {
+            parts.add(PlainText.counted(report.failed().size(), "failure"));
+        }
+        List<? extends ReportDocument.Entry> scenarios = withTests ? report.measured() : report.scenarios();
+        if (!scenarios.isEmpty() || report.suites().isEmpty()) {
+            parts.add(PlainText.counted(scenarios.size(), "scenario") + ": "
+                    + VerdictFormatter.sums(scenarios.stream().map(Account::of)));
         }
         if (!report.suites().isEmpty()) {
             parts.add(SuiteSummary.of(report.suites()));
         }
         Account account = new Account(report);
+        if (accepted(report) > 0 && account.largeGrowth().findAny().isPresent()) {
+            // growth outside the rows is in none of their sums
+            parts.add(PlainText.counted(accepted(report), "cost") + " accepted");
+        }
         int changed = account.changedMethods().size();
         if (changed > 0) {
             parts.add("checked tests ran "
@@ -70,13 +90,6 @@ final class ReportSummary {
                     + PlainText.counted(changed, "changed method"));
         }
         return String.join("; ", parts);
-    }
-
-    private static String scenarioCounts(ReportDocument report) {
-        return ReportSections.comparesCommits(report)
-                ? PlainText.counted(report.failed().size(), "test") + " failed"
-                : PlainText.counted(report.scenarios().size(), "scenario") + ": "
-                        + VerdictFormatter.sums(report.scenarios().stream().map(Account::of));
     }
 
     /** What a reader wants to know before any number. */

@@ -55,11 +55,10 @@ final class SuiteFailures {
             content.gap().add(remainder);
         }
         if (!content.isEmpty()) {
-            content.gap()
-                    .paragraph(
-                            failures.checks().isEmpty()
-                                    ? Advice.toAcceptRemainder(report)
-                                    : Advice.toAcceptSuites(report, failures.checks()));
+            Optional<String> advice = failures.checks().isEmpty()
+                    ? Advice.toAcceptRemainder(report)
+                    : Advice.toAcceptSuites(report, failures.checks());
+            advice.ifPresent(content.gap()::paragraph);
         }
         return content.toSection(
                         report.hasOnlySuites() ? "Broken limits" : "Broken limits in tests",

@@ -1,6 +1,7 @@
 package dev.postage.report.document.section;
 
 import dev.postage.report.cost.MetricId;
+import dev.postage.report.document.Acceptance;
 import dev.postage.report.document.Checked;
 import dev.postage.report.document.NotCompared;
 import dev.postage.report.document.TestSuite;
@@ -17,6 +18,7 @@ import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
@@ -61,7 +63,8 @@ record SuiteWarnings(TestSuite suite, boolean upgrade) {
                 suite.checked().notChecked().stream().map(Checked.Row::name).collect(Collectors.toSet());
         List<String> notes = new ArrayList<>();
         waivedByReason().forEach((reason, checks) -> {
-            if (checks.stream().anyMatch(check -> names.contains(check.name())) == unchecked) {
+            if (checks.stream().anyMatch(check -> names.contains(check.name())) == unchecked
+                    && !Acceptance.explains(Optional.of(reason))) {
                 addList(notes, "test", "Grew without failing, because " + reason + ": %s.", withLargestGrowth(checks));
             }
         });

@@ -68,8 +68,10 @@ public final class TestSections {
         boolean breach = measured.verdict() == Word.BREACH;
         Content content = Breaches.ranked(measured).isEmpty() ? new Content() : limits(measured);
         if (breach) {
-            content.add(FailureSection.where(report, measured, verbose)).paragraph(Advice.toAccept(report, measured));
+            content.add(FailureSection.where(report, measured, verbose));
+            Advice.toAccept(report, measured).ifPresent(content::paragraph);
         }
+        AcceptSections.of(report).forEach(section -> section.content().forEach(content::add));
         if (!breach || verbose) {
             // two windows of a server's run always differ a little
             boolean ofServer = report.condition(measured, Fingerprint.THREADS)

@@ -51,7 +51,7 @@ public final class UnjudgedSections {
                         .indented(new Content().items("scenario", withoutBaseline))
                         .toSection("No baseline", Tone.WARNING, Prominence.PROBLEM),
                 new Content()
-                        .indented(new Content().items("scenario", failed))
+                        .indented(new Content().items(report.suites().isEmpty() ? "scenario" : "failure", failed))
                         .toSection("Failed", Tone.BAD, Prominence.PROBLEM));
     }
 

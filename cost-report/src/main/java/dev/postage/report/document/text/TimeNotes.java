@@ -3,6 +3,7 @@ package dev.postage.report.document.text;
 import dev.postage.report.cost.Amount;
 import dev.postage.report.cost.MetricId;
 import dev.postage.report.cost.MetricType;
+import dev.postage.report.document.Acceptance;
 import dev.postage.report.document.Judgement;
 import dev.postage.report.document.Measured;
 import dev.postage.report.document.ReportDocument;
@@ -73,7 +74,7 @@ public final class TimeNotes {
 
     private static Optional<String> waiver(Measured measured) {
         return measured.judgement().limits().stream()
-                .filter(check -> check.waiver().isPresent())
+                .filter(check -> check.waiver().isPresent() && !Acceptance.explains(check.waiver()))
                 .findFirst()
                 .flatMap(check -> MetricFormatter.before(measured, TIME)
                         .filter(before -> check.waiver().orElseThrow().contains("estimated time fell"))

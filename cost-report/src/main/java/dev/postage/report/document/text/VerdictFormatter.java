@@ -23,6 +23,9 @@ public final class VerdictFormatter {
 
     /** The verdict, and how many limits were held or broken. */
     public static String of(Measured measured) {
+        if (Account.of(measured) == Account.Result.ACCEPTED) {
+            return "accepted";
+        }
         return switch (measured.verdict()) {
             case PASS -> UncheckedLimits.nothingChecked(measured) ? "not checked" : "pass" + held(measured);
             case IMPROVED -> "improved" + held(measured);
@@ -53,6 +56,7 @@ public final class VerdictFormatter {
             case PASS -> "pass";
             case IMPROVED -> "improved";
             case NOTICE -> "with a notice";
+            case ACCEPTED -> "accepted";
             case OVER_LIMIT -> "over a limit";
             case NOT_CHECKED -> "not checked";
             case NO_LIMITS -> "without limits";

@@ -99,9 +99,13 @@ final class Blame {
 
     /** Whether the method's own cost has doubled, or is a notable part of the growth. */
     private boolean worksHarder(Suspect suspect) {
-        long before = suspect.change().costBefore().map(Counts::instructions).orElse(0L);
-        return share(suspect) >= NOTABLE_SHARE
-                || (before > 0 && selfGrowth(suspect).instructions() > Math.max(before, LOOP_INSTRUCTIONS));
+
+        return share(suspect) >= NOTABLE_SHARE || hasDoubled(suspect.change(), selfGrowth(suspect));
+    }
+
+    static boolean hasDoubled(CodeChange change, Counts selfGrowth) {
+        long before = change.costBefore().map(Counts::instructions).orElse(0L);
+        return before > 0 && selfGrowth.instructions() > Math.max(before, LOOP_INSTRUCTIONS);
     }
 
     /** A method in the body of a new loop grows most, but the loop is to blame. */

@@ -4,6 +4,7 @@ import dev.postage.report.cost.code.CodeChange;
 import dev.postage.report.verdict.Waiver;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * What the rules conclude about a row that has grown beyond a limit.
@@ -17,5 +18,14 @@ record Finding(Optional<Waiver> waiver, List<CodeChange> suspects) {
 
     static Finding waived(Waiver waiver) {
         return new Finding(Optional.of(waiver), List.of());
+    }
+
+    /** The suspects if there are several, without those that were only edited to call another. */
+    Stream<CodeChange> rivals() {
+        return suspects.stream()
+                .filter(change -> suspects.size() > 1
+                        && suspects.stream()
+                                .noneMatch(callee ->
+                                        callee.kind() == CodeChange.Kind.CHANGED && change.redirectsTo(callee)));
     }
 }

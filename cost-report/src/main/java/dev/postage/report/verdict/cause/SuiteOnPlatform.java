@@ -91,7 +91,12 @@ final class SuiteOnPlatform {
 
     private static JudgedTest withEntriesOf(JudgedTest compared, JudgedTest judged) {
         return new JudgedTest(
-                judged.cost(), compared.firstBefore(), compared.laterBefore(), judged.checks(), judged.edited());
+                judged.cost(),
+                compared.firstBefore(),
+                compared.laterBefore(),
+                judged.checks(),
+                judged.edited(),
+                judged.contributors());
     }
 
     private Optional<EntryOnPlatform> onPlatform(JudgedTest row, Phase phase) {

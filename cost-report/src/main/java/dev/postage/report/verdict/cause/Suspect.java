@@ -28,6 +28,15 @@ record Suspect(CodeChange change, List<OwnGrowth> tests, boolean ran, Optional<C
         return accountsFor(grown, 0.5) || (isHeavier(grown) && 2 * grown.size() > tests.size());
     }
 
+    /** Whether it has a part in its tests' growth, even if another change gets the blame. A new method counts as part of its caller. */
+    boolean contributes() {
+        List<OwnGrowth> grown = grown();
+        boolean edited = change.kind() == CodeChange.Kind.CHANGED && !change.ofTests();
+        boolean doubled = selfGrowth.isPresent() && Blame.hasDoubled(change, selfGrowth.get());
+        return (edited && ran && (doubled || isEvident()))
+                || ((edited || change.kind() == CodeChange.Kind.LIBRARY) && accountsFor(grown, 0.05));
+    }
+
     /** Whether most of several tests grew, or its own cost in this one is enough to be half of that test's growth. */
     boolean showsIn(OwnGrowth test, Counts selfCost) {
         long grown = grown().size();

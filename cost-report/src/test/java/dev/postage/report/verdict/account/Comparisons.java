@@ -27,7 +27,7 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 
 /** Compares two versions of a program, a service or a suite. Each report has been through its JSON form. */
-final class Comparisons {
+public final class Comparisons {
     private static final String SHOP = "class Shop {\nvoid sell() {}\nvoid open() {}\nvoid ship() {} }";
     private static final Map<String, byte[]> COMPILED = new ConcurrentHashMap<>();
 
@@ -55,12 +55,12 @@ final class Comparisons {
     }
 
     /** Saves the baseline of a suite, and returns its text. */
-    static String save(Path folder, Workload work, Optional<Place> edited) throws IOException {
+    public static String save(Path folder, Workload work, Optional<Place> edited) throws IOException {
         SuiteGate gate = new SuiteGate(folder, List.of(), Optional.empty(), Optional.of("main"), Optional.empty());
         return Files.readString(gate.save(suite(folder, work, edited)).orElseThrow());
     }
 
-    static ReportDocument check(Path folder, Workload work, Optional<Place> edited)
+    public static ReportDocument check(Path folder, Workload work, Optional<Place> edited)
             throws IOException, LimitException, DocumentException {
         SuiteGate gate = new SuiteGate(folder, List.of(), Optional.of("main"), Optional.empty(), Optional.empty());
         return ReportDocument.read(ReportDocument.of(gate.judge(suite(folder, work, edited)), false)
