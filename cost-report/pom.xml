@@ -94,6 +94,43 @@
         </exclusion>
       </exclusions>
     </dependency>
+    <!-- for the extension, which runs in the user's Maven -->
+    <dependency>
+      <groupId>org.apache.maven</groupId>
+      <artifactId>maven-core</artifactId>
+      <version>${maven-artifact.version}</version>
+      <scope>provided</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.maven</groupId>
+      <artifactId>maven-model</artifactId>
+      <version>${maven-artifact.version}</version>
+      <scope>provided</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.maven</groupId>
+      <artifactId>maven-plugin-api</artifactId>
+      <version>${maven-artifact.version}</version>
+      <scope>provided</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
     <dependency>
       <groupId>info.picocli</groupId>
       <artifactId>picocli</artifactId>
@@ -194,6 +231,25 @@
                 <!-- linking each concatenation at run time would generate a hundred classes for every command -->
                 <arg>-XDstringConcat=inline</arg>
               </compilerArgs>
+              <excludes>
+                <exclude>**/cli/extension/*</exclude>
+              </excludes>
+            </configuration>
+          </execution>
+          <execution>
+            <id>maven-extension</id>
+            <goals>
+              <goal>compile</goal>
+            </goals>
+            <configuration>
+              <!-- the user's Maven may run on an older Java than Postage does -->
+              <release>8</release>
+              <compilerArgs combine.children="append">
+                <arg>-Xlint:-options</arg>
+              </compilerArgs>
+              <includes>
+                <include>**/cli/extension/*.java</include>
+              </includes>
             </configuration>
           </execution>
         </executions>

@@ -29,7 +29,7 @@ record CommandLineRun(int exitCode, String out, String err) {
         int exitCode(TestConsole console) throws Exception;
     }
 
-    /** Runs a command in a folder, and checks that it left no temporary file. */
+    /** Runs a command in a folder, and checks that it left no temporary file but the log of a failed build. */
     static CommandLineRun of(Path folder, String... arguments) throws IOException {
         return of(folder, Map.of(), console -> console.execute(arguments));
     }
@@ -45,7 +45,7 @@ record CommandLineRun(int exitCode, String out, String err) {
         String usual = System.setProperty(TEMPORARY, temporary.toString());
         try {
             int exitCode = assertTimeoutPreemptively(Duration.ofMinutes(5), () -> command.exitCode(console));
-            assertThat(temporary).isEmptyDirectory();
+            assertThat(temporary.toFile().list()).allMatch(name -> name.matches("postage-build-\\d+\\.log"));
             return new CommandLineRun(exitCode, console.out(), console.err());
         } finally {
             System.setProperty(TEMPORARY, usual);

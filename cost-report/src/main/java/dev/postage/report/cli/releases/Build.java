@@ -2,53 +2,135 @@ package dev.postage.report.cli.releases;
 
 import dev.postage.report.launch.Cleanup;
 import dev.postage.report.launch.LaunchException;
+import dev.postage.report.launch.Secrets;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Collection;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
+import java.util.Locale;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
-/** The Maven or Gradle build of a project in a temporary checkout. */
-public interface Build {
+/** The Maven or Gradle build of whichever commit is in a temporary checkout. Not thread-safe. */
+public final class Build {
+    private static final List<String> FILES =
+            List.of("pom.xml", "build.gradle", "build.gradle.kts", "settings.gradle", "settings.gradle.kts");
+
+    /** An argument whose value could be a secret, which the name of a test is not. */
+    private static final Pattern SETTING = Pattern.compile("(?s)(?!-D(it\\.)?test=|--tests=).*=.*");
+
+    private final WorkingCopy repository;
+    private final Path checkout;
+    private final BuildExchange exchange;
+    private final List<String> arguments;
+    private final boolean scenarios;
+    private final Secrets secrets;
+    private final Cleanup cleanup;
+    private List<Path> changed = List.of();
+    private boolean whole;
+    private boolean first = true;
 
     /**
-     * The build in a folder; Maven if there are both, empty if there is neither.
-     *
-     * @param original the same folder in the user's working copy, whose wrapper is used if the checkout has none
-     * @param scratch an empty folder for temporary files
+     * @param checkout the root of the checkout; temporary files go beside it
+     * @param arguments the user's, for the build tool
+     * @param scenarios whether to build what scenarios and cost tests need
      */
-    static Optional<Build> in(Path folder, Path original, Path scratch, Cleanup cleanup) {
-        if (Files.isRegularFile(folder.resolve("pom.xml"))) {
-            return Optional.of(MavenBuild.in(folder, original, cleanup));
-        }
-        return GradleBuild.in(folder, original, scratch, cleanup);
+    public Build(WorkingCopy repository, Path checkout, List<String> arguments, boolean scenarios, Cleanup cleanup) {
+        this.repository = repository;
+        this.checkout = checkout;
+        this.exchange = new BuildExchange(checkout.resolveSibling("exchange"));
+        this.arguments = List.copyOf(arguments);
+        this.scenarios = scenarios;
+        this.secrets = Secrets.inEnvironment(System.getenv(), checkout)
+                .addArguments(
+                        arguments.stream().filter(SETTING.asMatchPredicate()).toList());
+        this.cleanup = cleanup;
     }
 
     /**
-     * Compiles all modules and their tests.
+     * From now on, skips the modules that no change in these files can reach.
      *
-     * @param name of the commit, for error messages
-     * @throws LaunchException if the build fails or cannot be started
+     * @param files relative to the root of the repository; none to skip nothing
      */
-    List<BuiltModule> compile(String name) throws LaunchException, IOException, InterruptedException;
+    public void limitTo(List<String> files) {
+        changed = ChangedModules.of(files).stream().map(checkout::resolve).toList();
+    }
+
+    /** A text that changes with the way in which the project is built. It may contain secrets. */
+    public String description() {
+        return arguments + (scenarios ? " with scenarios" : "") + (whole ? " whole" : "");
+    }
 
     /**
-     * Runs test classes with their nested classes, and carries on after failures.
+     * Builds what is not built yet, and runs tests. A module that fails does not stop the others.
      *
-     * @param mode the value of the system property {@code postage.cost}
-     * @throws LaunchException if the build cannot be started
+     * @throws LaunchException if there is no build file, or the tool cannot be started
      */
-    TestResults test(List<BuiltModule> modules, Collection<String> classes, String mode)
-            throws LaunchException, IOException, InterruptedException;
+    public BuildResult run(TestSelection tests) throws LaunchException, IOException, InterruptedException {
+        BuildResult lean = runOnce(tests);
+        boolean mayNeedMore = first
+                && broken(lean) > 0
+                && (!lean.unreached().isEmpty() || (isMaven() && lean.modules().size() > 1));
+        first = false;
+        if (!mayNeedMore) {
+            return lean;
+        }
+        // a module may need a sibling's jar rather than its classes, or a sibling that it does not declare
+        whole = true;
+        BuildResult second = runOnce(tests);
+        whole = broken(second) < broken(lean);
+        return whole ? second : lean;
+    }
 
-    /**
-     * Runs unit tests without JaCoCo, and carries on after failures. Tests with {@code @MessageCost} are skipped.
-     *
-     * @param classes the test classes that must run; empty for all. Others may run too
-     * @param agent empty to run them uncounted
-     * @throws LaunchException if the build cannot be started
-     */
-    TestResults unitTests(List<BuiltModule> modules, Collection<String> classes, Optional<SuiteAgent> agent)
-            throws LaunchException, IOException, InterruptedException;
+    private static long broken(BuildResult result) {
+        return result.failures().values().stream()
+                .filter(failure -> !failure.inTests())
+                .count();
+    }
+
+    private BuildResult runOnce(TestSelection tests) throws LaunchException, IOException, InterruptedException {
+        request(tests);
+        BuildTool tool = isMaven() ? MavenTool.in(folder(), checkout, cleanup) : new GradleTool(folder(), cleanup);
+        List<String> words = new ArrayList<>(List.of("-Dpostage.cost=" + tests.costMode()));
+        if (tests.kind() != TestSelection.Kind.COST) {
+            words.add("-Dpostage.skip");
+        }
+        if (tests.kind() == TestSelection.Kind.NONE) {
+            words.add("-DskipTests");
+        }
+        words.addAll(arguments);
+        ExternalTool.Result output = tool.run(words, exchange);
+        return new BuildReader(tool, checkout, folder(), exchange.facts(), output, secrets).read();
+    }
+
+    private void request(TestSelection tests) throws IOException {
+        exchange.reset();
+        if (tests.kind() != TestSelection.Kind.NONE) {
+            exchange.set("tests", List.of(tests.kind().name().toLowerCase(Locale.ROOT)));
+        }
+        exchange.set("modules", tests.modules());
+        exchange.set("classes", tests.classes());
+        exchange.set("changed", changed);
+        exchange.set("scenarios", scenarios);
+        exchange.set("whole", whole);
+        if (tests.agent().isPresent()) {
+            tests.agent().get().writeTo(exchange);
+        }
+    }
+
+    private boolean isMaven() throws LaunchException {
+        return Files.isRegularFile(folder().resolve("pom.xml"));
+    }
+
+    /** The user's folder, or the nearest above it that has a build file. */
+    private Path folder() throws LaunchException {
+        return Stream.iterate(
+                        checkout.resolve(repository.prefix()), folder -> folder.startsWith(checkout), Path::getParent)
+                .filter(folder -> FILES.stream().map(folder::resolve).anyMatch(Files::isRegularFile))
+                .findFirst()
+                .orElseThrow(() -> new LaunchException(
+                        "there is no pom.xml, build.gradle or settings.gradle in this folder or above it."
+                                + " Run the command in a Maven or Gradle project that exists on both sides"));
+    }
 }

@@ -7,15 +7,22 @@ import java.util.Set;
 /**
  * A Maven module or Gradle project that has been compiled.
  *
- * @param name its path within the project; empty for the root
+ * @param name its path from the user's folder; empty for that folder
  * @param folder where it is, and where its tests run
  * @param output where the build writes, such as {@code target}
  * @param testClasses folders of compiled tests
  * @param classPath the folders and jars that its tests run with
  * @param declared artifact IDs that its build file names
+ * @param selected false if it is outside the user's folder, and only built for the modules inside
  */
 public record BuiltModule(
-        String name, Path folder, Path output, List<Path> testClasses, List<Jar> classPath, Set<String> declared) {
+        String name,
+        Path folder,
+        Path output,
+        List<Path> testClasses,
+        List<Jar> classPath,
+        Set<String> declared,
+        boolean selected) {
 
     public BuiltModule {
         testClasses = List.copyOf(testClasses);

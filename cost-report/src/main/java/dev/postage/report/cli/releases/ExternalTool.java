@@ -37,7 +37,7 @@ public record ExternalTool(Path directory, Map<String, String> variables, String
         String summary() {
             return "exit code " + exitCode
                     + text.lines()
-                            .filter(line -> !line.isBlank())
+                            .filter(line -> !line.isBlank() && !line.startsWith("Picked up "))
                             .limit(SUMMARY_LINES)
                             .map(line -> ": " + line.strip())
                             .collect(Collectors.joining());

@@ -60,12 +60,18 @@ public record Maven(List<String> command, Path directory) {
      * @throws LaunchException if it cannot be started
      */
     ExternalTool.Result run(List<String> words, Cleanup cleanup) throws LaunchException, InterruptedException {
+        return run(Stream.concat(Stream.of("-q", "-ntp"), words.stream()).toList(), Map.of(), cleanup);
+    }
+
+    /** The same with all of its output, and with further environment variables. */
+    ExternalTool.Result run(List<String> words, Map<String, String> variables, Cleanup cleanup)
+            throws LaunchException, InterruptedException {
         List<String> all = new ArrayList<>(command);
-        all.addAll(List.of("-q", "-B", "-ntp"));
+        all.add("-B");
         all.addAll(words);
         return new ExternalTool(
                         directory,
-                        Map.of(),
+                        variables,
                         command.get(0) + " cannot be started. Put Maven on the PATH or set MAVEN_HOME, or add a working"
                                 + " mvnw to the project")
                 .run(all, cleanup);

@@ -1,9 +1,10 @@
 package dev.postage.report.cli.upgrade;
 
 import dev.postage.report.cli.releases.Build;
+import dev.postage.report.cli.releases.BuildResult;
 import dev.postage.report.cli.releases.BuiltModule;
-import dev.postage.report.cli.releases.FileTree;
 import dev.postage.report.cli.releases.Jar;
+import dev.postage.report.cli.releases.TestSelection;
 import dev.postage.report.cli.releases.WorkingCopy;
 import dev.postage.report.launch.Cleanup;
 import dev.postage.report.launch.LaunchException;
@@ -11,103 +12,135 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
 /**
- * A temporary checkout that holds one compiled commit at a time. All commits get the same folder, so that not even its name
- * differs; the user's own files are left alone. Not thread-safe.
+ * A temporary checkout that holds one commit at a time. All commits get the same folder, so that not even its name differs. The
+ * others wait beside it, so that none is built twice. The user's own files are left alone. Not thread-safe.
  */
-final class Checkout implements AutoCloseable {
+final class Checkout {
     private final WorkingCopy repository;
-    private final Path folder;
-    private final Cleanup cleanup;
+    private final Path root;
+    private final Build build;
     private final Consumer<String> steps;
-    private Optional<Cleanup.Held<Path>> files = Optional.empty();
-    private Map<Commit, Side> current = Map.of();
+    private final Map<Commit, BuildResult> builds = new HashMap<>();
+    private final List<Commit> commits = new ArrayList<>();
     private final List<String> notes = new ArrayList<>();
+    private Optional<Commit> current = Optional.empty();
 
     /**
-     * @param folder for files of this measurement alone; a real path, as build tools report it
+     * @param folder for files of this measurement alone, which the caller deletes; a real path, as build tools report it
      * @param steps is told what is being done, such as "building main"
      */
-    Checkout(WorkingCopy repository, Path folder, Cleanup cleanup, Consumer<String> steps) {
+    Checkout(WorkingCopy repository, Path folder, CommitOptions options, Cleanup cleanup, Consumer<String> steps) {
         this.repository = repository;
-        this.folder = folder;
-        this.cleanup = cleanup;
+        this.root = folder.resolve("project");
+        this.build = new Build(
+                repository, root, options.buildArguments(), options.subject() != CommitOptions.Subject.TESTS, cleanup);
         this.steps = steps;
     }
 
+    /** From now on, skips the modules that the difference between two commits cannot reach. */
+    void limitToChange(Commit base, Commit now) throws LaunchException, InterruptedException {
+        build.limitTo(repository.changedFiles(base.hash(), now.hash()));
+    }
+
+    /** From now on, skips no module. */
+    void includeAll() {
+        build.limitTo(List.of());
+        builds.clear();
+    }
+
     /**
-     * Checks the commit out and compiles it, unless it is the current one.
+     * Builds a commit as far as necessary, and runs tests.
      *
-     * @throws LaunchException if it does not build
+     * @param step what to tell the user, up to the name of the commit
+     * @throws LaunchException if it cannot be checked out, or its build cannot be started
      */
-    Side build(Commit commit) throws LaunchException, IOException, InterruptedException {
-        if (!current.containsKey(commit)) {
-            close();
-            steps.accept("checking out the project");
-            files = Optional.of(repository.checkOut(commit.hash(), folder.resolve("project")));
+    BuildResult run(String step, Commit commit, TestSelection tests)
+            throws LaunchException, IOException, InterruptedException {
+        switchTo(commit);
+        steps.accept(step + " " + commit.name());
+        BuildResult result = build.run(tests);
+        builds.putIfAbsent(commit, result);
+        steps.accept("measuring " + commit.name());
+        return result;
+    }
+
+    /**
+     * Makes a commit the current one, and compiles it unless its tests have run. Their caller reports the modules that failed then.
+     *
+     * @return the modules in the user's folder that were built
+     * @throws LaunchException if it has to be compiled, and does not build
+     */
+    List<BuiltModule> build(Commit commit) throws LaunchException, IOException, InterruptedException {
+        switchTo(commit);
+        if (!builds.containsKey(commit)) {
+            BuildResult result = run("building", commit, TestSelection.NONE);
+            if (result.breakdown().isPresent()) {
+                throw failure(
+                        commit.name() + " does not build: " + result.breakdown().get(), result);
+            }
+        }
+        Map<String, BuildResult.Failure> failures = builds.get(commit).failures();
+        return builds.get(commit).modules().stream()
+                .filter(module -> module.selected()
+                        && (!failures.containsKey(module.name())
+                                || failures.get(module.name()).inTests()))
+                .toList();
+    }
+
+    private void switchTo(Commit commit) throws LaunchException, IOException, InterruptedException {
+        if (current.equals(Optional.of(commit))) {
+            return;
+        }
+        if (current.isPresent()) {
+            Files.move(root, aside(current.get()));
+        }
+        current = Optional.of(commit);
+        if (commits.contains(commit)) {
+            Files.move(aside(commit), root);
+        } else {
+            steps.accept("checking out " + commit.name());
+            commits.add(commit);
+            repository.checkOut(commit.hash(), root);
             repository.missingFiles().ifPresent(advice -> advice.lines().forEach(notes::add));
-            current = Map.of(commit, compiled(commit.name(), files.get().value()));
-        }
-        return current.get(commit);
-    }
-
-    private Side compiled(String name, Path checkout) throws LaunchException, IOException, InterruptedException {
-        steps.accept("building " + name);
-        Build build = buildIn(name, checkout);
-        try {
-            Side side = new Side(build, build.compile(name), checkout);
-            steps.accept("measuring " + name);
-            return side;
-        } catch (LaunchException e) {
-            throw repository
-                    .missingFiles()
-                    .map(advice -> new LaunchException(e.getMessage() + " " + advice))
-                    .orElse(e);
         }
     }
 
-    private Build buildIn(String name, Path checkout) throws LaunchException, IOException {
-        Path scratch = folder.resolve("build");
-        FileTree.delete(scratch);
-        return Build.in(
-                        checkout.resolve(repository.prefix()),
-                        repository.directory(),
-                        Files.createDirectory(scratch),
-                        cleanup)
-                .orElseThrow(() -> new LaunchException(name + " has no pom.xml, build.gradle or settings.gradle in this"
-                        + " folder. Run the command in the folder of a Maven or Gradle project that Git tracks"));
+    private Path aside(Commit commit) {
+        return root.resolveSibling("side-" + commits.indexOf(commit));
+    }
+
+    /** The libraries of each module, without the project's own code; empty unless the commit was built. */
+    Optional<Map<String, List<Jar>>> libraries(Commit commit) {
+        return Optional.ofNullable(builds.get(commit))
+                .map(result -> result.modules().stream()
+                        .collect(Collectors.toMap(
+                                BuiltModule::name,
+                                module -> module.classPath().stream()
+                                        .filter(jar -> !jar.file().startsWith(root))
+                                        .toList())));
+    }
+
+    /** See {@link Build#description}. */
+    String description() {
+        return build.description();
+    }
+
+    /** An error that goes on to say what the checkout lacked, what else differed from the user's build, and where the log is. */
+    LaunchException failure(String reason, BuildResult result) {
+        return new LaunchException(reason + ".\n"
+                + notes().stream().map(note -> note + "\n").collect(Collectors.joining()) + result.troubleshooting());
     }
 
     /** Says which files the checkouts have lacked, since a test that reads one does other work. */
     List<String> notes() {
-        return List.copyOf(notes);
-    }
-
-    /** Tells the user what is being done with it. */
-    void announce(String step) {
-        steps.accept(step);
-    }
-
-    @Override
-    public void close() {
-        files.ifPresent(Cleanup.Held::close);
-        files = Optional.empty();
-        current = Map.of();
-    }
-
-    /** One of the two commits, compiled. Its build can only be run while it is checked out. */
-    record Side(Build build, List<BuiltModule> modules, Path checkout) {
-        /** Leaves out the project's own modules, which differ anyway. */
-        List<Jar> libraries() {
-            return modules.stream()
-                    .flatMap(module -> module.classPath().stream())
-                    .filter(jar -> !jar.file().startsWith(checkout))
-                    .toList();
-        }
+        return notes.stream().distinct().toList();
     }
 }

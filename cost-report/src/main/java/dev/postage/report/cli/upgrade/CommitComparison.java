@@ -1,8 +1,10 @@
 package dev.postage.report.cli.upgrade;
 
+import dev.postage.report.cli.releases.BuiltModule;
 import dev.postage.report.cli.releases.Jar;
-import dev.postage.report.cli.upgrade.Checkout.Side;
+import dev.postage.report.cli.upgrade.CommitOptions.Subject;
 import dev.postage.report.config.ConfigurationException;
+import dev.postage.report.document.Account;
 import dev.postage.report.document.DocumentException;
 import dev.postage.report.document.ReportDocument;
 import dev.postage.report.document.Upgrade;
@@ -17,137 +19,190 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 
-/** Compares what a project's messages or tests cost now with what they cost at one of its commits. */
+/** Compares what a project's messages and tests cost now with what they cost at one of its commits. For one use on one thread. */
 final class CommitComparison {
     private final Checkout checkout;
     private final Commit base;
     private final Commit now;
+    private final CommitOptions options;
     private final SuiteCache cache;
     private final Path folder;
+    private final Map<String, ReportDocument> reports = new LinkedHashMap<>();
+    private final List<String> notes = new ArrayList<>();
+    private List<String> unmatchedLimits;
+    private boolean lacksModules;
 
     /** @param folder for files of this measurement alone */
-    CommitComparison(Checkout checkout, Commit base, Commit now, SuiteCache cache, Path folder) {
+    CommitComparison(Checkout checkout, Commit base, Commit now, CommitOptions options, SuiteCache cache, Path folder) {
         this.checkout = checkout;
         this.base = base;
         this.now = now;
+        this.options = options;
         this.cache = cache;
         this.folder = folder;
+        this.unmatchedLimits = options.limits();
     }
 
     /**
-     * Compares the scenarios and the tests with {@code @MessageCost}, or the ordinary tests if the project has neither.
+     * Measures both sides. The working tree comes first, because its build shows what there is to measure, and which JDK and
+     * libraries cached counts must match.
      *
-     * @param limits as the user wrote them, in addition to those of the scenarios
-     * @param strict whether small growth fails ordinary tests too
      * @param setupHelp a command that explains how to write a first scenario
-     * @throws LaunchException if one of them does not build, or if there is nothing to measure
+     * @throws LaunchException if a side cannot be built or measured at all, or if there is nothing to measure
      * @throws ConfigurationException if a {@code postage.yaml} is invalid
-     * @throws LimitException if a limit is malformed, or cannot apply to the ordinary tests
+     * @throws LimitException if a limit is malformed, matches nothing, or cannot apply to ordinary tests
      */
-    ReportDocument compare(UpgradeMeter meter, List<String> limits, boolean strict, String setupHelp)
+    ReportDocument compare(UpgradeMeter meter, String setupHelp)
             throws LaunchException, ConfigurationException, LimitException, InterruptedException {
-        ProjectScenarios scenarios = new ProjectScenarios(base.name(), meter, parsed(limits));
-        ProjectTests tests = new ProjectTests(base.name(), folder.resolve("tests"));
         try {
-            Side before = checkout.build(base);
-            scenarios.measureBase(before.modules());
-            tests.measureBase(before.build(), before.modules());
-            Map<String, ReportDocument> all = new LinkedHashMap<>(scenarios.compare(checkout, base, now));
-            Side side = checkout.build(now);
-            all.putAll(tests.compare(side.build(), side.modules()));
-            if (!all.isEmpty()) {
-                return document(all, before.libraries(), side, List.of(scenarios.notes(), tests.notes()));
+            if (options.subject() != Subject.SCENARIOS_OR_TESTS || !hasScenarios()) {
+                compareTests();
             }
+            if (options.subject() != Subject.TESTS && hasScenarios()) {
+                compareScenarios(meter);
+            }
+            if (reports.isEmpty()) {
+                throw new LaunchException(
+                        notes.isEmpty()
+                                ? "there is nothing to measure: the build ran no tests. If they need a profile, goal or task, put it after '--'."
+                                        + " To write a first scenario, see: " + setupHelp
+                                : "nothing was measured. " + String.join(" ", notes));
+            }
+            return document();
         } catch (IOException | UncheckedIOException | DocumentException e) {
-            throw unreadable(e);
+            throw new LaunchException("a file of the build cannot be read: " + e.getMessage());
         }
-        if (!tests.notes().isEmpty()) {
-            throw new LaunchException("nothing was measured. " + String.join(" ", tests.notes()));
-        }
-        return compareTests(
-                limits,
-                strict,
-                "Git tracks no postage.yaml in this project, and it has no tests. To write a first scenario, see: "
-                        + setupHelp);
     }
 
-    /**
-     * Compares the ordinary tests alone. The working tree comes first, because its run shows which JDK and libraries the
-     * cached counts must match. Other parameters and exceptions are those of {@link #compare}.
-     *
-     * @param ifNone the reason to give if no test runs
-     */
-    ReportDocument compareTests(List<String> limits, boolean strict, String ifNone)
-            throws LaunchException, LimitException, InterruptedException {
-        try {
-            Side side = checkout.build(now);
-            CountedSuites suites = counter(now).count(Set.of());
-            if (suites.suites().isEmpty()) {
-                throw new LaunchException("there is nothing to measure: " + ifNone);
+    /** Whether the tests of a module that the change can reach were not checked. */
+    boolean lacksModules() {
+        return lacksModules;
+    }
+
+    private boolean hasScenarios() throws LaunchException, IOException, InterruptedException {
+        List<BuiltModule> modules = checkout.build(now);
+        return modules.stream().anyMatch(ProjectScenarios::existIn)
+                || !ProjectTests.find(modules).isEmpty();
+    }
+
+    private void compareScenarios(UpgradeMeter meter)
+            throws LaunchException, ConfigurationException, LimitException, IOException, DocumentException,
+                    InterruptedException {
+        List<ScopedLimit> limits = new ArrayList<>();
+        for (String limit : options.limits()) {
+            limits.add(ScopedLimit.parse(limit));
+        }
+        ProjectScenarios scenarios = new ProjectScenarios(base.name(), meter, limits);
+        ProjectTests tests = new ProjectTests(base.name(), folder.resolve("tests"));
+        scenarios.measureBase(checkout.build(base));
+        tests.measureBase(checkout, base);
+        // a module may be called "scenarios" too
+        scenarios
+                .compare(checkout, base, now)
+                .forEach((name, report) -> reports.put(reports.containsKey(name) ? "postage.yaml" : name, report));
+        List<String> names = reports.values().stream()
+                .flatMap(report -> report.scenarios().stream())
+                .map(ReportDocument.Entry::name)
+                .toList();
+        for (String limit : unmatchedLimits) {
+            if (ScopedLimit.parse(limit).fitsNone(names)) {
+                throw new LaunchException("a --limit matches no scenario of a postage.yaml. The scenarios are "
+                        + String.join(", ", names) + "; cost tests set their limits in @MessageCost");
             }
-            // once it is committed or merged, this is the base of the next comparison
-            cache.add(now, side.libraries(), suites, SavedSuites.of(suites, folder));
-            Earlier earlier = earlier(side.libraries(), suites);
-            SuiteComparison comparison = new SuiteComparison(base.name(), earlier.suites(), suites, limits, strict);
-            return document(
-                    comparison.reports(counter(now), folder),
-                    earlier.libraries(),
-                    side,
-                    List.of(new ComparisonNotes(base.name(), earlier.suites(), suites).sentences()));
-        } catch (IOException | UncheckedIOException e) {
-            throw unreadable(e);
+        }
+        reports.putAll(tests.compare(checkout, now));
+        notes.addAll(scenarios.notes());
+        notes.addAll(tests.notes());
+    }
+
+    private void compareTests() throws LaunchException, LimitException, IOException, InterruptedException {
+        CountedSuites suites = countWorkingTree();
+        if (suites.suites().isEmpty()) {
+            return;
+        }
+        unmatchedLimits = suites.unmatched(options.limits());
+        if (!unmatchedLimits.isEmpty() && (options.subject() == Subject.TESTS || !hasScenarios())) {
+            throw new LimitException(
+                    unmatchedLimits.get(0), "matches no test. Use a pattern for package.Class.method or an endpoint");
+        }
+        // once it is committed or merged, this is the base of the next comparison
+        save(now, suites);
+        Optional<SavedSuites> cached = cachedBase(suites);
+        Optional<CountedSuites> counted = cached.isPresent()
+                ? Optional.empty()
+                : Optional.of(counter(base).count(List.of()));
+        SavedSuites before = cached.isPresent() ? cached.get() : save(base, counted.orElseThrow());
+        reports.putAll(new SuiteComparison(base.name(), before, suites, options.limits(), options.strict())
+                .reports(counter(now), folder));
+        lacksModules = !suites.isWhole()
+                || !counted.stream().allMatch(CountedSuites::isWhole)
+                || !before.troubles().isEmpty();
+        notes.addAll(new ComparisonNotes(base.name(), before, counted, suites).sentences());
+        notes.addAll(suites.build().adjustments().notes());
+        if (!new Account(ReportDocument.merged(reports)).uncheckedMethods().isEmpty()) {
+            suites.build().adjustments().howToRunOtherTests().ifPresent(notes::add);
         }
     }
 
-    private record Earlier(SavedSuites suites, List<Jar> libraries) {}
+    /** A limit may be meant for any module, and a change that reaches no tests still gets a report. */
+    private CountedSuites countWorkingTree() throws LaunchException, IOException, InterruptedException {
+        if (options.limits().isEmpty() && options.subject() != Subject.SCENARIOS_OR_TESTS) {
+            checkout.limitToChange(base, now);
+        }
+        CountedSuites reached = counter(now).count(List.of());
+        if (!reached.suites().isEmpty() || reached.build().unreached().isEmpty()) {
+            return reached;
+        }
+        checkout.includeAll();
+        return counter(now).count(List.of());
+    }
 
     /** If the libraries have changed, only a build of the base can tell what its snapshots and version ranges resolve to today. */
-    private Earlier earlier(List<Jar> librariesNow, CountedSuites suitesNow)
+    private Optional<SavedSuites> cachedBase(CountedSuites suites)
             throws LaunchException, IOException, InterruptedException {
-        Optional<SavedSuites> cached = cache.find(base, librariesNow, suitesNow);
-        if (cached.isPresent()) {
-            return new Earlier(cached.get(), librariesNow);
+        Optional<SavedSuites> found = cache.find(base, checkout.description(), libraries(now), suites);
+        if (found.isPresent() || !cache.mayHave(base, checkout.description(), libraries(now), suites)) {
+            return found;
         }
-        List<Jar> libraries = checkout.build(base).libraries();
-        cached = cache.find(base, libraries, suitesNow);
-        if (cached.isPresent()) {
-            return new Earlier(cached.get(), libraries);
-        }
-        CountedSuites counted = counter(base).count(Set.of());
+        checkout.build(base);
+        return cache.find(base, checkout.description(), libraries(base), suites);
+    }
+
+    private SavedSuites save(Commit commit, CountedSuites counted)
+            throws LaunchException, IOException, InterruptedException {
         SavedSuites saved = SavedSuites.of(counted, folder);
-        cache.add(base, libraries, counted, saved);
-        return new Earlier(saved, libraries);
+        cache.add(commit, checkout.description(), libraries(commit), counted, saved);
+        return saved;
     }
 
     private SuiteCounter counter(Commit commit) {
-        return new SuiteCounter(checkout, commit, folder);
+        return new SuiteCounter(checkout, commit, cache.classFolder(folder));
     }
 
-    private ReportDocument document(
-            Map<String, ReportDocument> reports, List<Jar> earlierJars, Side now, List<List<String>> notes) {
-        JarChanges changes = new JarChanges(earlierJars, now.libraries());
+    /** A base that was not built has those of the working tree. */
+    private Map<String, List<Jar>> libraries(Commit commit) {
+        return checkout.libraries(commit).or(() -> checkout.libraries(now)).orElseThrow();
+    }
+
+    private List<Jar> jars(Commit commit) {
+        return libraries(commit).values().stream()
+                .flatMap(List::stream)
+                .distinct()
+                .toList();
+    }
+
+    private ReportDocument document() throws LaunchException, IOException, InterruptedException {
+        JarChanges changes = new JarChanges(jars(base), jars(now));
+        List<BuiltModule> modules = checkout.build(now);
         return ReportDocument.merged(reports)
                 .of(new Upgrade(
-                        changes.list(artifact -> now.modules().stream()
+                        changes.list(artifact -> modules.stream()
                                 .anyMatch(module -> module.declared().contains(artifact))),
-                        Stream.concat(Stream.of(changes.notes(), checkout.notes()), notes.stream())
+                        Stream.of(changes.notes(), checkout.notes(), notes)
                                 .flatMap(List::stream)
                                 .distinct()
                                 .toList()));
-    }
-
-    private static List<ScopedLimit> parsed(List<String> limits) throws LimitException {
-        List<ScopedLimit> parsed = new ArrayList<>();
-        for (String limit : limits) {
-            parsed.add(ScopedLimit.parse(limit));
-        }
-        return parsed;
-    }
-
-    private static LaunchException unreadable(Exception e) {
-        return new LaunchException("a file of the build cannot be read: " + e.getMessage());
     }
 }

@@ -1,6 +1,6 @@
 package dev.postage.report.cli.upgrade;
 
-import dev.postage.report.cli.releases.TestResults.Outcome;
+import dev.postage.report.cli.releases.BuildResult.Outcome;
 import java.util.List;
 
 /**

@@ -1,7 +1,11 @@
 package dev.postage.report.cli.upgrade;
 
+import dev.postage.report.cli.releases.BuildResult;
 import dev.postage.report.cost.SuiteCost;
-import dev.postage.report.cost.code.ProjectCode;
+import dev.postage.report.cost.code.CompiledClass;
+import dev.postage.report.verdict.LimitException;
+import dev.postage.report.verdict.ScopedLimit;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -13,14 +17,18 @@ import java.util.Optional;
  * @param outcomes of the first run with the agent
  * @param excused the tests that failed in that run, but passed without the agent
  * @param recounted those of them that then passed with the agent and longer timeouts; their costs are from that run
- * @param code the main code of all modules, including those without tests
+ * @param classes the main code of each module, including those without tests
+ * @param troubles the modules whose tests could not be counted
+ * @param build the first run
  */
 record CountedSuites(
         Map<String, SuiteCost> suites,
         TestOutcomes outcomes,
         List<ReportedTest> excused,
         List<ReportedTest> recounted,
-        ProjectCode code) {
+        Map<String, List<CompiledClass>> classes,
+        Map<String, Trouble> troubles,
+        BuildResult build) {
 
     /** The tests that fail without the agent too. */
     List<ReportedTest> failing() {
@@ -45,5 +53,40 @@ record CountedSuites(
                 .map(suite -> suite.withTests(suite.tests().stream()
                         .filter(row -> unfinished.stream().noneMatch(test -> test.isRunOf(module, row.method())))
                         .toList()));
+    }
+
+    /** The modules that fail without the agent too, and did not at the base. */
+    List<String> newlyBroken(SavedSuites base) {
+        return troubles.keySet().stream()
+                .filter(module -> troubles.get(module).fails())
+                .filter(module -> !base.troubles().containsKey(module)
+                        || !base.troubles().get(module).fails())
+                .toList();
+    }
+
+    /**
+     * Those of the user's limits that apply to no test.
+     *
+     * @throws LimitException if one is malformed
+     */
+    List<String> unmatched(List<String> limits) throws LimitException {
+        List<String> names = suites.values().stream()
+                .flatMap(suite -> suite.tests().stream())
+                .flatMap(test -> test.names().stream())
+                .toList();
+        List<String> unmatched = new ArrayList<>();
+        for (String limit : limits) {
+            if (ScopedLimit.parse(limit).fitsNone(names)) {
+                unmatched.add(limit);
+            }
+        }
+        return unmatched;
+    }
+
+    /** Whether every module and every test JVM left its counts. */
+    boolean isWhole() {
+        return troubles.isEmpty()
+                && suites.values().stream()
+                        .allMatch(suite -> suite.unfinishedFiles().isEmpty());
     }
 }

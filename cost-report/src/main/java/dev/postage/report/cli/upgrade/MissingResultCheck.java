@@ -1,7 +1,7 @@
 package dev.postage.report.cli.upgrade;
 
-import dev.postage.report.cli.releases.TestResults.Outcome;
-import dev.postage.report.cli.releases.TestResults.Status;
+import dev.postage.report.cli.releases.BuildResult.Outcome;
+import dev.postage.report.cli.releases.BuildResult.Status;
 import dev.postage.report.document.ReportDocument;
 import dev.postage.report.verdict.ExitCode;
 import dev.postage.report.verdict.Failed;

@@ -64,7 +64,7 @@ final class ProjectScenarios {
     /** Measures the earlier commit. */
     void measureBase(List<BuiltModule> modules) throws LaunchException, ConfigurationException, InterruptedException {
         for (BuiltModule module : modules) {
-            if (Files.isRegularFile(file(module))) {
+            if (existIn(module)) {
                 List<Cost> costs = costs(module);
                 baselines.put(module.name(), BaselineFile.of(before, costs));
                 blocked.put(module.name(), new BlockedScenarios(costs));
@@ -87,12 +87,12 @@ final class ProjectScenarios {
         return costs;
     }
 
-    /** Measures the later commit: one report for each module that has scenarios. May build both again, and ends with the later one. */
+    /** Measures the later commit: one report for each module that has scenarios. May switch between the two, and ends with the later one. */
     Map<String, ReportDocument> compare(Checkout checkout, Commit base, Commit now)
             throws LaunchException, ConfigurationException, IOException, InterruptedException {
         Map<String, ReportDocument> all = new LinkedHashMap<>();
-        for (BuiltModule module : checkout.build(now).modules()) {
-            if (Files.isRegularFile(file(module))) {
+        for (BuiltModule module : checkout.build(now)) {
+            if (existIn(module)) {
                 Configuration configuration = configuration(module);
                 Report report = blocked.getOrDefault(module.name(), new BlockedScenarios(List.of()))
                         .confirmed(
@@ -104,10 +104,6 @@ final class ProjectScenarios {
                         ReportDocument.of(report).withTimings(timings(module, configuration, report)));
             }
         }
-        requireMatchingLimits(all.values().stream()
-                .flatMap(report -> report.scenarios().stream())
-                .map(ReportDocument.Entry::name)
-                .toList());
         return all;
     }
 
@@ -127,9 +123,9 @@ final class ProjectScenarios {
         return new Report(results, false);
     }
 
-    private Report measureAgain(Checkout.Side side, String module, Set<String> names)
+    private Report measureAgain(List<BuiltModule> modules, String module, Set<String> names)
             throws LaunchException, ConfigurationException, InterruptedException {
-        Configuration configuration = configuration(side.modules().stream()
+        Configuration configuration = configuration(modules.stream()
                 .filter(built -> built.name().equals(module))
                 .findFirst()
                 .orElseThrow());
@@ -159,15 +155,6 @@ final class ProjectScenarios {
         return configuration.scenarios().stream()
                 .filter(scenario -> names.contains(scenario.name()))
                 .toList();
-    }
-
-    private void requireMatchingLimits(List<String> names) throws LaunchException {
-        for (ScopedLimit limit : limits) {
-            if (limit.fitsNone(names)) {
-                throw new LaunchException("a --limit matches no scenario of a postage.yaml. The scenarios are "
-                        + String.join(", ", names) + "; tests set their limits in @MessageCost");
-            }
-        }
     }
 
     private Judged judged(Cost cost, BuiltModule module, Configuration configuration) {
@@ -214,6 +201,10 @@ final class ProjectScenarios {
                 .map(entry -> entry.file().toString())
                 .collect(Collectors.joining(File.pathSeparator));
         return Configuration.read(file(module), Optional.of(classPath), module.label("postage.yaml"));
+    }
+
+    static boolean existIn(BuiltModule module) {
+        return Files.isRegularFile(file(module));
     }
 
     private static Path file(BuiltModule module) {

@@ -1,9 +1,9 @@
 package dev.postage.report.cli.upgrade;
 
-import dev.postage.report.cli.releases.Build;
+import dev.postage.report.cli.releases.BuildResult;
 import dev.postage.report.cli.releases.BuiltModule;
 import dev.postage.report.cli.releases.FileTree;
-import dev.postage.report.cli.releases.TestResults;
+import dev.postage.report.cli.releases.TestSelection;
 import dev.postage.report.document.DocumentException;
 import dev.postage.report.document.Measured;
 import dev.postage.report.document.ReportDocument;
@@ -26,6 +26,8 @@ final class ProjectTests {
     /** Starts the last line of a {@code .failed} file; older versions of postage-junit do not write it. */
     private static final String TEST_NAME = "test: ";
 
+    private static final String STEP = "running the cost tests of";
+
     private final String before;
     private final Path kept;
     private final List<String> notes = new ArrayList<>();
@@ -45,15 +47,15 @@ final class ProjectTests {
     }
 
     /** Measures the earlier commit. Committed baselines are ignored, since they may be from any machine and time. */
-    void measureBase(Build build, List<BuiltModule> modules) throws IOException, LaunchException, InterruptedException {
-        Map<BuiltModule, List<CostTest>> tests = find(modules);
+    void measureBase(Checkout checkout, Commit base) throws IOException, LaunchException, InterruptedException {
+        Map<BuiltModule, List<CostTest>> tests = find(checkout.build(base));
         if (tests.isEmpty()) {
             return;
         }
         for (BuiltModule module : tests.keySet()) {
             FileTree.delete(baselines(module));
         }
-        build.test(modules, classes(tests), "renew")
+        checkout.run(STEP, base, TestSelection.costTests(tests.keySet(), classes(tests), "renew"))
                 .breakdown()
                 .ifPresent(why -> notes.add("The tests of " + before + " did not finish: " + why));
         for (BuiltModule module : tests.keySet()) {
@@ -64,9 +66,9 @@ final class ProjectTests {
     }
 
     /** Measures the later commit: one report for each invocation of a test that was not skipped. */
-    Map<String, ReportDocument> compare(Build build, List<BuiltModule> modules)
+    Map<String, ReportDocument> compare(Checkout checkout, Commit now)
             throws IOException, DocumentException, LaunchException, InterruptedException {
-        Map<BuiltModule, List<CostTest>> tests = find(modules);
+        Map<BuiltModule, List<CostTest>> tests = find(checkout.build(now));
         if (tests.isEmpty()) {
             return Map.of();
         }
@@ -78,7 +80,7 @@ final class ProjectTests {
             // tests write no results unless a folder of this name, or target, exists
             Files.createDirectories(module.folder().resolve("build"));
         }
-        TestResults run = build.test(modules, classes(tests), "compare");
+        BuildResult run = checkout.run(STEP, now, TestSelection.costTests(tests.keySet(), classes(tests), "compare"));
         Map<String, ReportDocument> all = new LinkedHashMap<>();
         for (Map.Entry<BuiltModule, List<CostTest>> entry : tests.entrySet()) {
             checkedResults(entry.getKey(), entry.getValue(), run)
@@ -87,7 +89,7 @@ final class ProjectTests {
         return all;
     }
 
-    private Map<String, ReportDocument> checkedResults(BuiltModule module, List<CostTest> tests, TestResults run)
+    private Map<String, ReportDocument> checkedResults(BuiltModule module, List<CostTest> tests, BuildResult run)
             throws IOException, DocumentException {
         Map<String, ReportDocument> results = results(module);
         results.values().stream()
@@ -154,7 +156,7 @@ final class ProjectTests {
     }
 
     /** Leaves out modules without such tests. */
-    private static Map<BuiltModule, List<CostTest>> find(List<BuiltModule> modules) throws IOException {
+    static Map<BuiltModule, List<CostTest>> find(List<BuiltModule> modules) throws IOException {
         Map<BuiltModule, List<CostTest>> tests = new LinkedHashMap<>();
         for (BuiltModule module : modules) {
             tests.put(module, CostTestFinder.in(module));

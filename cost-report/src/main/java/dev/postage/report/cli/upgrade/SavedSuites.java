@@ -2,6 +2,7 @@ package dev.postage.report.cli.upgrade;
 
 import dev.postage.report.baseline.Baselines;
 import dev.postage.report.baseline.SuiteBaseline;
+import dev.postage.report.cli.releases.BuildResult;
 import dev.postage.report.cost.code.ChangedMethods;
 import dev.postage.report.cost.code.CodeChange;
 import dev.postage.report.cost.code.Inventory;
@@ -13,38 +14,39 @@ import dev.postage.report.measure.suite.SuiteGate;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
- * What a comparison needs to know about the tests of its base commit. It has no class files and no messages of failures.
+ * What a comparison needs to know about the tests of its base commit. It has no class files and no messages of failed tests.
  *
  * @param baselines the text of each module's baseline, by the module's name
- * @param incomplete the modules that have no baseline, because their counts are incomplete
+ * @param troubles the modules that should have a baseline, but do not
  * @param failing the tests that fail without the agent too
  * @param unfinished the tests that were counted only up to a failure
- * @param methods the main code of all modules, by class
+ * @param methods the main code by module and class
  */
 record SavedSuites(
         Map<String, String> baselines,
-        List<String> incomplete,
+        Map<String, Trouble> troubles,
         List<ReportedTest> failing,
         List<ReportedTest> unfinished,
         List<ReportedTest> skipped,
-        Map<String, List<Method>> methods) {
+        Map<String, Map<String, List<Method>>> methods) {
 
     record Method(String name, String digest) {}
 
     /** @param scratch a folder for temporary files */
     static SavedSuites of(CountedSuites counted, Path scratch) throws IOException {
         Map<String, String> baselines = new TreeMap<>();
-        List<String> incomplete = new ArrayList<>();
+        Map<String, Trouble> troubles = new LinkedHashMap<>(counted.troubles());
         for (String module : counted.suites().keySet()) {
             Path folder = Files.createTempDirectory(scratch, "suite");
             Optional<Path> file = new SuiteGate(
@@ -53,16 +55,27 @@ record SavedSuites(
             if (file.isPresent()) {
                 baselines.put(module, Files.readString(file.get()));
             } else {
-                incomplete.add(module);
+                troubles.put(
+                        module,
+                        new Trouble(
+                                "has incomplete counts: "
+                                        + counted.suites()
+                                                .get(module)
+                                                .whyIncomplete()
+                                                .get(0)
+                                                .replaceFirst("\\.$", ""),
+                                false));
             }
         }
+        Map<String, Map<String, List<Method>>> methods = new TreeMap<>();
+        counted.classes().forEach((module, classes) -> methods.put(module, methods(ProjectCode.ofBuild(classes))));
         return new SavedSuites(
                 baselines,
-                incomplete,
+                troubles,
                 counted.failing(),
                 counted.unfinished(),
                 List.copyOf(counted.outcomes().skipped()),
-                methods(counted.code()));
+                methods);
     }
 
     private static Map<String, List<Method>> methods(ProjectCode code) {
@@ -82,13 +95,31 @@ record SavedSuites(
     /** The {@link ChangedMethods} of the whole project since this commit. */
     List<CodeChange> changedMethods(CountedSuites now) {
         SortedMap<String, List<SavedMethod>> all = new TreeMap<>();
-        methods.forEach((name, saved) -> all.put(
-                name,
-                saved.stream()
-                        .map(method -> SavedMethod.outline(method.name(), "", method.digest()))
-                        .toList()));
+        methods.values()
+                .forEach(classes -> classes.forEach((name, saved) -> all.put(
+                        name,
+                        saved.stream()
+                                .map(method -> SavedMethod.outline(method.name(), "", method.digest()))
+                                .toList())));
+        ProjectCode code = ProjectCode.ofBuild(
+                now.classes().values().stream().flatMap(List::stream).toList());
         SavedCode before = new SavedCode(Collections.emptySortedMap(), new Inventory(all, true));
-        return ChangedMethods.between(new Renames(before, now.code()).code(), now.code());
+        return ChangedMethods.between(new Renames(before, code).code(), code);
+    }
+
+    /** Without the modules that another build has skipped. */
+    SavedSuites limitedTo(BuildResult build) {
+        Map<String, String> tested = new TreeMap<>(baselines);
+        tested.keySet().removeAll(build.unreached());
+        Map<String, Map<String, List<Method>>> built = new TreeMap<>(methods);
+        built.keySet()
+                .removeIf(module -> !build.unreached().isEmpty()
+                        && build.folders(List.of(module)).isEmpty());
+        UnaryOperator<List<ReportedTest>> reached = tests -> tests.stream()
+                .filter(test -> !build.unreached().contains(test.module()))
+                .toList();
+        return new SavedSuites(
+                tested, troubles, reached.apply(failing), reached.apply(unfinished), reached.apply(skipped), built);
     }
 
     /** Puts a module's baseline where a {@link SuiteGate} in this directory looks for it. */

@@ -5,31 +5,47 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.postage.report.cli.releases.FileTree;
 import dev.postage.report.cli.releases.Jar;
 import dev.postage.report.cli.releases.WorkingCopy;
+import dev.postage.report.files.PrivateFolder;
 import dev.postage.report.launch.AgentJar;
 import dev.postage.report.launch.LaunchException;
+import dev.postage.report.launch.TempFolder;
 import dev.postage.report.measure.runner.ResultCache;
 import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.time.Instant;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
+import java.util.zip.CRC32C;
+import java.util.zip.CheckedInputStream;
 
 /**
- * Keeps the costs of a commit's tests in the {@link ResultCache}. The key covers the commit's files, the content of its libraries
- * and of Postage, the test JVMs and the {@link BuildEnvironment}. Not thread-safe.
+ * Keeps the costs of a commit's tests in the {@link ResultCache}. They are reused for the same files, libraries, Postage,
+ * build arguments, test JVMs and {@link BuildEnvironment}. Not thread-safe.
  */
 final class SuiteCache {
     private static final ObjectMapper JSON = new ObjectMapper();
+
+    /** How many projects keep their instrumented classes, which take 20 MB or more for each. */
+    private static final int MAX_PROJECTS = 8;
 
     private final WorkingCopy repository;
     private final ResultCache results;
     private final BuildEnvironment environment;
     private final Consumer<String> log;
     private final Set<String> added = new HashSet<>();
+    private final Map<Path, String> checksums = new HashMap<>();
 
     /** @param log is told when counts are reused */
     SuiteCache(WorkingCopy repository, Map<String, String> variables, Consumer<String> log) {
@@ -39,12 +55,29 @@ final class SuiteCache {
         this.log = log;
     }
 
-    /** The costs that the commit had with these libraries, if they can be compared with those of {@code now}. */
-    Optional<SavedSuites> find(Commit commit, List<Jar> libraries, CountedSuites now)
+    /**
+     * @param libraries a digest of each module's
+     * @param unreached the modules whose tests did not run
+     */
+    record Entry(SavedSuites suites, Map<String, String> libraries, List<String> unreached) {}
+
+    /**
+     * The costs that the commit had, if they can be compared with those of {@code now}.
+     *
+     * @param build describes how it is built
+     * @param libraries those of each module
+     */
+    Optional<SavedSuites> find(Commit commit, String build, Map<String, List<Jar>> libraries, CountedSuites now)
             throws LaunchException, IOException, InterruptedException {
-        String key = key(commit, libraries, now);
-        Optional<SavedSuites> found =
-                results.find(key, text -> parse(text).filter(saved -> !saved.lacksTestsOf(now.outcomes())));
+        String key = key(commit, build, libraries, now);
+        Map<String, String> digests = digests(libraries);
+        Optional<SavedSuites> found = results.find(
+                key,
+                text -> parse(text, now)
+                        .filter(entry -> entry.suites().baselines().keySet().stream()
+                                .allMatch(module ->
+                                        Objects.equals(entry.libraries().get(module), digests.get(module))))
+                        .map(Entry::suites));
         found.ifPresent(any -> log.accept(
                 added.contains(key)
                         ? "no file differs from " + commit.name() + ", so the tests ran only once"
@@ -52,39 +85,101 @@ final class SuiteCache {
         return found;
     }
 
-    private static Optional<SavedSuites> parse(String text) {
+    /** Whether {@link #find} would succeed with other versions of these libraries. */
+    boolean mayHave(Commit commit, String build, Map<String, List<Jar>> libraries, CountedSuites now)
+            throws LaunchException, IOException, InterruptedException {
+        return results.find(key(commit, build, libraries, now), text -> parse(text, now))
+                .isPresent();
+    }
+
+    /** The part of an entry that {@code now} needs; empty if it lacks any of that. */
+    private static Optional<Entry> parse(String text, CountedSuites now) {
         try {
-            return Optional.ofNullable(JSON.readValue(text, SavedSuites.class));
+            return Optional.ofNullable(JSON.readValue(text, Entry.class))
+                    .filter(entry -> now.build().unreached().containsAll(entry.unreached())
+                            && !entry.suites().lacksTestsOf(now.outcomes()))
+                    .map(entry ->
+                            new Entry(entry.suites().limitedTo(now.build()), entry.libraries(), entry.unreached()));
         } catch (JsonProcessingException e) {
             return Optional.empty();
         }
     }
 
-    /** Stores the saved form of a commit's counts, unless they are incomplete. */
-    void add(Commit commit, List<Jar> libraries, CountedSuites counted, SavedSuites saved)
+    /** Stores the saved form of a commit's counts, unless some are missing. */
+    void add(Commit commit, String build, Map<String, List<Jar>> libraries, CountedSuites counted, SavedSuites saved)
             throws LaunchException, IOException, InterruptedException {
-        if (saved.incomplete().isEmpty()) {
-            String key = key(commit, libraries, counted);
+        if (saved.troubles().isEmpty() && counted.isWhole()) {
+            String key = key(commit, build, libraries, counted);
             added.add(key);
-            results.add(key, JSON.writeValueAsString(saved));
+            results.add(
+                    key,
+                    JSON.writeValueAsString(
+                            new Entry(saved, digests(libraries), counted.build().unreached())));
         }
     }
 
-    private String key(Commit commit, List<Jar> libraries, CountedSuites run)
+    /** The folder for the project's instrumented classes; {@code scratch} if there is no cache, or it is not writable. */
+    Path classFolder(Path scratch) {
+        try {
+            Path all = PrivateFolder.makeAll(
+                    results.root().orElse(scratch).toAbsolutePath().resolve("suites"));
+            Path own = PrivateFolder.makeAll(
+                    all.resolve(ResultCache.digest(repository.root().toString())));
+            Files.setLastModifiedTime(own, FileTime.from(Instant.now()));
+            try (Stream<Path> projects = Files.list(all)) {
+                projects.map(folder -> Map.entry(folder, -folder.toFile().lastModified()))
+                        .sorted(Map.Entry.comparingByValue())
+                        .skip(MAX_PROJECTS)
+                        .forEach(unused -> TempFolder.removeAll(unused.getKey()));
+            }
+            return own;
+        } catch (IOException e) {
+            return scratch;
+        }
+    }
+
+    private Map<String, String> digests(Map<String, List<Jar>> libraries) throws IOException {
+        Map<String, String> digests = new TreeMap<>();
+        for (Map.Entry<String, List<Jar>> module : libraries.entrySet()) {
+            Set<String> jars = new TreeSet<>();
+            for (Jar jar : module.getValue()) {
+                jars.add(checksum(jar.file()));
+            }
+            digests.put(module.getKey(), ResultCache.digest(jars.toString()));
+        }
+        return digests;
+    }
+
+    /** SHA-256 would take seconds for the libraries of a large application. */
+    private String checksum(Path file) throws IOException {
+        if (!Files.isRegularFile(file)) {
+            return FileTree.digest(file);
+        }
+        if (!checksums.containsKey(file)) {
+            try (CheckedInputStream in = new CheckedInputStream(Files.newInputStream(file), new CRC32C())) {
+                long size = in.transferTo(OutputStream.nullOutputStream());
+                checksums.put(
+                        file,
+                        file.getFileName() + " " + size + " " + in.getChecksum().getValue());
+            }
+        }
+        return checksums.get(file);
+    }
+
+    private String key(Commit commit, String build, Map<String, List<Jar>> modules, CountedSuites run)
             throws LaunchException, IOException, InterruptedException {
         Set<String> parts = new TreeSet<>();
         parts.add("tests of " + repository.tree(commit.hash()) + " in " + repository.prefix());
         // the suggested commands name the repository's folder, which may differ in every job
         parts.add("checkout " + repository.missingFiles().orElse("complete").replaceAll(" with: .*", ""));
-        parts.add("postage " + FileTree.digest(AgentJar.find()));
+        parts.add("postage " + checksum(AgentJar.find()));
+        List<Jar> libraries = modules.values().stream().flatMap(List::stream).toList();
         parts.add("environment "
-                + environment.describe(SettingNames.of(repository, commit, libraries), repository.includedDigest()));
+                + environment.describe(
+                        SettingNames.of(repository, commit, libraries), repository.includedDigest() + build));
         run.suites()
                 .values()
                 .forEach(suite -> parts.add("jvm " + suite.fingerprint().entries()));
-        for (Path file : libraries.stream().map(Jar::file).distinct().toList()) {
-            parts.add("library " + FileTree.digest(file));
-        }
         return String.join("\n", parts);
     }
 }

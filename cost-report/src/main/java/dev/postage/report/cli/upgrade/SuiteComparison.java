@@ -41,17 +41,14 @@ record SuiteComparison(String base, SavedSuites before, CountedSuites now, List<
     private static final int MAX_SUSPECTS = 3;
 
     /**
-     * One report for each module with tests, and one for each test that has begun to fail.
+     * One report for each module with tests, and one for each test or module that has begun to fail.
      *
      * @param counter runs the working tree's tests again
      * @param scratch a folder for the baselines
-     * @throws LaunchException if the counts of the earlier commit are incomplete
-     * @throws LimitException if a limit matches no test, or cannot apply to tests
+     * @throws LimitException if a limit cannot apply to tests
      */
     Map<String, ReportDocument> reports(SuiteCounter counter, Path scratch)
-            throws IOException, LaunchException, LimitException, InterruptedException {
-        requireMatching();
-        requireComplete();
+            throws IOException, LimitException, InterruptedException {
         Map<String, JudgedSuite> verdicts = new LinkedHashMap<>();
         for (String module : now.suites().keySet()) {
             verdicts.put(module, judge(module, Optional.empty(), scratch));
@@ -87,36 +84,21 @@ record SuiteComparison(String base, SavedSuites before, CountedSuites now, List<
         return module.isEmpty() ? root : module;
     }
 
-    private void requireMatching() throws LimitException {
-        for (String limit : limits) {
-            ScopedLimit scoped = ScopedLimit.parse(limit);
-            if (now.suites().values().stream().noneMatch(suite -> matches(scoped, suite))) {
-                throw new LimitException(
-                        limit, "matches no test. Use a pattern for package.Class.method or an endpoint");
-            }
-        }
-    }
-
-    private void requireComplete() throws LaunchException {
-        for (String module : before.incomplete()) {
-            if (now.suites().containsKey(module)) {
-                throw LaunchException.notComparable(
-                        "the counts of the tests" + (module.isEmpty() ? "" : " of " + module) + " at " + base
-                                + " are incomplete. To see why, run them with the agent at that commit, and then 'postage read'");
-            }
-        }
-    }
-
     private Map<String, ReportDocument> newFailures() {
-        Map<String, ReportDocument> reports = new TreeMap<>();
-        for (ReportedTest test : now.failing()) {
-            if (!before.failing().contains(test)) {
-                Failed failed = new Failed(
+        Stream<Failed> tests = now.failing().stream()
+                .filter(test ->
+                        !before.failing().contains(test) && !before.troubles().containsKey(test.module()))
+                .map(test -> new Failed(
                         test.label(),
-                        "the test fails: " + now.outcomes().failures().get(test));
-                reports.put(test.label(), ReportDocument.of(new Report(List.of(failed), false)));
-            }
-        }
+                        "the test fails: " + now.outcomes().failures().get(test)));
+        Stream<Failed> modules = now.newlyBroken(before).stream()
+                .map(module -> new Failed(
+                        label(module),
+                        "the module " + now.troubles().get(module).problem()));
+        Map<String, ReportDocument> reports = new TreeMap<>();
+        Stream.concat(tests, modules)
+                .forEach(failed ->
+                        reports.put(failed.scenario(), ReportDocument.of(new Report(List.of(failed), false))));
         return reports;
     }
 
@@ -137,7 +119,7 @@ record SuiteComparison(String base, SavedSuites before, CountedSuites now, List<
             return verdicts;
         }
         try {
-            CountedSuites again = counter.count(classesIn(modules));
+            CountedSuites again = counter.count(now.build().folders(modules));
             for (String module : modules) {
                 verdicts.put(module, judge(module, again.finished(module), scratch));
             }
@@ -146,15 +128,6 @@ record SuiteComparison(String base, SavedSuites before, CountedSuites now, List<
             // a second run can only clear suspects, so without one the first verdict stands
             return verdicts;
         }
-    }
-
-    /** Empty if that is all of them. */
-    private Set<String> classesIn(List<String> modules) {
-        return modules.size() == now.suites().size()
-                ? Set.of()
-                : ReportedTest.classesOf(modules.stream()
-                        .flatMap(module -> now.outcomes().ranIn(module).stream())
-                        .toList());
     }
 
     private JudgedSuite judge(String module, Optional<SuiteCost> rerun, Path scratch)
@@ -179,7 +152,8 @@ record SuiteComparison(String base, SavedSuites before, CountedSuites now, List<
                 .withFailing(judged.tests().stream()
                         .filter(row -> row.grown().isEmpty())
                         .map(row -> row.cost().method())
-                        .filter(row -> unfinished.stream().anyMatch(test -> test.isRunOf(module, row)))
+                        .filter(row -> before.troubles().containsKey(module)
+                                || unfinished.stream().anyMatch(test -> test.isRunOf(module, row)))
                         .toList()));
     }
 

@@ -1,12 +1,12 @@
 package dev.postage.report.cli.upgrade;
 
+import dev.postage.report.cli.releases.BuildResult;
 import dev.postage.report.cli.releases.BuiltModule;
-import dev.postage.report.cli.releases.TestResults;
-import dev.postage.report.launch.Secrets;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -20,36 +20,38 @@ import java.util.stream.Stream;
 record TestOutcomes(Set<ReportedTest> passed, Set<ReportedTest> skipped, Map<ReportedTest, String> failures) {
     private static final Pattern TIMEOUT = Pattern.compile("time[d -]{0,2}out", Pattern.CASE_INSENSITIVE);
 
-    /** @param secrets are hidden in messages, and in names, which may include arguments */
-    static TestOutcomes of(TestResults results, List<BuiltModule> modules, Secrets secrets) {
+    /** A module that broke down proves nothing, so it counts as one without tests. */
+    static TestOutcomes of(BuildResult results) {
         TestOutcomes all = new TestOutcomes(new LinkedHashSet<>(), new LinkedHashSet<>(), new LinkedHashMap<>());
-        for (BuiltModule module : modules) {
+        for (BuiltModule module : results.finished()) {
             results.outcomes().stream()
                     .filter(outcome -> outcome.module().equals(module.folder()))
-                    .forEach(outcome -> all.add(module.name(), outcome, secrets));
+                    .forEach(outcome -> all.add(module.name(), outcome));
         }
         all.passed.removeAll(all.failures.keySet());
         all.skipped.removeAll(all.passed);
         return all;
     }
 
-    private void add(String module, TestResults.Outcome outcome, Secrets secrets) {
-        ReportedTest test = new ReportedTest(module, outcome.className(), secrets.hideIn(outcome.name()));
+    private void add(String module, BuildResult.Outcome outcome) {
+        ReportedTest test = new ReportedTest(module, outcome.className(), outcome.name());
         switch (outcome.status()) {
             case PASSED -> passed.add(test);
             case SKIPPED -> skipped.add(test);
             case FAILED ->
-                failures.put(
-                        test,
-                        secrets.hideIn(outcome.message()).lines().findFirst().orElse("no reason was given"));
+                failures.put(test, outcome.message().lines().findFirst().orElse("no reason was given"));
         }
     }
 
-    /** The tests that ran in a module. */
-    List<ReportedTest> ranIn(String module) {
+    /** Explains that a module has no counts; empty if that is because no test ran in it. */
+    Optional<String> whyUncounted(String module) {
         return Stream.concat(passed.stream(), failures.keySet().stream())
                 .filter(test -> test.module().equals(module))
-                .toList();
+                .findFirst()
+                .map(test -> passed.contains(test)
+                        ? "has tests that ran but were not counted, such as " + test.className()
+                                + ". The agent does not know their test framework"
+                        : "has no test that passes. " + test.className() + " fails with " + failures.get(test));
     }
 
     /** Whether a test of another run passed in this one. The set-up of a class is only reported if it fails. */

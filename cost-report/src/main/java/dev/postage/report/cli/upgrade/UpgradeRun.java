@@ -163,20 +163,13 @@ public record UpgradeRun(
         CommitMessages accepting = CommitMessages.of(repository.messagesSince(base.hash()));
         accepting.warnings().forEach(session.console()::note);
         SuiteCache cache = new SuiteCache(repository, session.console().environment(), session.console()::note);
-        try (Checkout checkout = new Checkout(repository, folder, cleanup, activity::describe)) {
-            CommitComparison comparison = new CommitComparison(checkout, base, now, cache, folder);
-            UpgradeMeter meter =
-                    new UpgradeMeter(session, new RunSeries(messages.deliveries(), false, 1), messages, timed);
-            ReportDocument report = options.subject() == CommitOptions.Subject.TESTS
-                    ? comparison.compareTests(options.limits(), options.strict(), "the build ran no tests")
-                    : comparison.compare(
-                            meter,
-                            options.limits(),
-                            options.strict(),
-                            typed.running("init", "--help").toString());
-            return write(new Account(withNotes(chosen.notes(), accepting.applyTo(report)))
-                    .settled(options.requireChecked()));
-        }
+        Checkout checkout = new Checkout(repository, folder, options, cleanup, activity::describe);
+        CommitComparison comparison = new CommitComparison(checkout, base, now, options, cache, folder);
+        UpgradeMeter meter = new UpgradeMeter(session, new RunSeries(messages.deliveries(), false, 1), messages, timed);
+        ReportDocument report =
+                comparison.compare(meter, typed.running("init", "--help").toString());
+        return write(new Account(withNotes(chosen.notes(), accepting.applyTo(report)))
+                .settled(options.requireChecked() || comparison.lacksModules()));
     }
 
     /** The real paths of what this command writes, which is no part of the user's change. */

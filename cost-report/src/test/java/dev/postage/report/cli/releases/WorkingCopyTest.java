@@ -208,11 +208,8 @@ final class WorkingCopyTest {
     void buildsWithTheProjectsWrapperEvenIfItIsNotExecutable() throws Exception {
         for (List<String> files : List.of(List.of("build.gradle.kts", "gradlew"), List.of("pom.xml", "mvnw"))) {
             sh("app", "mkdir -p sub; touch sub/" + files.get(0) + "; echo 'echo $0; exit 7' > " + files.get(1));
-            Path module = folder.resolve("app/sub");
-            Build build = Build.in(module, module, Files.createTempDirectory(folder, "build"), cleanup)
-                    .orElseThrow();
-            assertThatThrownBy(() -> build.compile("HEAD"))
-                    .hasMessage("HEAD does not build: exit code 7: " + module.resolveSibling(files.get(1)));
+            Build build = new Build(copy("app/sub"), folder.resolve("app"), List.of(), false, cleanup);
+            assertThat(build.run(TestSelection.NONE).breakdown()).contains("exit code 7: " + files.get(1));
         }
     }
 

@@ -2,11 +2,11 @@ package dev.postage.report.cli.upgrade;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.postage.report.cli.releases.BuildResult.Outcome;
+import dev.postage.report.cli.releases.BuildResult.Status;
 import dev.postage.report.cli.releases.BuiltModule;
 import dev.postage.report.cli.releases.Jar;
 import dev.postage.report.cli.releases.Library;
-import dev.postage.report.cli.releases.TestResults.Outcome;
-import dev.postage.report.cli.releases.TestResults.Status;
 import dev.postage.report.document.ReportDocument;
 import dev.postage.report.verdict.Failed;
 import dev.postage.report.verdict.Report;
@@ -45,7 +45,8 @@ final class MissingResultCheckTest {
                         .run(null, null, null, "-proc:none", "-d", folder.toString(), source.toString()))
                 .isZero();
         Jar classes = new Jar(new Library("", "", ""), "", folder);
-        assertThat(CostTestFinder.in(new BuiltModule("", folder, folder, List.of(folder), List.of(classes), Set.of())))
+        assertThat(CostTestFinder.in(
+                        new BuiltModule("", folder, folder, List.of(folder), List.of(classes), Set.of(), true)))
                 .allMatch(test -> test.outermostClass().equals("dev.postage.junit.T"))
                 .extracting(test -> test.name().replace("dev.postage.junit.", ""))
                 .containsExactlyInAnyOrder("T#inherited", "T#composed", "T#internal", "Base$In#nested");

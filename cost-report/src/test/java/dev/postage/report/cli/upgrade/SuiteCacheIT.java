@@ -2,13 +2,16 @@ package dev.postage.report.cli.upgrade;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.postage.report.cli.releases.Adjustments;
+import dev.postage.report.cli.releases.BuildLog;
+import dev.postage.report.cli.releases.BuildResult;
 import dev.postage.report.cli.releases.FileTree;
 import dev.postage.report.cli.releases.GitShell;
 import dev.postage.report.cli.releases.Jar;
 import dev.postage.report.cli.releases.Library;
 import dev.postage.report.cli.releases.WorkingCopy;
-import dev.postage.report.cost.code.ProjectCode;
 import dev.postage.report.launch.Cleanup;
+import dev.postage.report.launch.Secrets;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,7 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 final class SuiteCacheIT {
     private static final ReportedTest SKIPPED = new ReportedTest("", "TillTest", "stores");
     private static final SavedSuites SAVED =
-            new SavedSuites(Map.of("", "costs"), List.of(), List.of(), List.of(), List.of(SKIPPED), Map.of());
+            new SavedSuites(Map.of("", "costs"), Map.of(), List.of(), List.of(), List.of(SKIPPED), Map.of());
 
     private static final String ADD_SUBMODULE =
             "git clone -q . lib && git submodule add -q ./lib && git commit -qm Lib";
@@ -58,7 +61,7 @@ final class SuiteCacheIT {
         libraries = List.of(
                 new Jar(new Library("", "tax", ""), "1-SNAPSHOT", Files.writeString(folder.resolve("tax.jar"), "one")));
         variables.putAll(Map.of("HOME", folder.toString(), "TILL_TOKEN", "first-secret"));
-        cache().add(new Commit("HEAD", repository.commit("HEAD")), libraries, passing(Set.of()), SAVED);
+        cache().add(new Commit("HEAD", repository.commit("HEAD")), "", Map.of("", libraries), passing(Set.of()), SAVED);
     }
 
     @AfterEach
@@ -187,12 +190,12 @@ final class SuiteCacheIT {
     }
 
     private void cacheTheWorkingTree() throws Exception {
-        cache().add(new Commit("now", snapshot()), libraries, passing(Set.of()), SAVED);
+        cache().add(new Commit("now", snapshot()), "", Map.of("", libraries), passing(Set.of()), SAVED);
         assertThat(find(Set.of())).contains(SAVED);
     }
 
     private Optional<SavedSuites> find(Set<ReportedTest> passed) throws Exception {
-        return cache().find(new Commit("main", snapshot()), libraries, passing(passed));
+        return cache().find(new Commit("main", snapshot()), "", Map.of("", libraries), passing(passed));
     }
 
     private SuiteCache cache() {
@@ -205,6 +208,15 @@ final class SuiteCacheIT {
                 new TestOutcomes(tests, Set.of(), Map.of()),
                 List.of(),
                 List.of(),
-                ProjectCode.ofBuild(List.of()));
+                Map.of(),
+                Map.of(),
+                new BuildResult(
+                        List.of(),
+                        List.of(),
+                        List.of(),
+                        Map.of(),
+                        Map.of(),
+                        new Adjustments(true, false, List.of(), false, List.of(), List.of()),
+                        new BuildLog("", new Secrets(Path.of("")))));
     }
 }

@@ -1,0 +1,88 @@
+package dev.postage.report.it;
+
+import static dev.postage.report.it.ShopProject.FEW;
+import static dev.postage.report.it.ShopProject.MANY;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Runs {@code compare} on a Gradle project in which {@code app} uses {@code core}, and {@code tool} stands alone. */
+@Tag("ci")
+final class CompareGradleIT {
+    private ShopProject shop;
+
+    @BeforeEach
+    void writeProject(@TempDir Path folder) throws IOException {
+        shop = new ShopProject(folder);
+        shop.write("settings.gradle", "include 'core', 'app', 'tool'");
+        shop.write("gradle.properties", """
+                org.gradle.jvmargs=-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:MetaspaceSize=512m
+                org.gradle.java.installations.paths=%s
+                """.formatted(ShopProject.java11()));
+        shop.write("build.gradle", """
+                subprojects {
+                    apply plugin: 'java'
+                    repositories { mavenLocal(); mavenCentral() }
+                    dependencies { implementation 'junit:junit:4.13.2' }
+                }
+                project(':app') { dependencies { implementation project(':core') } }
+                """);
+        for (String module : List.of("core", "app", "tool")) {
+            shop.till(module, FEW);
+        }
+        shop.test("app", "test", "TillTest", "Till.add(); core.Till.add();");
+        shop.test("tool", "test", "TillTest", "Till.add();");
+    }
+
+    @Test
+    void skipsUnreachedProjectsAndOutlivesACrash() throws Exception {
+        shop.write("tool/src/main/java/Broken.java", "does not compile");
+        shop.test("core", "test", "TillTest", "Runtime.getRuntime().halt(7);");
+        shop.commit();
+        shop.till("core", MANY);
+
+        assertThat(shop.compareIn(".").ends(3).out())
+                .contains(
+                        "Till.add(Till.java:4)", "cannot reach: tool.", "NOT CHECKED: the module core", "exit value 7");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"gradle", "\"$OLDEST_GRADLE_HOME/bin/gradle\""})
+    void runsOtherTasksAndOldToolchainsOnASupportedJdk(String gradle) throws Exception {
+        shop.write("gradlew", "exec " + gradle + " \"$@\"");
+        shop.write("tool/build.gradle", """
+                java.toolchain.languageVersion = JavaLanguageVersion.of(11)
+                sourceSets { slowTest { compileClasspath += main.runtimeClasspath; runtimeClasspath += main.runtimeClasspath } }
+                tasks.register('slowTest', Test) {
+                    testClassesDirs = sourceSets.slowTest.output.classesDirs
+                    classpath = sourceSets.slowTest.runtimeClasspath
+                }
+                """);
+        shop.test("tool", "slowTest", "SlowTest", "String.class.getDeclaredField(\"value\").setAccessible(true);");
+        shop.commit();
+
+        assertThat(shop.compareIn("tool", "--", "test", "slowTest").ends(0).out())
+                .contains("Tests for Java 11 ran on Java", "2 tests")
+                .doesNotContain("NOT CHECKED");
+    }
+
+    @Test
+    void quotesTheCompilerAndPassesAFilterOn() throws Exception {
+        shop.test("app", "test", "OtherTest", "throw new Error();");
+        shop.commit();
+        shop.till("app", FEW - 1);
+        shop.write("tool/src/main/java/Broken.java", "class Broken { Missing field; }");
+
+        assertThat(shop.compareIn(".", "--", "--tests", "*TillTest").ends(1).out())
+                .contains("does not build: tool/src/main/java/Broken.java:1: error: cannot find symbol", "The log is")
+                .doesNotContain("OtherTest");
+    }
+}

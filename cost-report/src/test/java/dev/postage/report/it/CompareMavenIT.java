@@ -1,0 +1,209 @@
+package dev.postage.report.it;
+
+import static dev.postage.report.it.ShopProject.FEW;
+import static dev.postage.report.it.ShopProject.MANY;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Runs {@code compare} on a Maven project in which {@code app} uses {@code core}, and {@code tool} stands alone. */
+@Tag("ci")
+final class CompareMavenIT {
+    private static final String PARENT = """
+            <project>
+              <modelVersion>4.0.0</modelVersion>
+              <groupId>com.acme</groupId><artifactId>shop</artifactId><version>1</version><packaging>pom</packaging>
+              <modules><module>core</module><module>app</module><module>tool</module></modules>
+              <properties><maven.compiler.source>11</maven.compiler.source><maven.compiler.target>11</maven.compiler.target></properties>
+              <dependencies><dependency><groupId>junit</groupId><artifactId>junit</artifactId><version>4.13.2</version></dependency></dependencies>
+              <build><plugins><plugin>
+                <artifactId>maven-surefire-plugin</artifactId><version>3.5.4</version>
+                <configuration><testFailureIgnore>false</testFailureIgnore></configuration>
+              </plugin></plugins></build>
+            </project>
+            """;
+    private static final String MODULE = """
+            <project>
+              <modelVersion>4.0.0</modelVersion>
+              <parent><groupId>com.acme</groupId><artifactId>shop</artifactId><version>1</version></parent>
+              <artifactId>%s</artifactId>
+              <dependencies>%s</dependencies>
+              <build><plugins>%s</plugins></build>
+            </project>
+            """;
+    private static final String CORE =
+            "<dependency><groupId>com.acme</groupId><artifactId>core</artifactId><version>1</version></dependency>";
+
+    private ShopProject shop;
+    private Path builds;
+
+    @BeforeEach
+    void writeProject(@TempDir Path folder) throws IOException {
+        shop = new ShopProject(folder);
+        builds = Files.createDirectory(folder.resolve("builds"));
+        shop.write("pom.xml", PARENT);
+        shop.write(".mvn/jvm.config", "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xlog:gc:file=" + builds + "/%p");
+        for (String module : List.of("core", "app", "tool")) {
+            plugins(module, "");
+            shop.till(module, FEW);
+        }
+        shop.test("app", "test", "TillTest", "Till.add(); core.Till.add();");
+        shop.test("tool", "test", "TillTest", "Till.add();");
+    }
+
+    @Test
+    void buildsEachSideOnceAndOnlyAsFarAsTheReachedTestsNeed() throws Exception {
+        plugins(
+                "core",
+                plugin(
+                        "maven-jar-plugin",
+                        "3.4.2",
+                        "<configuration><archive><manifestFile>missing</manifestFile></archive></configuration>"));
+        shop.write("tool/src/main/java/Broken.java", "does not compile");
+        shop.commit();
+        shop.till("core", FEW - 1);
+
+        assertThat(shop.compareIn(".").ends(0).out())
+                .contains("Skipped the modules that the change cannot reach: tool.");
+        assertThat(builds.toFile().list()).hasSize(2);
+
+        shop.till("core", FEW);
+        shop.till("app", FEW - 1);
+        CommandLineRun cached = shop.compareIn(".").ends(0);
+
+        assertThat(cached.err()).contains("reusing the counts of main");
+        assertThat(cached.out()).contains("cannot reach: core; tool.").doesNotContain("NOT CHECKED");
+        assertThat(builds.toFile().list()).hasSize(3);
+    }
+
+    @Test
+    void buildsAndPackagesTheSiblingsThatAModuleNeeds() throws Exception {
+        plugins("core", plugin("maven-jar-plugin", "3.4.2", ""));
+        plugins("app", plugin("maven-dependency-plugin", "3.8.1", execution("copy-dependencies")));
+        shop.commit();
+        shop.till("core", MANY);
+        shop.till("tool", MANY);
+
+        assertThat(shop.compareIn("app/src").ends(3).out()).contains("Till.add(Till.java:4)", "1 over a limit");
+    }
+
+    @Test
+    void countsFailsafeOnRequest() throws Exception {
+        plugins("core", plugin("maven-failsafe-plugin", "3.5.4", execution("integration-test</goal><goal>verify")));
+        shop.test("core", "test", "TillIT", "Till.add();");
+        shop.test("core", "test", "OtherTest", "");
+        shop.commit();
+        shop.till("core", MANY);
+
+        assertThat(shop.compareIn("core").ends(0).out()).contains("NOT CHECKED", "end the command with: -- verify");
+        assertThat(shop.compareIn("core", "--", "clean", "verify").ends(3).out())
+                .contains("TillIT.adds", "Till.add(Till.java:4)");
+    }
+
+    @Test
+    void movesTestsToAJvmThatCanCountThem() throws Exception {
+        plugins(
+                "app",
+                surefire(
+                        "3.5.4",
+                        "<jvm>" + ShopProject.java11() + "/bin/java</jvm><argLine>-XX:+UseConcMarkSweepGC</argLine>"));
+        shop.test("app", "test", "TillTest", "String.class.getDeclaredField(\"value\").setAccessible(true);");
+        plugins("tool", surefire("2.12.4", "<forkMode>never</forkMode>"));
+        shop.commit();
+
+        assertThat(shop.compareIn(".").ends(0).out())
+                .contains("Tests for Java 11 ran on Java " + Runtime.version().feature(), "2 tests")
+                .doesNotContain("NOT CHECKED");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"2.22.2", "3.5.4"})
+    void givesOtherModulesTheirVerdictIfOneCrashesWithTheAgent(String version) throws Exception {
+        plugins("core", surefire(version, ""));
+        shop.test("core", "test", "TillTest", "if (COUNTED) Runtime.getRuntime().halt(7);");
+        shop.commit();
+        shop.till("core", MANY);
+
+        String out = shop.compareIn(".").ends(3).out();
+
+        assertThat(out)
+                .contains(
+                        "Till.add(Till.java:4)",
+                        "NOT CHECKED: the module core of the working tree has tests that finish only without the agent");
+        assertThat(ShopProject.logNamedIn(out)).contains("Process Exit Code: 7");
+    }
+
+    @Test
+    void explainsATestThatNeedsJacoco() throws Exception {
+        plugins(
+                "tool",
+                plugin("jacoco-maven-plugin", "0.8.8", "<groupId>org.jacoco</groupId>" + execution("prepare-agent")));
+        shop.test("tool", "test", "ReflectingTest", "Integer.class.getDeclaredField(\"value\").setAccessible(true);");
+        shop.test("tool", "test", "CoverageTest", "Class.forName(\"org.jacoco.agent.rt.RT\");");
+        shop.commit();
+
+        assertThat(shop.compareIn("tool").ends(0).out())
+                .contains(
+                        "CoverageTest.adds failed with java.lang.ClassNotFoundException",
+                        "without JaCoCo",
+                        "The log is")
+                .doesNotContain("ReflectingTest");
+    }
+
+    @Test
+    void quotesTheCompilerAndKeepsSecretsOutOfTheLog() throws Exception {
+        shop.commit();
+        shop.write("tool/src/main/java/Broken.java", "class Broken { Missing field; }");
+
+        String err = shop.compareIn("tool", "--", "-X", "-Ddb.password=hunter2-secret")
+                .ends(1)
+                .err();
+
+        assertThat(err)
+                .contains("the working tree does not build: tool/src/main/java/Broken.java:[1,16] cannot find symbol");
+        assertThat(ShopProject.logNamedIn(err))
+                .contains("COMPILATION ERROR", "db.password")
+                .doesNotContain("hunter2");
+    }
+
+    @Test
+    void measuresScenariosBesideTests() throws Exception {
+        plugins("tool", plugin("maven-jar-plugin", "3.4.2", ""));
+        shop.write(
+                "tool/src/main/java/Main.java",
+                "public class Main { public static void main(String[] a) { for (int i = Integer.parseInt(a[0]); i > 0; i--) tool.Till.add(); } }");
+        shop.write(
+                "tool/postage.yaml",
+                "schema: 2\nmessages: 12\nscenarios:\n  - {name: checkout, main: Main, arguments: ['{n}'], delivery: 'tool.Till#add'}\n");
+        shop.commit();
+        shop.till("tool", MANY);
+
+        assertThat(shop.compareIn("tool").ends(3).out()).contains("checkout", "TillTest.adds");
+    }
+
+    private void plugins(String module, String plugins) throws IOException {
+        shop.write(module + "/pom.xml", MODULE.formatted(module, module.equals("app") ? CORE : "", plugins));
+    }
+
+    private static String surefire(String version, String configuration) {
+        return plugin("maven-surefire-plugin", version, "<configuration>" + configuration + "</configuration>");
+    }
+
+    private static String plugin(String name, String version, String content) {
+        return "<plugin><artifactId>" + name + "</artifactId><version>" + version + "</version>" + content
+                + "</plugin>";
+    }
+
+    private static String execution(String goal) {
+        return "<executions><execution><goals><goal>" + goal + "</goal></goals></execution></executions>";
+    }
+}

@@ -1,0 +1,85 @@
+package dev.postage.report.it;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.postage.report.cli.TestConsole;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** A small project in a Git repository, for comparing its commits with a real build. Each module has a till and a test of it. */
+record ShopProject(Path folder) {
+    static final int FEW = 10;
+    static final int MANY = 1_000_000;
+
+    /** A JDK that is too old for the agent. */
+    static Path java11() {
+        assertThat(System.getenv("JAVA11_HOME"))
+                .as("JAVA11_HOME, which .ci/run sets")
+                .isNotNull();
+        return Path.of(System.getenv("JAVA11_HOME"));
+    }
+
+    void write(String name, String text) throws IOException {
+        Path file = folder.resolve("shop").resolve(name);
+        Files.createDirectories(file.getParent());
+        Files.writeString(file, text);
+    }
+
+    /** Writes the module's main code, which allocates this many arrays. */
+    void till(String module, int items) throws IOException {
+        write(module + "/src/main/java/" + module + "/Till.java", """
+                package %s;
+                public class Till {
+                    static Object kept;
+                    public static void add() { for (int i = 0; i < %d; i++) kept = new int[4]; }
+                }
+                """.formatted(module, items));
+    }
+
+    /** Writes a JUnit 4 class with one test. */
+    void test(String module, String sourceSet, String name, String body) throws IOException {
+        write(module + "/src/" + sourceSet + "/java/" + module + "/" + name + ".java", """
+                package %s;
+                public class %s {
+                    static final boolean COUNTED = ClassLoader.getSystemResource("dev/postage/agent/CostAgent.class") != null;
+                    @org.junit.Test public void adds() throws Exception { %s }
+                }
+                """.formatted(
+                        module, name, body));
+    }
+
+    void commit() throws Exception {
+        String script =
+                "git init -q -b main && git add . && git -c user.name=Ann -c user.email=ann@acme.example commit -qm Start";
+        Process git = new ProcessBuilder("sh", "-c", script)
+                .directory(folder.resolve("shop").toFile())
+                .start();
+        assertThat(git.waitFor()).isZero();
+    }
+
+    /** Compares the working tree with its commit, from one of its folders. */
+    CommandLineRun compareIn(String place, String... arguments) throws IOException {
+        Map<String, String> variables = new HashMap<>(System.getenv());
+        variables.put("POSTAGE_CACHE", folder.resolve("cache").toString());
+        variables.remove("GITHUB_STEP_SUMMARY");
+        TestConsole console = new TestConsole(folder.resolve("shop").resolve(place), variables);
+        String[] command = Stream.concat(Stream.of("compare", "main"), Stream.of(arguments))
+                .toArray(String[]::new);
+        int exitCode = CommandLineRun.of(folder, Map.of(), unused -> console.execute(command))
+                .exitCode();
+        return new CommandLineRun(exitCode, console.out(), console.err());
+    }
+
+    /** The content of the log that a message names. */
+    static String logNamedIn(String message) throws IOException {
+        Matcher named = Pattern.compile("The log is\\s+(\\S+\\.log)").matcher(message);
+        assertThat(named.find()).as(message).isTrue();
+        return Files.readString(Path.of(named.group(1)));
+    }
+}
