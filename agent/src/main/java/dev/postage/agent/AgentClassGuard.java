@@ -2,6 +2,7 @@ package dev.postage.agent;
 
 import dev.postage.agent.boot.PostageAttachedAgents;
 import java.io.File;
+import java.io.FileInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.instrument.ClassFileTransformer;
@@ -14,6 +15,7 @@ import java.util.HashSet;
 import java.util.Set;
 import java.util.jar.JarEntry;
 import java.util.jar.JarFile;
+import java.util.zip.CRC32;
 
 /**
  * Undoes the changes that earlier agents make to Postage's own classes. Code added by another agent would run inside
@@ -53,10 +55,16 @@ final class AgentClassGuard implements ClassFileTransformer {
         }
     }
 
-    /** Identifies this build of the agent by the size and modification time of its jar. */
+    /** Identifies the agent's jar by its content, because a build server may build the same jar for every job. */
     static String stamp() throws IOException {
-        File jar = file();
-        return Long.toString(jar.length()).concat(" of ").concat(Long.toString(jar.lastModified()));
+        CRC32 checksum = new CRC32();
+        byte[] piece = new byte[1 << 16];
+        try (InputStream in = new FileInputStream(file())) {
+            for (int read = in.read(piece); read >= 0; read = in.read(piece)) {
+                checksum.update(piece, 0, read);
+            }
+        }
+        return Long.toString(checksum.getValue());
     }
 
     /** The agent's jar. */

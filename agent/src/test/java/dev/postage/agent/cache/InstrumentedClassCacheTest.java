@@ -51,8 +51,8 @@ class InstrumentedClassCacheTest {
         addToFolder(OWNER, String.class, 40);
 
         InstrumentedClassCache cache = InstrumentedClassCache.at(folder, OWNER);
-        assertThat(cache.find(bytes(List.class)).orElseThrow().classFile())
-                .isEqualTo(instrumented(List.class).classFile());
+        assertThat(cache.find(bytes(List.class)).orElseThrow().withClassNumber(7))
+                .isEqualTo(instrumented(List.class).withClassNumber(7));
         assertThat(cache.find(bytes(String.class))).isPresent();
         assertThat(cache.find(bytes(Long.class))).isEmpty();
         assertThat(cache.find(bytes(Integer.class))).isEmpty();
