@@ -546,6 +546,11 @@
                       <version>3.0</version>
                     </artifactItem>
                     <artifactItem>
+                      <groupId>io.cucumber</groupId>
+                      <artifactId>cucumber-java</artifactId>
+                      <version>7.20.1</version>
+                    </artifactItem>
+                    <artifactItem>
                       <groupId>org.junit-pioneer</groupId>
                       <artifactId>junit-pioneer</artifactId>
                       <version>2.3.0</version>

@@ -1,6 +1,8 @@
 package dev.postage.agent.collect;
 
 import dev.postage.agent.counts.CodeCounts;
+import java.io.File;
+import java.net.MalformedURLException;
 import java.net.URL;
 import java.security.CodeSource;
 import java.security.ProtectionDomain;
@@ -27,8 +29,28 @@ public final class ClassOrigins {
     public void add(int classNumber, String className, ProtectionDomain domain) {
         CodeSource source = domain.getCodeSource();
         URL url = source == null ? null : source.getLocation();
+        if (url == null || url.getProtocol().equals("quarkus")) {
+            url = classPathFolderOf(className);
+        }
         if (url != null && url.getProtocol().equals("file")) {
             add(classNumber, className, url);
+        }
+    }
+
+    /** A loader that rewrites classes, as Quarkus's does, may not say where it found them. Null if no folder has the class. */
+    private static URL classPathFolderOf(String className) {
+        try {
+            String path = System.getProperty("java.class.path", "").concat(File.pathSeparator);
+            for (int start = 0; start < path.length(); ) {
+                String entry = path.substring(start, path.indexOf(File.pathSeparatorChar, start));
+                if (!entry.endsWith(".jar") && new File(entry, className.concat(".class")).isFile()) {
+                    return new File(entry).toURI().toURL();
+                }
+                start += entry.length() + 1;
+            }
+            return null;
+        } catch (MalformedURLException | SecurityException e) {
+            return null;
         }
     }
 

@@ -50,7 +50,7 @@ final class CodeLocation {
                 || name.endsWith("-tests.jar")
                 || name.endsWith("-test-fixtures.jar")
                 || url.getPath().contains("/out/test/")
-                || (url.getPath().contains("/build/classes/") && (name.startsWith("test") || name.endsWith("Test")));
+                || (url.getPath().contains("/build/classes/") && BuildOutput.isTestSourceSet(name));
     }
 
     /** A checksum of a jar's class files that ignores their order and dates; 0 if it cannot be read. */

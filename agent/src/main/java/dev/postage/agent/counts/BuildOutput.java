@@ -25,6 +25,14 @@ public final class BuildOutput {
                 || (above.endsWith("/target") && folder.startsWith(SBT, above.length()));
     }
 
+    /** Whether a Gradle source set has one of the usual names for tests. */
+    public static boolean isTestSourceSet(String name) {
+        return name.startsWith("test")
+                || name.contains("Test")
+                || name.endsWith("-test")
+                || " it itest e2e integration functional acceptance ".contains(" " + name + " ");
+    }
+
     private static String parent(String path) {
         int slash = path.lastIndexOf('/');
         return slash < 0 ? "" : path.substring(0, slash);

@@ -26,6 +26,7 @@ public final class Libraries {
     static final List<Library> ALL = List.of(
             new ByteBuddyProxies(),
             new Cglib(),
+            new Cucumber(),
             new Guava(),
             new Hibernate(),
             new Jackson(),

@@ -3,9 +3,23 @@ package dev.postage.agent.counts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 final class BuildOutputTest {
+    @ParameterizedTest
+    @CsvSource({
+        "testFixtures, true",
+        "integrationTests, true",
+        "it, true",
+        "main, false",
+        "latest, false",
+        "java11, false"
+    })
+    void recognisesTheSourceSetsOfTests(String name, boolean ofTests) {
+        assertThat(BuildOutput.isTestSourceSet(name)).isEqualTo(ofTests);
+    }
+
     @ParameterizedTest
     @ValueSource(
             strings = {

@@ -3,6 +3,7 @@ package dev.postage.report.measure.suite;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.postage.agent.counts.BuildOutput;
 import dev.postage.report.cost.code.CompiledClass;
 import dev.postage.report.cost.code.TestData;
 import java.io.File;
@@ -28,7 +29,7 @@ import java.util.zip.CRC32;
  * @param output where the build writes, such as {@code target}
  */
 public record BuildFolders(Path module, Path output) {
-    private static final List<String> LANGUAGES = List.of("java", "kotlin", "groovy", "scala");
+    private static final List<String> LANGUAGES = List.of("java", "kotlin", "kotlin/jvm", "groovy", "scala");
     private static final Pattern CODE = Pattern.compile(".*\\.(class|java|kt|kotlin_module|groovy|scala)|postage/.*");
     private static final Pattern NOT_DATA =
             Pattern.compile("\\..*|src|target|build|bin|out(put)?|logs?|te?mp|node_modules|postage.*");
@@ -98,7 +99,9 @@ public record BuildFolders(Path module, Path output) {
         Stream<Path> folders = sourceSets.isEmpty()
                 ? Stream.of(output.resolve(tests ? "test-classes" : "classes"))
                 : sourceSets.stream()
-                        .filter(set -> set.getFileName().toString().matches(tests ? "test.*|.*Test" : "main"));
+                        .filter(set -> tests
+                                ? BuildOutput.isTestSourceSet(set.getFileName().toString())
+                                : set.endsWith("main"));
         return folders.filter(Files::isDirectory).toList();
     }
 
