@@ -565,6 +565,11 @@
                       <artifactId>testng</artifactId>
                       <version>7.11.0</version>
                     </artifactItem>
+                    <artifactItem>
+                      <groupId>org.jcommander</groupId>
+                      <artifactId>jcommander</artifactId>
+                      <version>1.83</version>
+                    </artifactItem>
                   </artifactItems>
                 </configuration>
               </execution>

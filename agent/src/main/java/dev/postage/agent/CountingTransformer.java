@@ -209,7 +209,7 @@ final class CountingTransformer implements ClassFileTransformer {
                     : uncounted(className, classFile);
         }
         try {
-            InstrumentedClass instrumented = fromCacheOrInstrument(className, classFile);
+            InstrumentedClass instrumented = fromCacheOrInstrument(className, domain, classFile);
             if (source == Source.STARTUP && startupWriter.isPresent()) {
                 startupWriter.get().add(className, classFile, instrumented);
             }
@@ -243,8 +243,9 @@ final class CountingTransformer implements ClassFileTransformer {
         return traced;
     }
 
-    private InstrumentedClass fromCacheOrInstrument(String className, byte[] classFile) {
-        String points = instrumenter.inspect(className, classFile);
+    private InstrumentedClass fromCacheOrInstrument(String className, ProtectionDomain domain, byte[] original) {
+        String points = instrumenter.inspect(className, original);
+        byte[] classFile = origins.isEmpty() ? original : origins.get().withTestsMarked(original, domain);
         ClassMetrics extra = ClassMetrics.of(metrics, className, classFile);
         boolean byLine = lines.contains(className);
         byte[] key = extra.cacheKey(classFile, byLine ? points.concat(" by line") : points);

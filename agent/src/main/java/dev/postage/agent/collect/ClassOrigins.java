@@ -1,6 +1,7 @@
 package dev.postage.agent.collect;
 
 import dev.postage.agent.counts.CodeCounts;
+import dev.postage.agent.library.IndirectTests;
 import java.io.File;
 import java.net.MalformedURLException;
 import java.net.URL;
@@ -18,6 +19,7 @@ import java.util.Set;
 public final class ClassOrigins {
     private final Map<String, CodeLocation> byPath = new HashMap<>();
     private final List<CodeLocation> locations = new ArrayList<>();
+    private final IndirectTests indirectTests = new IndirectTests();
     private CodeLocation[] byClass = new CodeLocation[0];
     private String[] names = new String[0];
 
@@ -35,6 +37,17 @@ public final class ClassOrigins {
         if (url != null && url.getProtocol().equals("file")) {
             add(classNumber, className, url);
         }
+    }
+
+    /** Marks the {@link IndirectTests} of a class from a build's compiled tests. A security manager must not see the files being read. */
+    @SuppressWarnings("removal")
+    public byte[] withTestsMarked(byte[] classFile, ProtectionDomain domain) {
+        CodeSource source = domain == null ? null : domain.getCodeSource();
+        if (source == null || source.getLocation() == null || System.getSecurityManager() != null) {
+            return classFile;
+        }
+        CodeLocation location = new CodeLocation(0, source.getLocation());
+        return location.holdsTests() ? indirectTests.mark(classFile, location.file()) : classFile;
     }
 
     /** A loader that rewrites classes, as Quarkus's does, may not say where it found them. Null if no folder has the class. */

@@ -45,7 +45,7 @@ final class CodeLocation {
 
     /** Whether it has a name that Maven, Gradle, sbt or an IDE gives to compiled tests. */
     boolean holdsTests() {
-        String name = fileName();
+        String name = new File(url.getPath()).getName();
         return name.equals("test-classes")
                 || name.endsWith("-tests.jar")
                 || name.endsWith("-test-fixtures.jar")
@@ -144,7 +144,7 @@ final class CodeLocation {
         return nested < 0 ? internalName : internalName.substring(0, nested);
     }
 
-    private File file() {
+    File file() {
         try {
             return new File(url.toURI());
         } catch (URISyntaxException | IllegalArgumentException e) {

@@ -7,6 +7,8 @@ import java.util.List;
  * and ends, which would make every test look as if it read the date.
  */
 final class JUnit implements Library {
+    static final String TESTABLE = "Lorg/junit/platform/commons/annotation/Testable;";
+    static final String FACTORY = "Lorg/junit/jupiter/api/TestFactory;";
 
     @Override
     public String name() {
@@ -16,6 +18,7 @@ final class JUnit implements Library {
     @Override
     public List<String> testAnnotations() {
         return List.of(
+                TESTABLE,
                 "Lorg/junit/jupiter/api/Test;",
                 "Lorg/junit/jupiter/api/RepeatedTest;",
                 "Lorg/junit/jupiter/api/TestTemplate;",
