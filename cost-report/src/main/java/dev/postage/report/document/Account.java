@@ -39,8 +39,17 @@ public record Account(ReportDocument report) {
      * @param allChanges whether that also applies if any changed method was not checked
      */
     public ReportDocument settled(boolean allChanges) {
-        boolean tooLittle = report.outcome() == ExitCode.WITHIN_LIMITS
-                && (checkedNothing() || (allChanges && !uncheckedMethods().isEmpty()));
+        return settled(allChanges, allChanges && !uncheckedMethods().isEmpty());
+    }
+
+    /** The same for a comparison that lacks some modules' tests. It only passes if the others have checked all of the change. */
+    public ReportDocument settledWithoutSomeModules() {
+        boolean otherLibraries = report.upgrade().filter(upgrade -> !upgrade.jars().isEmpty()).isPresent();
+        return settled(true, otherLibraries || !uncheckedMethods().isEmpty());
+    }
+
+    private ReportDocument settled(boolean allChanges, boolean lacksChanges) {
+        boolean tooLittle = report.outcome() == ExitCode.WITHIN_LIMITS && (checkedNothing() || lacksChanges);
         int exitCode = tooLittle ? ExitCode.NOT_COMPARABLE.code() : report.exitCode();
         List<TestSuite> suites = report.suites().stream()
                 .map(suite -> suite.with(

@@ -1,5 +1,12 @@
 package dev.postage.report.cli.extension;
 
+import java.io.InputStreamReader;
+import java.nio.charset.StandardCharsets;
+import java.util.stream.Collectors;
+import java.util.regex.Pattern;
+import java.io.BufferedReader;
+import java.util.regex.Matcher;
+import java.util.Optional;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,6 +22,7 @@ final class CountedJvm {
     static final String JACOCO_VERSION = "postage.jacoco";
 
     private static final int OLDEST_JAVA = 17;
+    private static final Pattern VERSION = Pattern.compile("version \"(?:1\\.)?(\\d+)");
 
     /** The counts are written at exit, and Surefire kills a JVM that takes 30 seconds to end. */
     private static final int EXIT_TIMEOUT_SECONDS = 300;
@@ -30,7 +38,7 @@ final class CountedJvm {
         this.parameters = parameters;
     }
 
-    void attachAgent() throws ReflectiveOperationException, IOException {
+    void attachAgent() throws ReflectiveOperationException {
         fork();
         Path counts = Exchange.scratch(module, "counts");
         Exchange.report(module, "counts", counts);
@@ -64,9 +72,8 @@ final class CountedJvm {
     }
 
     /** Replaces a JDK that is too old for the agent, and returns the options that make up for that. */
-    private List<String> chooseJava() throws ReflectiveOperationException, IOException {
-        Path java = Paths.get(configuredJava());
-        int version = Files.exists(java) ? version(java.toRealPath().resolveSibling("..")) : OLDEST_JAVA;
+    private List<String> chooseJava() throws ReflectiveOperationException {
+        int version = javaVersion();
         if (version >= OLDEST_JAVA) {
             return new ArrayList<>();
         }
@@ -75,28 +82,21 @@ final class CountedJvm {
         return Exchange.setting("old-java-options");
     }
 
-    private String configuredJava() throws ReflectiveOperationException {
-        if (!parameters.get("jvm").isEmpty()) {
-            return parameters.get("jvm");
-        }
-        String executable =
-                Paths.get(Exchange.setting("java").get(0)).getFileName().toString();
-        return parameters
-                .call("getToolchain")
-                .map(toolchain -> ((Toolchain) toolchain).findTool("java"))
-                .orElse(Paths.get(System.getProperty("java.home"), "bin", executable)
-                        .toString());
+    private int javaVersion() throws ReflectiveOperationException {
+        Optional<String> java = parameters.get("jvm").isEmpty()
+                ? parameters.call("getToolchain").map(toolchain -> ((Toolchain) toolchain).findTool("java"))
+                : Optional.of(parameters.get("jvm"));
+        Matcher version = VERSION.matcher(java.map(CountedJvm::printedVersion).orElse("version \"" + System.getProperty("java.version")));
+        return version.find() ? Integer.parseInt(version.group(1)) : OLDEST_JAVA;
     }
 
-    /** Java 8 often has no {@code release} file. Anything else without one may be a script, and is left alone. */
-    private static int version(Path home) {
-        return Exchange.lines(home.resolve("release")).stream()
-                .filter(line -> line.matches("JAVA_VERSION=\"\\d.*"))
-                .map(line -> Integer.valueOf(line.replaceFirst("\\D*(?:1\\.)?(\\d+).*", "$1")))
-                .findFirst()
-                .orElse(
-                        Files.exists(home.resolve("lib/rt.jar")) || Files.exists(home.resolve("jre/lib/rt.jar"))
-                                ? 8
-                                : OLDEST_JAVA);
+    /** Not every JDK has a {@code release} file. Empty if it cannot be started, which Surefire goes on to report. */
+    private static String printedVersion(String java) {
+        try (BufferedReader output = new BufferedReader(new InputStreamReader(
+                new ProcessBuilder(java, "-version").redirectErrorStream(true).start().getInputStream(), StandardCharsets.UTF_8))) {
+            return output.lines().collect(Collectors.joining("\n"));
+        } catch (IOException e) {
+            return "";
+        }
     }
 }

@@ -30,7 +30,7 @@ public final class TestConfigurer implements MojoExecutionListener {
             } else if (execution.getGoal().equals("build-classpath")) {
                 reportClassPath(module);
             }
-        } catch (ReflectiveOperationException | IOException | DependencyResolutionRequiredException e) {
+        } catch (ReflectiveOperationException | DependencyResolutionRequiredException e) {
             throw new MojoExecutionException("Postage cannot configure this plugin: " + e, e);
         }
     }
@@ -52,7 +52,7 @@ public final class TestConfigurer implements MojoExecutionListener {
     }
 
     private static void configureTests(MavenProject module, MojoExecution execution, Parameters parameters)
-            throws ReflectiveOperationException, IOException {
+            throws ReflectiveOperationException {
         Path reports = Exchange.scratch(module, execution.getArtifactId() + " " + execution.getExecutionId());
         List<String> classes = classes(execution, reports);
         if (!Exchange.isSet("tests")
