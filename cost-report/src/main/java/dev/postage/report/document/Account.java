@@ -34,30 +34,46 @@ public record Account(ReportDocument report) {
     }
 
     /**
-     * The same report, with exit code 4 if it would pass although nothing was checked.
+     * The same report, with exit code 4 if it would pass although nothing was checked. If it lacks a module, the others must
+     * have checked all of the change.
      *
      * @param allChanges whether that also applies if any changed method was not checked
      */
     public ReportDocument settled(boolean allChanges) {
-        return settled(allChanges, allChanges && !uncheckedMethods().isEmpty());
-    }
-
-    /** The same for a comparison that lacks some modules' tests. It only passes if the others have checked all of the change. */
-    public ReportDocument settledWithoutSomeModules() {
-        boolean otherLibraries = report.upgrade().filter(upgrade -> !upgrade.jars().isEmpty()).isPresent();
-        return settled(true, otherLibraries || !uncheckedMethods().isEmpty());
-    }
-
-    private ReportDocument settled(boolean allChanges, boolean lacksChanges) {
-        boolean tooLittle = report.outcome() == ExitCode.WITHIN_LIMITS && (checkedNothing() || lacksChanges);
+        boolean lacksModules = !uncheckedModules().isEmpty();
+        boolean required = allChanges || lacksModules;
+        boolean otherLibraries =
+                report.upgrade().filter(upgrade -> !upgrade.jars().isEmpty()).isPresent();
+        boolean tooLittle = report.outcome() == ExitCode.WITHIN_LIMITS
+                && (checkedNothing()
+                        || (required && !uncheckedMethods().isEmpty())
+                        || (lacksModules && otherLibraries));
         int exitCode = tooLittle ? ExitCode.NOT_COMPARABLE.code() : report.exitCode();
         List<TestSuite> suites = report.suites().stream()
                 .map(suite -> suite.with(
                         suite.label(),
                         tooLittle ? exitCode : suite.exitCode(),
-                        suite.account().map(own -> own.requiring(allChanges && tooLittle))))
+                        suite.account().map(own -> own.requiring(required && tooLittle))))
                 .toList();
         return report.with(exitCode, suites);
+    }
+
+    /** The same report, in which the tests of these modules are missing or could not be compared. */
+    public ReportDocument lacking(List<String> modules) {
+        return report.with(
+                report.exitCode(),
+                report.suites().stream()
+                        .map(suite -> suite.with(
+                                suite.label(), suite.exitCode(), suite.account().map(own -> own.lacking(modules))))
+                        .toList());
+    }
+
+    /** The modules that the report is {@link #lacking}. */
+    public List<String> uncheckedModules() {
+        return report.suites().stream()
+                .flatMap(suite -> suite.checked().uncheckedModules().stream())
+                .distinct()
+                .toList();
     }
 
     /** Whether a check was asked for, and no row has a result. */

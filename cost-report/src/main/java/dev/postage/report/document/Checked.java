@@ -20,9 +20,10 @@ import java.util.Set;
  * @param absent the names of the baseline's tests that did not run
  * @param changedMethods the methods of the main code that are new or have changed, as far as the baseline can tell
  * @param outside the large growth of startup and of the remainder
- * @param required whether the exit code is 4 because the user requires every changed method to be checked
+ * @param required whether the exit code is 4 because all of the change had to be checked
  * @param incomplete present and true if the suite cannot pass, even if no limit is broken
  * @param acceptances the causes of its growth, in a comparison of commits
+ * @param uncheckedModules the modules of that comparison whose tests were not all counted on both sides
  */
 public record Checked(
         boolean conclusive,
@@ -32,10 +33,11 @@ public record Checked(
         @OmittedIfEmpty List<LargeGrowth> outside,
         boolean required,
         Optional<Boolean> incomplete,
-        @OmittedIfEmpty List<Acceptance> acceptances) {
+        @OmittedIfEmpty List<Acceptance> acceptances,
+        @OmittedIfEmpty List<String> uncheckedModules) {
     /** The default for JSON without an account. */
-    static final Checked UNKNOWN =
-            new Checked(true, List.of(), List.of(), List.of(), List.of(), false, Optional.empty(), List.of());
+    static final Checked UNKNOWN = new Checked(
+            true, List.of(), List.of(), List.of(), List.of(), false, Optional.empty(), List.of(), List.of());
 
     /** A row that was not checked. */
     public record Row(String name, String descriptor, Unchecked reason) {}
@@ -64,15 +66,30 @@ public record Checked(
                 account.outside(),
                 false,
                 Optional.of(true).filter(any -> judged.exitCodeWithinLimits(false) != ExitCode.WITHIN_LIMITS),
+                List.of(),
                 List.of());
     }
 
     Checked requiring(boolean allChanges) {
         return new Checked(
-                conclusive, notChecked, absent, changedMethods, outside, allChanges, incomplete, acceptances);
+                conclusive,
+                notChecked,
+                absent,
+                changedMethods,
+                outside,
+                allChanges,
+                incomplete,
+                acceptances,
+                uncheckedModules);
     }
 
     Checked with(List<LargeGrowth> growth, List<Acceptance> causes) {
-        return new Checked(conclusive, notChecked, absent, changedMethods, growth, required, incomplete, causes);
+        return new Checked(
+                conclusive, notChecked, absent, changedMethods, growth, required, incomplete, causes, uncheckedModules);
+    }
+
+    Checked lacking(List<String> modules) {
+        return new Checked(
+                conclusive, notChecked, absent, changedMethods, outside, required, incomplete, acceptances, modules);
     }
 }

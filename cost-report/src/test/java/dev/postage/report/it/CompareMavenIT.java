@@ -143,6 +143,17 @@ final class CompareMavenIT {
     }
 
     @Test
+    void doesNotPassAChangeThatOnlyACrashedModuleRuns() throws Exception {
+        shop.test("tool", "test", "TillTest", "if (COUNTED) System.exit(0);");
+        shop.commit();
+        shop.till("app", FEW - 1);
+        shop.till("tool", MANY);
+
+        assertThat(shop.compareIn(".").ends(4).out())
+                .contains("1 module not checked; checked tests ran 1 of 2 changed methods");
+    }
+
+    @Test
     void explainsATestThatNeedsJacoco() throws Exception {
         plugins(
                 "tool",

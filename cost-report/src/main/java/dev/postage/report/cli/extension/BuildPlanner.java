@@ -21,6 +21,9 @@ public final class BuildPlanner extends AbstractMavenLifecycleParticipant {
                     + "|(spotless|spotbugs|findbugs|animal-sniffer|japicmp|revapi|modernizer|formatter|fmt|impsort|sortpom|spring-javaformat"
                     + "|ktlint|detekt|qulice|duplicate-finder)-maven-plugin|(dependency-check|pitest)-maven");
 
+    /** These would compile everything once more when some modules are tested again. */
+    private static final Pattern COMPILERS = Pattern.compile("(kotlin|scala)-maven-plugin");
+
     /** Marks the modules whose tests run. */
     static final String TESTED = "postage.tested";
 
@@ -86,6 +89,8 @@ public final class BuildPlanner extends AbstractMavenLifecycleParticipant {
     /** A scenario may run a distribution that contains the Javadoc. */
     private static boolean isUnneeded(Plugin plugin, boolean scenarios) {
         return CHECKS.matcher(plugin.getArtifactId()).matches()
+                || (Exchange.isSet("modules")
+                        && COMPILERS.matcher(plugin.getArtifactId()).matches())
                 || (!scenarios && plugin.getArtifactId().matches("maven-javadoc-plugin|dokka-maven-plugin"));
     }
 

@@ -1,18 +1,16 @@
 package dev.postage.report.cli.extension;
 
+import java.io.BufferedReader;
+import java.io.IOException;
 import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
-import java.util.stream.Collectors;
-import java.util.regex.Pattern;
-import java.io.BufferedReader;
-import java.util.regex.Matcher;
-import java.util.Optional;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.Paths;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.apache.maven.project.MavenProject;
 import org.apache.maven.toolchain.Toolchain;
 
@@ -86,14 +84,19 @@ final class CountedJvm {
         Optional<String> java = parameters.get("jvm").isEmpty()
                 ? parameters.call("getToolchain").map(toolchain -> ((Toolchain) toolchain).findTool("java"))
                 : Optional.of(parameters.get("jvm"));
-        Matcher version = VERSION.matcher(java.map(CountedJvm::printedVersion).orElse("version \"" + System.getProperty("java.version")));
+        Matcher version = VERSION.matcher(
+                java.map(CountedJvm::printedVersion).orElse("version \"" + System.getProperty("java.version")));
         return version.find() ? Integer.parseInt(version.group(1)) : OLDEST_JAVA;
     }
 
     /** Not every JDK has a {@code release} file. Empty if it cannot be started, which Surefire goes on to report. */
     private static String printedVersion(String java) {
         try (BufferedReader output = new BufferedReader(new InputStreamReader(
-                new ProcessBuilder(java, "-version").redirectErrorStream(true).start().getInputStream(), StandardCharsets.UTF_8))) {
+                new ProcessBuilder(java, "-version")
+                        .redirectErrorStream(true)
+                        .start()
+                        .getInputStream(),
+                StandardCharsets.UTF_8))) {
             return output.lines().collect(Collectors.joining("\n"));
         } catch (IOException e) {
             return "";

@@ -1,6 +1,5 @@
 package dev.postage.report.cli.extension;
 
-import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,6 +26,9 @@ public final class TestConfigurer implements MojoExecutionListener {
                 configureTests(module, execution, parameters);
             } else if (execution.getArtifactId().equals("jacoco-maven-plugin")) {
                 configureCoverage(module, execution, parameters);
+            } else if (execution.getArtifactId().equals("maven-compiler-plugin") && Exchange.isSet("modules")) {
+                // it stays in the build, because siblings only find the classes of a module that has passed this phase
+                parameters.set(execution.getGoal().equals("compile") ? "skipMain" : "skip", true);
             } else if (execution.getGoal().equals("build-classpath")) {
                 reportClassPath(module);
             }
@@ -61,7 +63,9 @@ public final class TestConfigurer implements MojoExecutionListener {
             parameters.set("skip", true);
             return;
         }
-        if (!classes.isEmpty() && parameters.get("test").isEmpty()) {
+        if (!classes.isEmpty()
+                && (parameters.get("test").isEmpty()
+                        || Exchange.setting("tests").contains("cost"))) {
             parameters.set("test", String.join(",", classes));
         }
         reportEveryTest(parameters, reports);

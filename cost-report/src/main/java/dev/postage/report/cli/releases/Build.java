@@ -112,7 +112,7 @@ public final class Build {
         exchange.set("modules", tests.modules());
         exchange.set("classes", tests.classes());
         exchange.set("changed", changed);
-        exchange.set("scenarios", scenarios);
+        exchange.set("scenarios", scenarios && tests.modules().isEmpty());
         exchange.set("whole", whole);
         if (tests.agent().isPresent()) {
             tests.agent().get().writeTo(exchange);

@@ -42,7 +42,9 @@ record GradleTool(Path folder, Cleanup cleanup) implements BuildTool {
                 "-Dorg.gradle.unsafe.isolated-projects=false",
                 "-Dorg.gradle.configureondemand=false",
                 "--init-script",
-                exchange.folder().resolve(SCRIPT).toString()));
+                exchange.folder().resolve(SCRIPT).toString(),
+                // Gradle refuses an option such as --tests unless a task comes first
+                "postageDescribe"));
         arguments.stream()
                 .filter(word -> !word.matches("--(daemon|configuration-cache)"))
                 .forEach(command::add);

@@ -76,7 +76,10 @@ record MavenTool(Maven maven, Path root, Cleanup cleanup) implements BuildTool {
             throws LaunchException, InterruptedException {
         List<String> words = new ArrayList<>(arguments);
         words.addAll(List.of(
-                "--fail-never", "-Dmaven.ext.class.path=" + exchange.folder().resolve("extension")));
+                "--fail-never",
+                // a module that is restored from the cache runs no tests
+                "-Dmaven.build.cache.enabled=false",
+                "-Dmaven.ext.class.path=" + exchange.folder().resolve("extension")));
         return new Maven(maven.command(), folder).run(words, BuildTool.variables(exchange, "MAVEN_OPTS"), cleanup);
     }
 

@@ -9,7 +9,7 @@ import java.util.Optional;
  * The tests that one run of a build is asked for.
  *
  * @param costMode the value of the system property {@code postage.cost}
- * @param modules the folders of the modules to test; empty for all that the change can reach
+ * @param modules the folders of modules that an earlier run has built; empty for all that the change can reach
  * @param classes the test classes that must run; empty for all. Others may run too
  * @param agent empty to run the tests as the project does, with its own JDK and JaCoCo
  */

@@ -19,6 +19,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /** Compares what a project's messages and tests cost now with what they cost at one of its commits. For one use on one thread. */
@@ -31,8 +33,8 @@ final class CommitComparison {
     private final Path folder;
     private final Map<String, ReportDocument> reports = new LinkedHashMap<>();
     private final List<String> notes = new ArrayList<>();
+    private final Set<String> uncheckedModules = new TreeSet<>();
     private List<String> unmatchedLimits;
-    private boolean lacksModules;
 
     /** @param folder for files of this measurement alone */
     CommitComparison(Checkout checkout, Commit base, Commit now, CommitOptions options, SuiteCache cache, Path folder) {
@@ -74,11 +76,6 @@ final class CommitComparison {
         } catch (IOException | UncheckedIOException | DocumentException e) {
             throw new LaunchException("a file of the build cannot be read: " + e.getMessage());
         }
-    }
-
-    /** Whether the tests of a module that the change can reach were not checked. */
-    boolean lacksModules() {
-        return lacksModules;
     }
 
     private boolean hasScenarios() throws LaunchException, IOException, InterruptedException {
@@ -136,9 +133,10 @@ final class CommitComparison {
         SavedSuites before = cached.isPresent() ? cached.get() : save(base, counted.orElseThrow());
         reports.putAll(new SuiteComparison(base.name(), before, suites, options.limits(), options.strict())
                 .reports(counter(now), folder));
-        lacksModules = !suites.isWhole()
-                || !counted.stream().allMatch(CountedSuites::isWhole)
-                || !before.troubles().isEmpty();
+        Stream.concat(Stream.of(suites), counted.stream())
+                .map(CountedSuites::lackingCounts)
+                .forEach(uncheckedModules::addAll);
+        uncheckedModules.addAll(before.troubles().keySet());
         notes.addAll(new ComparisonNotes(base.name(), before, counted, suites).sentences());
         notes.addAll(suites.build().adjustments().notes());
         if (!new Account(ReportDocument.merged(reports)).uncheckedMethods().isEmpty()) {
@@ -196,7 +194,8 @@ final class CommitComparison {
     private ReportDocument document() throws LaunchException, IOException, InterruptedException {
         JarChanges changes = new JarChanges(jars(base), jars(now));
         List<BuiltModule> modules = checkout.build(now);
-        return ReportDocument.merged(reports)
+        return new Account(ReportDocument.merged(reports))
+                .lacking(List.copyOf(uncheckedModules))
                 .of(new Upgrade(
                         changes.list(artifact -> modules.stream()
                                 .anyMatch(module -> module.declared().contains(artifact))),

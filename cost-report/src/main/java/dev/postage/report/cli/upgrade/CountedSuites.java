@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * What the ordinary tests of a project cost at one commit.
@@ -83,10 +84,13 @@ record CountedSuites(
         return unmatched;
     }
 
-    /** Whether every module and every test JVM left its counts. */
-    boolean isWhole() {
-        return troubles.isEmpty()
-                && suites.values().stream()
-                        .allMatch(suite -> suite.unfinishedFiles().isEmpty());
+    /** The modules that have no counts, or none from one of their test JVMs. */
+    List<String> lackingCounts() {
+        return Stream.concat(
+                        troubles.keySet().stream(),
+                        suites.keySet().stream()
+                                .filter(module ->
+                                        !suites.get(module).unfinishedFiles().isEmpty()))
+                .toList();
     }
 }

@@ -59,7 +59,15 @@ final class SuiteCache {
      * @param libraries a digest of each module's
      * @param unreached the modules whose tests did not run
      */
-    record Entry(SavedSuites suites, Map<String, String> libraries, List<String> unreached) {}
+    record Entry(SavedSuites suites, Map<String, String> libraries, List<String> unreached) {
+        boolean covers(CountedSuites now) {
+            boolean lacksCode = !unreached.isEmpty()
+                    && !suites.methods().keySet().containsAll(now.classes().keySet());
+            return !lacksCode
+                    && unreached.stream().noneMatch(now.suites()::containsKey)
+                    && !suites.lacksTestsOf(now.outcomes());
+        }
+    }
 
     /**
      * The costs that the commit had, if they can be compared with those of {@code now}.
@@ -96,8 +104,7 @@ final class SuiteCache {
     private static Optional<Entry> parse(String text, CountedSuites now) {
         try {
             return Optional.ofNullable(JSON.readValue(text, Entry.class))
-                    .filter(entry -> now.build().unreached().containsAll(entry.unreached())
-                            && !entry.suites().lacksTestsOf(now.outcomes()))
+                    .filter(entry -> entry.covers(now))
                     .map(entry ->
                             new Entry(entry.suites().limitedTo(now.build()), entry.libraries(), entry.unreached()));
         } catch (JsonProcessingException e) {
@@ -108,7 +115,7 @@ final class SuiteCache {
     /** Stores the saved form of a commit's counts, unless some are missing. */
     void add(Commit commit, String build, Map<String, List<Jar>> libraries, CountedSuites counted, SavedSuites saved)
             throws LaunchException, IOException, InterruptedException {
-        if (saved.troubles().isEmpty() && counted.isWhole()) {
+        if (saved.troubles().isEmpty() && counted.lackingCounts().isEmpty()) {
             String key = key(commit, build, libraries, counted);
             added.add(key);
             results.add(

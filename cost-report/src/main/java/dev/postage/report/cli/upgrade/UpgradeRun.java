@@ -168,8 +168,8 @@ public record UpgradeRun(
         UpgradeMeter meter = new UpgradeMeter(session, new RunSeries(messages.deliveries(), false, 1), messages, timed);
         ReportDocument report =
                 comparison.compare(meter, typed.running("init", "--help").toString());
-Account account = new Account(withNotes(chosen.notes(), accepting.applyTo(report)));
-return write(comparison.lacksModules() ? account.settledWithoutSomeModules() : account.settled(options.requireChecked()));
+        return write(
+                new Account(withNotes(chosen.notes(), accepting.applyTo(report))).settled(options.requireChecked()));
     }
 
     /** The real paths of what this command writes, which is no part of the user's change. */

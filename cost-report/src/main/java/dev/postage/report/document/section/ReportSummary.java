@@ -56,6 +56,7 @@ final class ReportSummary {
 
     private static boolean anyUnchecked(ReportDocument report) {
         return UncheckedLimits.any(report)
+                || !new Account(report).uncheckedModules().isEmpty()
                 || !new Account(report).uncheckedMethods().isEmpty()
                 || report.suites().stream()
                         .anyMatch(suite -> Account.of(suite).contains(Account.Result.NOT_CHECKED)
@@ -82,6 +83,9 @@ final class ReportSummary {
         if (accepted(report) > 0 && account.largeGrowth().findAny().isPresent()) {
             // growth outside the rows is in none of their sums
             parts.add(PlainText.counted(accepted(report), "cost") + " accepted");
+        }
+        if (!account.uncheckedModules().isEmpty()) {
+            parts.add(PlainText.counted(account.uncheckedModules().size(), "module") + " not checked");
         }
         int changed = account.changedMethods().size();
         if (changed > 0) {
