@@ -4,6 +4,7 @@ import static dev.postage.report.it.ShopProject.FEW;
 import static dev.postage.report.it.ShopProject.MANY;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.postage.report.launch.TestedJava;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -25,8 +26,8 @@ final class CompareGradleIT {
         shop.write("settings.gradle", "include 'core', 'app', 'tool'");
         shop.write("gradle.properties", """
                 org.gradle.jvmargs=-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:MetaspaceSize=512m
-                org.gradle.java.installations.paths=%s
-                """.formatted(ShopProject.java11()));
+                org.gradle.java.installations.paths=%s,%s
+                """.formatted(ShopProject.java11(), TestedJava.home(21)));
         shop.write("build.gradle", """
                 subprojects {
                     apply plugin: 'java'
@@ -72,6 +73,13 @@ final class CompareGradleIT {
         assertThat(shop.compareIn("tool", "--", "test", "slowTest").ends(0).out())
                 .contains("Tests for Java 11 ran on Java", "2 tests")
                 .doesNotContain("NOT CHECKED");
+    }
+
+    @Test
+    void runsTheBaseOnTheToolchainThatTheChangeMovesTo() throws Exception {
+        shop.commit();
+        shop.write("tool/build.gradle", "java.toolchain.languageVersion = JavaLanguageVersion.of(21)");
+        assertThat(shop.compareIn("tool").ends(0).out()).contains("Both ran on Java 21", "1 pass");
     }
 
     @Test

@@ -4,6 +4,7 @@ import static dev.postage.report.it.ShopProject.FEW;
 import static dev.postage.report.it.ShopProject.MANY;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.postage.report.launch.TestedJava;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -86,6 +87,16 @@ final class CompareMavenIT {
     }
 
     @Test
+    void reusesCountsThatOnlyLackAModuleWithoutTests() throws Exception {
+        shop.commit();
+        shop.till("app", FEW - 1);
+        shop.compareIn(".").ends(0);
+
+        shop.till("core", FEW - 1);
+        assertThat(shop.compareIn(".").ends(0).err()).contains("reusing the counts of main");
+    }
+
+    @Test
     void buildsAndPackagesTheSiblingsThatAModuleNeeds() throws Exception {
         plugins("core", plugin("maven-jar-plugin", "3.4.2", ""));
         plugins("app", plugin("maven-dependency-plugin", "3.8.1", execution("copy-dependencies")));
@@ -123,6 +134,34 @@ final class CompareMavenIT {
         assertThat(shop.compareIn(".").ends(0).out())
                 .contains("Tests for Java 11 ran on Java " + Runtime.version().feature(), "2 tests")
                 .doesNotContain("NOT CHECKED");
+    }
+
+    @Test
+    void runsBothSidesOnTheNewerOfTheirJdks() throws Exception {
+        String onJava25 = surefire("3.5.4", "<jvm>" + TestedJava.home(25) + "/bin/java</jvm>");
+        plugins("tool", onJava25);
+        shop.commit();
+        plugins("tool", "");
+        plugins("app", onJava25);
+        shop.till("tool", MANY);
+        assertThat(shop.compareIn(".").ends(3).out()).contains("Both ran on Java 25", "1 pass, 1 over a limit");
+    }
+
+    @Test
+    void tellsApartTheClassesOfOneNameInSeveralModules() throws Exception {
+        String shared = "class Rates { int tax() { return %d; } int fee() { return %d; } }";
+        shop.write("app/src/main/java/Rates.java", shared.formatted(1, 2));
+        shop.write("core/src/main/java/Rates.java", shared.formatted(3, 4));
+        shop.commit();
+        shop.write("core/src/main/java/Rates.java", shared.formatted(3, 5));
+        assertThat(shop.compareIn(".").ends(0).out()).contains("Rates.fee", "0 of 1 changed method");
+    }
+
+    @Test
+    void addsUpTheExecutionsOfAModuleWithoutAWarning() throws Exception {
+        plugins("tool", plugin("maven-surefire-plugin", "3.5.4", execution("test")));
+        shop.commit();
+        assertThat(shop.compareIn("tool").ends(0).out()).contains("1 pass").doesNotContain("several JVMs");
     }
 
     @ParameterizedTest

@@ -21,6 +21,8 @@ final class UntouchedRepositoryIT {
     private static final String BUILD = """
             cat notes >> "$TOP/built"
             echo build > notes && git commit -qam Build && git tag -f built && git config build.ran true
+            # with a scenario to measure, Postage goes on to the base
+            touch postage.yaml && printf '%s\\t%s\\t.\\n' "$PWD" output "$PWD" selected >> "$POSTAGE_BUILD_EXCHANGE/facts"
             [ -z "$KILL" ] || kill -9 $PPID
             """;
 
@@ -63,7 +65,7 @@ final class UntouchedRepositoryIT {
         String output = sh("edit() { echo edit > app/notes; }; hook() { cp ../check .git/hooks/$1; }; " + commands
                 + " && git show HEAD:app/notes HEAD:other");
         assertThat(output).endsWith("edit\none\n");
-        assertThat(folder.resolve("built")).content().startsWith("base\nedit\n");
+        assertThat(folder.resolve("built")).content().startsWith("edit\nbase\n");
         assertThat(folder.resolve("after")).hasSameTextualContentAs(folder.resolve("before"));
     }
 

@@ -14,7 +14,11 @@ public final class TestedJava {
 
     /** The folder of the one that {@code -Djdk=21} or {@code 25} asks for, else of the running one. */
     public static Path home() {
-        int feature = Integer.getInteger("jdk", 17);
+        return home(Integer.getInteger("jdk", 17));
+    }
+
+    /** The folder of that release. If it is missing, the test is skipped, or fails if {@code CI=true}. */
+    public static Path home(int feature) {
         if (feature == 17) {
             return Path.of(System.getProperty("java.home"));
         }

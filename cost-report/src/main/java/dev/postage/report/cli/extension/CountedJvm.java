@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.nio.file.Paths;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -20,6 +21,8 @@ final class CountedJvm {
     static final String JACOCO_VERSION = "postage.jacoco";
 
     private static final int OLDEST_JAVA = 17;
+    private static final String MAVENS_JAVA =
+            Paths.get(System.getProperty("java.home"), "bin", "java").toString();
     private static final Pattern VERSION = Pattern.compile("version \"(?:1\\.)?(\\d+)");
 
     /** The counts are written at exit, and Surefire kills a JVM that takes 30 seconds to end. */
@@ -69,21 +72,37 @@ final class CountedJvm {
         }
     }
 
-    /** Replaces a JDK that is too old for the agent, and returns the options that make up for that. */
+    /** Replaces a JDK that is older than the agent or the other side needs, and returns the options that make up for that. */
     private List<String> chooseJava() throws ReflectiveOperationException {
-        int version = javaVersion();
-        if (version >= OLDEST_JAVA) {
-            return new ArrayList<>();
+        Optional<String> java = configuredJava();
+        int own = versionOf(java);
+        int version = own;
+        if (own < OLDEST_JAVA) {
+            Exchange.report(module, "old-java", own);
+            java = Optional.of(Exchange.setting("java").get(0));
+            version = versionOf(java);
         }
-        Exchange.report(module, "old-java", version);
-        parameters.set("jvm", Exchange.setting("java").get(0));
-        return Exchange.setting("old-java-options");
+        Optional<String[]> newest = Exchange.row("newest-java", module);
+        if (newest.isPresent() && version < Integer.parseInt(newest.get()[0])) {
+            version = Integer.parseInt(newest.get()[0]);
+            java = Optional.of(newest.get()[1]);
+            Exchange.report(module, "newer-java", version);
+        }
+        if (version != own) {
+            parameters.set("jvm", java.get());
+        }
+        Exchange.report(module, "java", version, java.orElse(MAVENS_JAVA));
+        return own < OLDEST_JAVA ? Exchange.setting("old-java-options") : new ArrayList<>();
     }
 
-    private int javaVersion() throws ReflectiveOperationException {
-        Optional<String> java = parameters.get("jvm").isEmpty()
+    /** Empty for Maven's own. */
+    private Optional<String> configuredJava() throws ReflectiveOperationException {
+        return parameters.get("jvm").isEmpty()
                 ? parameters.call("getToolchain").map(toolchain -> ((Toolchain) toolchain).findTool("java"))
                 : Optional.of(parameters.get("jvm"));
+    }
+
+    private static int versionOf(Optional<String> java) {
         Matcher version = VERSION.matcher(
                 java.map(CountedJvm::printedVersion).orElse("version \"" + System.getProperty("java.version")));
         return version.find() ? Integer.parseInt(version.group(1)) : OLDEST_JAVA;

@@ -3,6 +3,7 @@ package dev.postage.report.cli.extension;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.nio.file.StandardOpenOption.APPEND;
 import static java.nio.file.StandardOpenOption.CREATE;
+import static java.util.stream.Collectors.joining;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -11,7 +12,9 @@ import java.nio.file.Path;
 import java.nio.file.Paths;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.apache.maven.project.MavenProject;
 
 /** Maven's end of the files that {@code BuildExchange} describes. Thread-safe, for parallel builds. */
@@ -38,8 +41,19 @@ final class Exchange {
         }
     }
 
-    static synchronized void report(MavenProject module, String key, Object value) {
-        String row = folderOf(module) + "\t" + key + "\t" + value.toString().replaceAll("[\t\r\n]+", " ") + "\n";
+    /** The other columns of a module's row in a setting. */
+    static Optional<String[]> row(String name, MavenProject module) {
+        String start = folderOf(module) + "\t";
+        return setting(name).stream()
+                .filter(row -> row.startsWith(start))
+                .map(row -> row.substring(start.length()).split("\t", -1))
+                .findFirst();
+    }
+
+    static synchronized void report(MavenProject module, String key, Object... values) {
+        String row = Stream.of(values)
+                .map(value -> value.toString().replaceAll("[\t\r\n]+", " "))
+                .collect(joining("\t", folderOf(module) + "\t" + key + "\t", "\n"));
         try {
             Files.write(FOLDER.resolve("facts"), row.getBytes(UTF_8), CREATE, APPEND);
         } catch (IOException e) {

@@ -10,6 +10,7 @@ import java.util.stream.Stream;
  * What Postage changed about a build in order to count its tests.
  *
  * @param oldJava the versions of Java that were replaced, because the agent does not run on them
+ * @param newerJava the versions of Java that tests were moved to, because the other side uses them
  * @param forked whether tests were moved out of Maven's own JVM
  * @param onOtherJdks the test tasks that were left out, because their module's first one uses another JDK
  * @param otherTests the goals or tasks that would run further tests
@@ -18,6 +19,7 @@ public record Adjustments(
         boolean counted,
         boolean withoutJacoco,
         List<String> oldJava,
+        List<String> newerJava,
         boolean forked,
         List<String> onOtherJdks,
         List<String> otherTests) {
@@ -25,7 +27,10 @@ public record Adjustments(
     /** What the user should know even if all went well. */
     public List<String> notes() {
         List<String> notes = new ArrayList<>();
-        if (!oldJava.isEmpty()) {
+        if (!newerJava.isEmpty()) {
+            notes.add("The two sides test on different JDKs. Both ran on Java " + PlainText.enumerated(newerJava)
+                    + ", so the effect of the JDK was not checked.");
+        } else if (!oldJava.isEmpty()) {
             notes.add("Tests for Java " + PlainText.enumerated(oldJava) + " ran on Java "
                     + Runtime.version().feature() + ", because the agent needs Java 17 or newer.");
         }
@@ -51,7 +56,8 @@ public record Adjustments(
                 + (counted ? ", and runs the tests with its agent" : "")
                 + (withoutJacoco ? ", without JaCoCo" : "")
                 + (forked ? ", in a forked JVM" : "")
-                + (oldJava.isEmpty()
+                + (newerJava.isEmpty() ? "" : ", on Java " + PlainText.enumerated(newerJava))
+                + (oldJava.isEmpty() || !newerJava.isEmpty()
                         ? ""
                         : ", on Java " + Runtime.version().feature() + " instead of " + PlainText.enumerated(oldJava))
                 + ".";

@@ -27,6 +27,7 @@ public final class Build {
     private final boolean scenarios;
     private final Secrets secrets;
     private final Cleanup cleanup;
+    private final TestJdks jdks = new TestJdks();
     private List<Path> changed = List.of();
     private boolean whole;
     private boolean first = true;
@@ -55,6 +56,11 @@ public final class Build {
      */
     public void limitTo(List<String> files) {
         changed = ChangedModules.of(files).stream().map(checkout::resolve).toList();
+    }
+
+    /** Whether earlier counts are outdated, because a later run needed a newer JDK. From then on, all runs use that one. */
+    public boolean movedToNewerJdk() {
+        return jdks.raised();
     }
 
     /** A text that changes with the way in which the project is built. It may contain secrets. */
@@ -101,7 +107,9 @@ public final class Build {
         }
         words.addAll(arguments);
         ExternalTool.Result output = tool.run(words, exchange);
-        return new BuildReader(tool, checkout, folder(), exchange.facts(), output, secrets).read();
+        BuildExchange.Facts facts = exchange.facts();
+        jdks.learn(facts);
+        return new BuildReader(tool, checkout, folder(), facts, output, secrets).read();
     }
 
     private void request(TestSelection tests) throws IOException {
@@ -116,6 +124,7 @@ public final class Build {
         exchange.set("whole", whole);
         if (tests.agent().isPresent()) {
             tests.agent().get().writeTo(exchange);
+            jdks.writeTo(exchange);
         }
     }
 

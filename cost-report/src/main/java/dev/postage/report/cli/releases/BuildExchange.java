@@ -20,6 +20,9 @@ import java.util.stream.Stream;
  *   <li>{@code folder}: only the modules in this folder are selected
  *   <li>{@code scenarios}: set if scenarios and cost tests are wanted
  *   <li>{@code whole}: set to build all modules, and with Maven to package them
+ *   <li>{@code newest-java}: the {@link TestJdks}, each as a module's folder, a version and an executable
+ *   <li>{@code class-path-goal}: a Maven goal that resolves a module's class path
+ *   <li>{@code tool-options}: the user's own {@code JAVA_TOOL_OPTIONS}, for the JVMs that Gradle starts
  * </ul>
  *
  * <p>The build appends rows to {@code facts}: a module's folder, a key and a value, separated by tabs. The keys are:
@@ -28,7 +31,8 @@ import java.util.stream.Stream;
  *   <li>{@code output}, {@code tests}, {@code classpath}, {@code declared}, {@code selected}: the {@link BuiltModule}
  *   <li>{@code unreached}, {@code counts}, {@code broken}, {@code crashed}: the {@link BuildResult}
  *   <li>{@code reports}, a folder of Surefire's reports, or {@code outcome}, with a test's class, name, status and message
- *   <li>{@code jacoco}, {@code old-java}, {@code forked}, {@code other-jdk}, {@code other-tests}: the {@link Adjustments}
+ *   <li>{@code java}: the version of a counted JVM, and with Maven its executable
+ *   <li>{@code jacoco}, {@code old-java}, {@code newer-java}, {@code forked}, {@code other-jdk}, {@code other-tests}: the {@link Adjustments}
  * </ul>
  */
 record BuildExchange(Path folder) {

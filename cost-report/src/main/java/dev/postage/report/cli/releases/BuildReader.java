@@ -58,6 +58,7 @@ record BuildReader(
                         facts.has("counts"),
                         facts.has("jacoco"),
                         facts.values("old-java"),
+                        facts.values("newer-java"),
                         facts.has("forked"),
                         facts.values("other-jdk"),
                         facts.values("other-tests")),

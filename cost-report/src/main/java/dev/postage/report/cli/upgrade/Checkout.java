@@ -128,6 +128,11 @@ final class Checkout {
                                         .toList())));
     }
 
+    /** See {@link Build#movedToNewerJdk}. */
+    boolean movedToNewerJdk() {
+        return build.movedToNewerJdk();
+    }
+
     /** See {@link Build#description}. */
     String description() {
         return build.description();

@@ -131,6 +131,12 @@ final class CommitComparison {
                 ? Optional.empty()
                 : Optional.of(counter(base).count(List.of()));
         SavedSuites before = cached.isPresent() ? cached.get() : save(base, counted.orElseThrow());
+        judge(before, counted, checkout.movedToNewerJdk() ? counter(now).count(List.of()) : suites);
+    }
+
+    /** @param counted the base's run; empty if its counts came from the cache */
+    private void judge(SavedSuites before, Optional<CountedSuites> counted, CountedSuites suites)
+            throws LimitException, IOException, InterruptedException {
         reports.putAll(new SuiteComparison(base.name(), before, suites, options.limits(), options.strict())
                 .reports(counter(now), folder));
         Stream.concat(Stream.of(suites), counted.stream())
@@ -139,6 +145,7 @@ final class CommitComparison {
         uncheckedModules.addAll(before.troubles().keySet());
         notes.addAll(new ComparisonNotes(base.name(), before, counted, suites).sentences());
         notes.addAll(suites.build().adjustments().notes());
+        counted.ifPresent(side -> notes.addAll(side.build().adjustments().notes()));
         if (!new Account(ReportDocument.merged(reports)).uncheckedMethods().isEmpty()) {
             suites.build().adjustments().howToRunOtherTests().ifPresent(notes::add);
         }

@@ -5,12 +5,14 @@ import dev.postage.report.baseline.SuiteBaseline;
 import dev.postage.report.cli.releases.BuildResult;
 import dev.postage.report.cost.code.ChangedMethods;
 import dev.postage.report.cost.code.CodeChange;
+import dev.postage.report.cost.code.CompiledClass;
 import dev.postage.report.cost.code.Inventory;
 import dev.postage.report.cost.code.ProjectCode;
 import dev.postage.report.cost.code.Renames;
 import dev.postage.report.cost.code.SavedCode;
 import dev.postage.report.cost.code.SavedMethod;
 import dev.postage.report.measure.suite.SuiteGate;
+import dev.postage.report.runs.SourceNames;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,8 +21,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
@@ -92,19 +97,32 @@ record SavedSuites(
         return all;
     }
 
-    /** The {@link ChangedMethods} of the whole project since this commit. */
-    List<CodeChange> changedMethods(CountedSuites now) {
+    /** The {@link ChangedMethods} of the whole project since this commit. Of the classes that share a name, one that has changed is compared. */
+    List<CodeChange> changedMethods(Map<String, List<CompiledClass>> now) {
         SortedMap<String, List<SavedMethod>> all = new TreeMap<>();
-        methods.values()
-                .forEach(classes -> classes.forEach((name, saved) -> all.put(
-                        name,
-                        saved.stream()
-                                .map(method -> SavedMethod.outline(method.name(), "", method.digest()))
-                                .toList())));
-        ProjectCode code = ProjectCode.ofBuild(
-                now.classes().values().stream().flatMap(List::stream).toList());
+        Map<String, CompiledClass> compiled = new TreeMap<>();
+        Set<String> modules = new TreeSet<>(methods.keySet());
+        modules.addAll(now.keySet());
+        for (String module : modules) {
+            List<CompiledClass> classes = now.getOrDefault(module, List.of());
+            Map<String, List<Method>> earlier = methods.getOrDefault(module, Map.of());
+            Map<String, List<Method>> later = methods(ProjectCode.ofBuild(classes));
+            Predicate<String> changed =
+                    name -> later.containsKey(name) && !later.get(name).equals(earlier.get(name));
+            earlier.forEach((name, saved) ->
+                    all.merge(name, outlines(saved), (other, own) -> changed.test(name) ? own : other));
+            classes.forEach(type -> compiled.merge(
+                    type.name(), type, (other, own) -> changed.test(SourceNames.stable(type.name())) ? own : other));
+        }
+        ProjectCode code = ProjectCode.ofBuild(List.copyOf(compiled.values()));
         SavedCode before = new SavedCode(Collections.emptySortedMap(), new Inventory(all, true));
         return ChangedMethods.between(new Renames(before, code).code(), code);
+    }
+
+    private static List<SavedMethod> outlines(List<Method> methods) {
+        return methods.stream()
+                .map(method -> SavedMethod.outline(method.name(), "", method.digest()))
+                .toList();
     }
 
     /** Without the modules that another build has skipped. */

@@ -112,10 +112,12 @@ final class SuiteCache {
         }
     }
 
-    /** Stores the saved form of a commit's counts, unless some are missing. */
+    /** Stores the saved form of a commit's counts, unless some are missing or the other side has chosen their JDK. */
     void add(Commit commit, String build, Map<String, List<Jar>> libraries, CountedSuites counted, SavedSuites saved)
             throws LaunchException, IOException, InterruptedException {
-        if (saved.troubles().isEmpty() && counted.lackingCounts().isEmpty()) {
+        if (saved.troubles().isEmpty()
+                && counted.lackingCounts().isEmpty()
+                && counted.build().adjustments().newerJava().isEmpty()) {
             String key = key(commit, build, libraries, counted);
             added.add(key);
             results.add(

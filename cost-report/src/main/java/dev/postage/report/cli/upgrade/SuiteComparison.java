@@ -67,7 +67,7 @@ record SuiteComparison(String base, SavedSuites before, CountedSuites now, List<
     /** Any module's tests may run a changed method. Each gets those that it has checked, and the first also gets the rest. */
     private void addChangedMethods(Map<String, JudgedSuite> verdicts) {
         List<CodeChange> changed = SuiteBooks.withoutStartup(
-                before.changedMethods(now), now.suites().values());
+                before.changedMethods(now.classes()), now.suites().values());
         String first = verdicts.keySet().iterator().next();
         verdicts.replaceAll((module, judged) -> {
             Set<MethodKey> checked = judged.account().checkedCode(judged.tests());

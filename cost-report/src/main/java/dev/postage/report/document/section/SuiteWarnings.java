@@ -196,8 +196,9 @@ record SuiteWarnings(TestSuite suite, boolean upgrade) {
                 "test",
                 "Ran in several JVMs, whose counts are added up: %s. Files from an earlier build are included too, so"
                         + " delete them first.",
-                names(test ->
-                        test.first().runs() > 1 && !test.method().className().isEmpty()));
+                names(test -> !upgrade
+                        && test.first().runs() > 1
+                        && !test.method().className().isEmpty()));
         addList(
                 notes,
                 "file",
