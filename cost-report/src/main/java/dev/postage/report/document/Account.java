@@ -96,7 +96,7 @@ public record Account(ReportDocument report) {
         return methods(method -> true);
     }
 
-    /** Those that no checked row of any suite ran, and that no compared scenario lists among its methods. */
+    /** Those that no checked row of any suite ran, and that no compared scenario lists among its methods or blames. */
     public List<ChangedCode> uncheckedMethods() {
         Set<ChangedCode> checked = Set.copyOf(methods(Checked.Method::checked));
         Set<MethodKey> inScenarios = report.measured().stream()
@@ -109,7 +109,15 @@ public record Account(ReportDocument report) {
                                 .map(MethodGrowth::method)))
                 .collect(Collectors.toSet());
         return methods(method -> !checked.contains(method.code())
-                && !inScenarios.contains(method.code().key()));
+                && !inScenarios.contains(method.code().key())
+                && !isBlamedInAScenario(method.code().key()));
+    }
+
+    private boolean isBlamedInAScenario(MethodKey method) {
+        return report.measured().stream()
+                .flatMap(measured -> measured.culprits().lines().stream())
+                .anyMatch(line -> line.className().equals(method.className())
+                        && line.method().equals(method.name()));
     }
 
     private List<ChangedCode> methods(Predicate<Checked.Method> chosen) {

@@ -4,6 +4,7 @@ import dev.postage.report.cost.Amount;
 import dev.postage.report.cost.BackgroundCost;
 import dev.postage.report.cost.MetricId;
 import dev.postage.report.cost.lines.LineCost;
+import dev.postage.report.runs.Counts;
 import dev.postage.report.verdict.AcceptLine;
 import dev.postage.report.verdict.Culprits;
 import dev.postage.report.verdict.LargeGrowth;
@@ -86,16 +87,25 @@ record Excess(String row, List<String> causes, MetricId metric, LimitCheck check
     /** The methods whose lines would break the limit on their own, or else that of the first line. */
     private static List<String> causes(Culprits culprits, LimitCheck check) {
         List<LineCost> lines = culprits.compared() && !culprits.incomplete() ? culprits.lines() : List.of();
-        List<LineCost> large =
-                lines.stream().filter(line -> breaksAlone(line, check)).toList();
+        List<LineCost> large = lines.stream()
+                .filter(line -> breaksAlone(growthOfMethod(line, lines), check))
+                .toList();
         return (large.isEmpty() ? lines.stream().limit(1) : large.stream())
                 .map(line -> AcceptLine.nameOf(line.className(), Optional.of(line.method())))
                 .toList();
     }
 
-    private static boolean breaksAlone(LineCost line, LimitCheck check) {
+    private static Counts growthOfMethod(LineCost line, List<LineCost> all) {
+        return all.stream()
+                .filter(other -> other.className().equals(line.className())
+                        && other.method().equals(line.method()))
+                .map(LineCost::counts)
+                .reduce(Counts.ZERO, Counts::plus);
+    }
+
+    private static boolean breaksAlone(Counts growth, LimitCheck check) {
         Amount before = check.before().orElseThrow();
-        long total = before.difference() + check.limit().measure().id().of(line.counts());
+        long total = before.difference() + check.limit().measure().id().of(growth);
         return check.allowed()
                 .filter(allowed -> !allowed.permits(new Amount(total, before.messages())))
                 .isPresent();

@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Properties;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -28,6 +29,10 @@ public final class Secrets {
 
     /** A program may print just one part of a URL or of a list of settings. */
     private static final Pattern SETTING = Pattern.compile("(?<![\\w.-])([\\w.-]++)=([^\\s,;&]+)");
+
+    /** As in a properties, YAML or JSON file, or among options. */
+    private static final Pattern ASSIGNMENT = Pattern.compile(
+            "(?<![\\w.-])(?=([\\w.-]++)[\"']?[ \\t]*+[=:][ \\t]*+(?:[\"']([^\"'\\n]++)|([^\\s\"']++)))");
 
     private static final Pattern PASSWORD = Pattern.compile("(?:://[^\\s:/]*:|jdbc:oracle:\\w+:\\w+/)(\\S+)@");
     private static final Pattern JVM_OPTION = Pattern.compile("-(D|X|javaagent:|agent).*", Pattern.DOTALL);
@@ -71,7 +76,7 @@ public final class Secrets {
         return secrets.addJavaArguments(words.subList(Math.min(end + 1, words.size()), words.size()));
     }
 
-    /** The secrets that a build tool may print: those in JVM options, and in variables whose names suggest one. */
+    /** The secrets that a build tool may print: those in JVM options, and in variables or their settings whose names suggest one. */
     public static Secrets inEnvironment(Map<String, String> environment, Path directory) {
         Secrets secrets = new Secrets(directory);
         IndirectOptions.inVariables(environment).forEach(secrets::addOption);
@@ -79,6 +84,7 @@ public final class Secrets {
             if (Redaction.suggestsSecret(name)) {
                 secrets.addInherited(name, value);
             }
+            secrets.addCredentials(value);
         });
         return secrets;
     }
@@ -135,6 +141,17 @@ public final class Secrets {
         SETTING.matcher(text).results().forEach(setting -> addWhole(setting.group(1), setting.group(2)));
         PASSWORD.matcher(text).results().forEach(url -> addWhole("password", url.group(1)));
         return this;
+    }
+
+    /** Adds the passwords of URLs, and the values whose names suggest a secret. */
+    public void addCredentials(String text) {
+        ASSIGNMENT
+                .matcher(text)
+                .results()
+                .filter(setting -> Redaction.suggestsSecret(setting.group(1)))
+                .forEach(setting ->
+                        addInherited(setting.group(1), Objects.requireNonNullElse(setting.group(2), setting.group(3))));
+        PASSWORD.matcher(text).results().forEach(url -> addInherited("password", url.group(1)));
     }
 
     private Secrets addJavaArguments(List<String> words) {

@@ -61,6 +61,10 @@ final class CompareGradleIT {
         shop.write("gradlew", "exec " + gradle + " \"$@\"");
         shop.write("tool/build.gradle", """
                 java.toolchain.languageVersion = JavaLanguageVersion.of(11)
+                test {
+                    systemProperty 'jdk', javaLauncher.get().metadata.languageVersion.asInt()
+                    doFirst { jvmArgs = ['-Dshop=open'] }
+                }
                 sourceSets { slowTest { compileClasspath += main.runtimeClasspath; runtimeClasspath += main.runtimeClasspath } }
                 tasks.register('slowTest', Test) {
                     testClassesDirs = sourceSets.slowTest.output.classesDirs
@@ -80,6 +84,31 @@ final class CompareGradleIT {
         shop.commit();
         shop.write("tool/build.gradle", "java.toolchain.languageVersion = JavaLanguageVersion.of(21)");
         assertThat(shop.compareIn("tool").ends(0).out()).contains("Both ran on Java 21", "1 pass");
+    }
+
+    @Test
+    void leavesAloneTheTasksThatGradleTestDoesNotRun() throws Exception {
+        shop.write(
+                "app/build.gradle",
+                "tasks.register('stagingTest', Test) { providers.gradleProperty('stagingUrl').get() }");
+        shop.write("tool/build.gradle", """
+                test.enabled = false
+                tasks.register('slowTest', Test) {
+                    testClassesDirs = sourceSets.test.output.classesDirs
+                    classpath = sourceSets.test.runtimeClasspath
+                }
+                """);
+        shop.commit();
+        assertThat(shop.compareIn(".").ends(0).out()).contains("1 test or listener (app): 1 pass");
+    }
+
+    @Test
+    void keepsTheProjectsNameAndNamesAChangedIncludedBuild() throws Exception {
+        shop.write("settings.gradle", "assert rootProject.name == 'shop'; include 'core', 'app'; includeBuild 'tool'");
+        shop.write("tool/settings.gradle", "");
+        shop.commit();
+        shop.till("tool", MANY);
+        assertThat(shop.compareIn(".").ends(0).out()).contains("their own tests were NOT CHECKED: tool.");
     }
 
     @Test

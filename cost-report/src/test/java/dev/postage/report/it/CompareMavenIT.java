@@ -158,6 +158,18 @@ final class CompareMavenIT {
     }
 
     @Test
+    void followsARenamedModule() throws Exception {
+        shop.test("tool", "test", "BrokenTest", "throw new Error();");
+        shop.commit();
+        shop.till("tool", MANY);
+        Files.move(shop.folder().resolve("shop/tool"), shop.folder().resolve("shop/kit"));
+        shop.write("pom.xml", PARENT.replace("tool", "kit"));
+        assertThat(shop.compareIn(".").ends(3).out())
+                .contains("tool.Till.add(Till.java:4)")
+                .doesNotContain("any more");
+    }
+
+    @Test
     void addsUpTheExecutionsOfAModuleWithoutAWarning() throws Exception {
         plugins("tool", plugin("maven-surefire-plugin", "3.5.4", execution("test")));
         shop.commit();
@@ -226,6 +238,69 @@ final class CompareMavenIT {
     }
 
     @Test
+    void hidesTheSecretsOfIncludedFiles() throws Exception {
+        shop.write(".gitignore", ".env");
+        shop.write(
+                "tool/.env",
+                "COLOUR=turquoise\nAPI_TOKEN=hunter2-one\npassword: 'two hunter2'\nDB=pg://ann:hunter2@db");
+        shop.test(
+                "tool",
+                "test",
+                "LoginTest",
+                "throw new Error(\"\" + java.nio.file.Files.readAllLines(java.nio.file.Path.of(\".env\")));");
+        shop.commit();
+        String out = shop.compareIn("tool", "--include", ".env").ends(0).out();
+        assertThat(List.of(out, ShopProject.logNamedIn(out)))
+                .allSatisfy(text -> assertThat(text).contains("turquoise").doesNotContain("hunter2"));
+    }
+
+    @Test
+    void acceptsNoSecondRegressionThatOnlyMakesOtherCodeDoMore() throws Exception {
+        String code = """
+                package tool;
+                class Memo {
+                    static int kept;
+                    static int get() { if (kept == 0) kept = sum(); return kept; }
+                    static int sum() { int sum = 0; for (int i = 0; i < 500; i++) sum += i; return sum; }
+                }
+                class Stock {
+                    static final java.util.Collection<Integer> ALL = new java.util.HashSet<>();
+                    static { for (int i = 0; i < 100; i++) ALL.add(i); }
+                    static boolean has() { return ALL.contains(99); }
+                }
+                class Label { static int width() { return "red".length(); } }
+                """;
+        shop.write("tool/src/main/java/tool/Memo.java", code);
+        shop.test(
+                "tool",
+                "test",
+                "TillTest",
+                "for (int i = 0; i < 99; i++) { Till.add(); Memo.get(); Stock.has(); Label.width(); }");
+        shop.commit();
+        shop.commitOnBranch("Postage-Accept: tool.Till#add +99000%");
+        shop.till("tool", 1_000);
+        shop.write(
+                "tool/src/main/java/tool/Memo.java",
+                code.replace("if (kept == 0)", "")
+                        .replace("HashSet", "ArrayList")
+                        .replace("red", "blue"));
+        assertThat(shop.compareIn("tool").ends(3).out())
+                .contains("Postage-Accept: tool.Memo#get", "Postage-Accept: tool.Stock#<clinit>")
+                .doesNotContain("tool.Label#");
+    }
+
+    @Test
+    void acceptsNoLibraryUpgradeAlongWithAMethod() throws Exception {
+        useLibrary(1, "text.isEmpty()");
+        shop.test("tool", "test", "TillTest", "for (int i = 0; i < 99; i++) { Till.add(); sku.Sku.valid(\"ab\"); }");
+        shop.commit();
+        shop.commitOnBranch("Postage-Accept: tool.Till#add +99000%");
+        shop.till("tool", 100);
+        useLibrary(2, "text.matches(\"a+b\")");
+        assertThat(shop.compareIn("tool").ends(3).out()).contains("Postage-Accept: sku-2.jar");
+    }
+
+    @Test
     void measuresScenariosBesideTests() throws Exception {
         plugins("tool", plugin("maven-jar-plugin", "3.4.2", ""));
         shop.write(
@@ -238,6 +313,17 @@ final class CompareMavenIT {
         shop.till("tool", MANY);
 
         assertThat(shop.compareIn("tool").ends(3).out()).contains("checkout", "TillTest.adds");
+    }
+
+    private void useLibrary(int version, String check) throws Exception {
+        shop.write(
+                "../Sku.java",
+                "package sku; public class Sku { public static boolean valid(String text) { return " + check + "; } }");
+        shop.sh("cd .. && javac --release 11 -d . Sku.java && jar cf sku-" + version + ".jar sku");
+        String dependency =
+                "<dependency><groupId>sku</groupId><artifactId>sku</artifactId><version>%d</version><scope>system</scope><systemPath>%s/sku-%1$d.jar</systemPath></dependency>"
+                        .formatted(version, shop.folder());
+        shop.write("tool/pom.xml", MODULE.formatted("tool", dependency, ""));
     }
 
     private void plugins(String module, String plugins) throws IOException {

@@ -16,6 +16,7 @@ import java.util.stream.Stream;
 record ShopProject(Path folder) {
     static final int FEW = 10;
     static final int MANY = 1_000_000;
+    private static final String COMMIT = "git -c user.name=Ann -c user.email=ann@acme.example commit -qm";
 
     /** A JDK that is too old for the agent. */
     static Path java11() {
@@ -55,8 +56,15 @@ record ShopProject(Path folder) {
     }
 
     void commit() throws Exception {
-        String script =
-                "git init -q -b main && git add . && git -c user.name=Ann -c user.email=ann@acme.example commit -qm Start";
+        sh("git init -q -b main && git add . && " + COMMIT + " Start");
+    }
+
+    /** Commits nothing but a message, on a branch. */
+    void commitOnBranch(String message) throws Exception {
+        sh("git checkout -qB topic && " + COMMIT + " '" + message + "' --allow-empty");
+    }
+
+    void sh(String script) throws Exception {
         Process git = new ProcessBuilder("sh", "-c", script)
                 .directory(folder.resolve("shop").toFile())
                 .start();

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -29,18 +30,19 @@ public final class Build {
     private final Cleanup cleanup;
     private final TestJdks jdks = new TestJdks();
     private List<Path> changed = List.of();
+    private Optional<Path> folder = Optional.empty();
     private boolean whole;
     private boolean first = true;
 
     /**
-     * @param checkout the root of the checkout; temporary files go beside it
+     * @param checkout the root of the checkout; temporary files go beside its parent
      * @param arguments the user's, for the build tool
      * @param scenarios whether to build what scenarios and cost tests need
      */
     public Build(WorkingCopy repository, Path checkout, List<String> arguments, boolean scenarios, Cleanup cleanup) {
         this.repository = repository;
         this.checkout = checkout;
-        this.exchange = new BuildExchange(checkout.resolveSibling("exchange"));
+        this.exchange = new BuildExchange(checkout.getParent().resolveSibling("exchange"));
         this.arguments = List.copyOf(arguments);
         this.scenarios = scenarios;
         this.secrets = Secrets.inEnvironment(System.getenv(), checkout)
@@ -74,6 +76,9 @@ public final class Build {
      * @throws LaunchException if there is no build file, or the tool cannot be started
      */
     public BuildResult run(TestSelection tests) throws LaunchException, IOException, InterruptedException {
+        if (first) {
+            repository.included().addTo(secrets);
+        }
         BuildResult lean = runOnce(tests);
         boolean mayNeedMore = first
                 && broken(lean) > 0
@@ -132,12 +137,13 @@ public final class Build {
         return Files.isRegularFile(folder().resolve("pom.xml"));
     }
 
-    /** The user's folder, or the nearest above it that has a build file. */
+    /** The user's folder, or the nearest above it that has a build file. The first side decides, because it names the modules. */
     private Path folder() throws LaunchException {
-        return Stream.iterate(
-                        checkout.resolve(repository.prefix()), folder -> folder.startsWith(checkout), Path::getParent)
-                .filter(folder -> FILES.stream().map(folder::resolve).anyMatch(Files::isRegularFile))
-                .findFirst()
+        folder = folder.or(() -> Stream.iterate(
+                        checkout.resolve(repository.prefix()), place -> place.startsWith(checkout), Path::getParent)
+                .filter(place -> FILES.stream().map(place::resolve).anyMatch(Files::isRegularFile))
+                .findFirst());
+        return folder.filter(Files::isDirectory)
                 .orElseThrow(() -> new LaunchException(
                         "there is no pom.xml, build.gradle or settings.gradle in this folder or above it."
                                 + " Run the command in a Maven or Gradle project that exists on both sides"));

@@ -8,8 +8,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Tells from the paths of changed files which modules they belong to. */
-final class ChangedModules {
+public final class ChangedModules {
     private static final Pattern SOURCE = Pattern.compile("(?:(.*?)/)??src/.*", Pattern.DOTALL);
+    private static final Pattern MAIN_CODE =
+            Pattern.compile("((?:(?!src/)[^/]+/)*[^/]+)/src/main/.*\\.(java|kt|groovy|scala)");
     private static final Pattern PROSE = Pattern.compile(".*\\.(md|adoc|rst)|\\.github/.*");
 
     private ChangedModules() {}
@@ -29,5 +31,15 @@ final class ChangedModules {
             }
         }
         return List.copyOf(folders);
+    }
+
+    /** The folders below the root whose main code has changed. */
+    public static List<String> withMainCode(List<String> files) {
+        return files.stream()
+                .map(MAIN_CODE::matcher)
+                .filter(Matcher::matches)
+                .map(code -> code.group(1))
+                .distinct()
+                .toList();
     }
 }

@@ -2,8 +2,10 @@ package dev.postage.report.cli.releases;
 
 import dev.postage.report.cli.session.UsageException;
 import dev.postage.report.launch.LaunchException;
+import dev.postage.report.launch.Secrets;
 import java.io.File;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
@@ -21,6 +23,9 @@ record IncludedFiles(Path root, Set<Path> paths) {
     private static final String[] WRAPPERS = {
         "mvnw", "mvnw.cmd", ".mvn/wrapper", "gradlew", "gradlew.bat", "gradle/wrapper"
     };
+
+    /** A larger file holds data rather than settings. */
+    private static final long MAX_SETTINGS_BYTES = 64 << 10;
 
     /**
      * Finds the build's wrappers, and what the patterns match.
@@ -68,6 +73,15 @@ record IncludedFiles(Path root, Set<Path> paths) {
                 }
             } catch (IOException e) {
                 throw new LaunchException("cannot copy " + path + " into the checkout: " + e.getMessage());
+            }
+        }
+    }
+
+    /** Files are often ignored because they hold credentials. */
+    void addTo(Secrets secrets) throws IOException {
+        for (Path file : paths.stream().map(root::resolve).toList()) {
+            if (Files.isRegularFile(file) && Files.size(file) <= MAX_SETTINGS_BYTES) {
+                secrets.addCredentials(new String(Files.readAllBytes(file), StandardCharsets.UTF_8));
             }
         }
     }

@@ -134,6 +134,10 @@ public final class WorkingCopy {
         included = IncludedFiles.find(usersGit.in(root.resolve(prefix)), root, patterns);
     }
 
+    IncludedFiles included() {
+        return included;
+    }
+
     /** A text that changes with the included files. It could confirm a guess at a secret in them, so it must not be stored. */
     public String includedDigest() throws IOException {
         return included.digest();

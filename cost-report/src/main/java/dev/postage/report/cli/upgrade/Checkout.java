@@ -3,6 +3,7 @@ package dev.postage.report.cli.upgrade;
 import dev.postage.report.cli.releases.Build;
 import dev.postage.report.cli.releases.BuildResult;
 import dev.postage.report.cli.releases.BuiltModule;
+import dev.postage.report.cli.releases.ChangedModules;
 import dev.postage.report.cli.releases.Jar;
 import dev.postage.report.cli.releases.TestSelection;
 import dev.postage.report.cli.releases.WorkingCopy;
@@ -15,6 +16,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -39,7 +41,9 @@ final class Checkout {
      */
     Checkout(WorkingCopy repository, Path folder, CommitOptions options, Cleanup cleanup, Consumer<String> steps) {
         this.repository = repository;
-        this.root = folder.resolve("project");
+        // Gradle names a project after its folder
+        this.root = folder.resolve("checkout")
+                .resolve(Objects.toString(repository.root().getFileName(), "project"));
         this.build = new Build(
                 repository, root, options.buildArguments(), options.subject() != CommitOptions.Subject.TESTS, cleanup);
         this.steps = steps;
@@ -48,6 +52,16 @@ final class Checkout {
     /** From now on, skips the modules that the difference between two commits cannot reach. */
     void limitToChange(Commit base, Commit now) throws LaunchException, InterruptedException {
         build.limitTo(repository.changedFiles(base.hash(), now.hash()));
+    }
+
+    /** The folders with changed code that the build of {@code now} does not know, such as an included build's. */
+    List<String> changedElsewhere(Commit base, Commit now) throws LaunchException, IOException, InterruptedException {
+        switchTo(now);
+        return ChangedModules.withMainCode(repository.changedFiles(base.hash(), now.hash())).stream()
+                .filter(folder -> Files.isDirectory(root.resolve(folder)))
+                .filter(folder -> builds.get(now).modules().stream()
+                        .noneMatch(module -> module.folder().equals(root.resolve(folder))))
+                .toList();
     }
 
     /** From now on, skips no module. */
@@ -108,13 +122,14 @@ final class Checkout {
         } else {
             steps.accept("checking out " + commit.name());
             commits.add(commit);
+            Files.createDirectories(root.getParent());
             repository.checkOut(commit.hash(), root);
             repository.missingFiles().ifPresent(advice -> advice.lines().forEach(notes::add));
         }
     }
 
     private Path aside(Commit commit) {
-        return root.resolveSibling("side-" + commits.indexOf(commit));
+        return root.getParent().resolveSibling("side-" + commits.indexOf(commit));
     }
 
     /** The libraries of each module, without the project's own code; empty unless the commit was built. */

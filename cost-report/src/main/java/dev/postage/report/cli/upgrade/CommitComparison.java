@@ -72,6 +72,8 @@ final class CommitComparison {
                                         + " To write a first scenario, see: " + setupHelp
                                 : "nothing was measured. " + String.join(" ", notes));
             }
+            ComparisonNotes.outsideTheBuild(checkout.changedElsewhere(base, now))
+                    .ifPresent(notes::add);
             return document();
         } catch (IOException | UncheckedIOException | DocumentException e) {
             throw new LaunchException("a file of the build cannot be read: " + e.getMessage());
@@ -131,7 +133,10 @@ final class CommitComparison {
                 ? Optional.empty()
                 : Optional.of(counter(base).count(List.of()));
         SavedSuites before = cached.isPresent() ? cached.get() : save(base, counted.orElseThrow());
-        judge(before, counted, checkout.movedToNewerJdk() ? counter(now).count(List.of()) : suites);
+        judge(
+                new MovedTests(before, suites).followed(),
+                counted,
+                checkout.movedToNewerJdk() ? counter(now).count(List.of()) : suites);
     }
 
     /** @param counted the base's run; empty if its counts came from the cache */

@@ -51,6 +51,11 @@ record ComparisonNotes(String base, SavedSuites before, Optional<CountedSuites> 
                 .toList();
     }
 
+    static Optional<String> outsideTheBuild(List<String> folders) {
+        return sentence(
+                "Changed, but outside this build, so their own tests were NOT CHECKED:", "folder", folders.stream());
+    }
+
     /** One failure often takes other modules with it, so only the first is explained. */
     private Optional<String> troubles() {
         Map<String, String> all = new LinkedHashMap<>();

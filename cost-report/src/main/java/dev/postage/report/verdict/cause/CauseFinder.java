@@ -1,13 +1,10 @@
 package dev.postage.report.verdict.cause;
 
-import dev.postage.report.cost.code.CodeChange;
 import dev.postage.report.verdict.JudgedSuite;
 import dev.postage.report.verdict.JudgedTest;
 import dev.postage.report.verdict.Waiver;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 
 /** Applies the rules to each row that has grown, and either waives its default limits or lists it under a change. */
 final class CauseFinder {
@@ -20,7 +17,7 @@ final class CauseFinder {
         RequestRules requests = new RequestRules(evidence, checked, size);
         Blame blame = new Blame(evidence.reach());
         List<JudgedTest> rows = new ArrayList<>();
-        Map<CodeChange, Boolean> contributes = new HashMap<>();
+        Contributors contributors = new Contributors(evidence, compared);
         for (JudgedTest test : checked.tests()) {
             if (test.grown().isEmpty() || !test.comparesOwnCost()) {
                 rows.add(test);
@@ -28,11 +25,10 @@ final class CauseFinder {
             }
             OwnGrowth row = OwnGrowth.of(test);
             Finding finding = row.isRequest() ? requests.judge(row) : tests.judge(row);
-            List<CodeChange> contributors = finding.rivals()
-                    .filter(change -> contributes.computeIfAbsent(
-                            change, any -> evidence.suspect(change, compared).contributes()))
-                    .toList();
-            rows.add(finding.waiver().map(Waiver::reason).map(test::waived).orElse(test.grownBy(contributors)));
+            rows.add(finding.waiver()
+                    .map(Waiver::reason)
+                    .map(test::waived)
+                    .orElse(test.grownBy(contributors.of(finding))));
             blame.add(row, finding.suspects());
         }
         return checked.explained(

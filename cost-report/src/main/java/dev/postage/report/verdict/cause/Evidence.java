@@ -6,6 +6,7 @@ import dev.postage.report.cost.TestCost;
 import dev.postage.report.cost.code.CodeChange;
 import dev.postage.report.cost.code.CodeDiff;
 import dev.postage.report.runs.Counts;
+import dev.postage.report.runs.SourceNames;
 import dev.postage.report.verdict.JudgedSuite;
 import dev.postage.report.verdict.JudgedTest;
 import dev.postage.report.verdict.Waiver;
@@ -115,5 +116,21 @@ final class Evidence {
                         .toList(),
                 cost.instructions() > 0,
                 change.costBefore().filter(before -> wholeSuite).map(cost::minus));
+    }
+
+    /** How much more the methods of a class cost in these rows, without their callees; zero if the baseline cannot tell. */
+    Counts growthOfClass(String name, List<OwnGrowth> rows) {
+        Counts cost = SuiteCost.methodCosts(
+                        rows.stream().map(row -> row.test().cost()).toList())
+                .entrySet()
+                .stream()
+                .filter(method -> method.getKey().className().equals(name))
+                .map(Map.Entry::getValue)
+                .reduce(Counts.ZERO, Counts::plus);
+        return baseline.code().classes().getOrDefault(SourceNames.stable(name), List.of()).stream()
+                .flatMap(method -> method.cost().stream())
+                .reduce(Counts::plus)
+                .map(cost::minus)
+                .orElse(Counts.ZERO);
     }
 }

@@ -31,10 +31,23 @@ record Suspect(CodeChange change, List<OwnGrowth> tests, boolean ran, Optional<C
     /** Whether it has a part in its tests' growth, even if another change gets the blame. A new method counts as part of its caller. */
     boolean contributes() {
         List<OwnGrowth> grown = grown();
-        boolean edited = change.kind() == CodeChange.Kind.CHANGED && !change.ofTests();
+        boolean edited = isEditedMainCode();
         boolean doubled = selfGrowth.isPresent() && Blame.hasDoubled(change, selfGrowth.get());
+        // a library's added work may all be in the JDK, so only the very same cost clears it
+        boolean otherLibraryCode = change.kind() == CodeChange.Kind.LIBRARY
+                && selfGrowth.filter(growth -> growth.instructions() == 0).isEmpty();
         return (edited && ran && (doubled || isEvident()))
+                || (otherLibraryCode && ran && isEvident())
                 || ((edited || change.kind() == CodeChange.Kind.LIBRARY) && accountsFor(grown, 0.05));
+    }
+
+    /** Whether it may have made other code do more, as a lost cache or an initialiser that builds another collection does. */
+    boolean contributesThroughClass(Counts classGrowth) {
+        return isEditedMainCode() && (isEvident() || share(classGrowth, grown()) >= 0.05);
+    }
+
+    private boolean isEditedMainCode() {
+        return change.kind() == CodeChange.Kind.CHANGED && !change.ofTests();
     }
 
     /** Whether most of several tests grew, or its own cost in this one is enough to be half of that test's growth. */
