@@ -38,6 +38,9 @@ final class OwnObjects {
     static Map<String, Size> reachableFrom(List<Class<?>> roots, Object held, Instrumentation vm) {
         OwnObjects walk = new OwnObjects(vm);
         walk.push(held);
+        // a run that misses the class cache loads more of the agent, which can make these tables grow
+        walk.pushLoaderField("classes");
+        walk.pushLoaderField("parallelLockMap");
         for (Class<?> root : roots) {
             walk.pushStatics(root);
         }
@@ -50,6 +53,10 @@ final class OwnObjects {
             sizes.put(type.getKey(), new Size(type.getValue().objects, type.getValue().bytes));
         }
         return sizes;
+    }
+
+    private void pushLoaderField(String name) {
+        push(UNSAFE.getReference(OwnObjects.class.getClassLoader(), UNSAFE.objectFieldOffset(ClassLoader.class, name)));
     }
 
     private void pushStatics(Class<?> root) {
