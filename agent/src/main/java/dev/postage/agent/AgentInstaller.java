@@ -100,8 +100,10 @@ final class AgentInstaller {
             AgentCompilation.limitToFirstCompiler(instrumentation, options.out());
         }
         LibraryCheck libraries = new LibraryCheck(options.pinned());
-        Optional<Hooks> hooks =
-                options.requests() ? Optional.of(new Hooks(options.requestThreads(), libraries)) : Optional.empty();
+        PostageRequests.rowsVersion = options.rowsVersion();
+        Optional<Hooks> hooks = options.requests()
+                ? Optional.of(new Hooks(options.requestThreads(), options.rowsVersion(), libraries))
+                : Optional.empty();
         LiveSnapshots snapshots = new LiveSnapshots(
                 options.out(), options.snapshotSeconds(), !options.tests().isEmpty());
         if (hooks.isPresent()) {

@@ -3,6 +3,7 @@ package dev.postage.agent;
 import dev.postage.agent.collect.LiveSnapshots;
 import dev.postage.agent.instrument.CountingUnit;
 import dev.postage.agent.instrument.DeliveryPoint;
+import dev.postage.agent.library.request.Hooks;
 import dev.postage.agent.metrics.ExtraMetrics;
 import dev.postage.agent.sites.BuiltInMetric;
 import java.nio.file.Path;
@@ -14,7 +15,7 @@ import java.util.regex.Pattern;
 /** Splits the text of the {@link AgentOptions} into keys and values, and collects them. */
 final class OptionParser {
     private static final String VALID =
-            "valid keys are out (required), delivery, test, apart, requests, snapshots, inside, follow, expect, metrics, retained, dumps, threads, exclude, pin, unit, tree, lines, warmup, woven, jdk, startup, clock, date, timeouts, contacts and hold";
+            "valid keys are out (required), delivery, test, apart, requests, rows, snapshots, inside, follow, expect, metrics, retained, dumps, threads, exclude, pin, unit, tree, lines, warmup, woven, jdk, startup, clock, date, timeouts, contacts and hold";
 
     private Optional<Path> out = Optional.empty();
     private final List<DeliveryPoint> deliveries = new ArrayList<>();
@@ -42,6 +43,7 @@ final class OptionParser {
     private boolean held;
     private boolean longTimeouts;
     private String requests = "";
+    private int rowsVersion = Hooks.ROWS_VERSION;
     private long snapshotSeconds = LiveSnapshots.AUTOMATIC;
     private Optional<Path> startupJar = Optional.empty();
 
@@ -87,6 +89,7 @@ final class OptionParser {
             case "test" -> tests.add(DeliveryPoint.parse(value));
             case "apart" -> apart = Optional.of(OptionValues.choice(key, value, "on", "off"));
             case "requests" -> requests = OptionValues.requests(value);
+            case "rows" -> rowsVersion = OptionValues.choice(key, value, "1", "2") ? 1 : 2;
             case "snapshots" -> snapshotSeconds = OptionValues.interval(value);
             case "inside" -> inside.add(OptionValues.inside(value));
             case "follow" -> follows = OptionValues.choice(key, value, "on", "off");
@@ -169,6 +172,7 @@ final class OptionParser {
                 startupJar,
                 tracked,
                 requests.equals("threads"),
+                rowsVersion,
                 // another thread would take hash codes out of the fixed sequence
                 pinned && snapshotSeconds == LiveSnapshots.AUTOMATIC ? LiveSnapshots.OFF : snapshotSeconds,
                 longTimeouts);

@@ -8,6 +8,9 @@ import jdk.internal.vm.annotation.DontInline;
  */
 public final class PostageRequests {
 
+    /** The version of the rules that give work to rows; 1 or more. */
+    public static int rowsVersion;
+
     /** Whether any request has begun. */
     public static boolean serving;
 

@@ -64,7 +64,12 @@ public final class DeliveryPoints {
         boolean hooked = hooksIn(type.getClassName(), type.getSuperName()).length > 0;
         return namedIn(points, type, " delivery ")
                 .concat(namedIn(inside, type, " inside "))
-                .concat(!hooked ? "" : hooks().includesListeners() ? " hooks with listeners" : " hooks");
+                .concat(hooked ? hookKey() : "");
+    }
+
+    private String hookKey() {
+        return (hooks().includesListeners() ? " hooks with listeners " : " hooks ")
+                .concat(Integer.toString(hooks().version()));
     }
 
     /** The numbers of the hooks that may match in a class. */

@@ -8,19 +8,30 @@ import java.util.List;
 /** The hooks of all frameworks. Instrumented code refers to them by number. Immutable. */
 public final class Hooks {
 
+    /**
+     * The version of the rules that give work to rows. A service is measured by the version in its baseline, whose rows thereby keep their
+     * names and their work. Raise it once per release that adds a row, renames one, or moves work between them.
+     */
+    public static final int ROWS_VERSION = 2;
+
     private final List<String> frameworks = new ArrayList<>();
 
     /** An array, because it is read for every class and request, and the JDK's lists are instrumented. */
     private final Hook[] hooks;
 
     private final boolean withListeners;
+    private final int version;
 
-    /** @param withListeners whether listeners need a hook, because they are no delivery points in this JVM */
-    public Hooks(boolean withListeners, LibraryCheck check) {
+    /**
+     * @param withListeners whether listeners need a hook, because they are no delivery points in this JVM
+     * @param version from 1 to {@link #ROWS_VERSION}
+     */
+    public Hooks(boolean withListeners, int version, LibraryCheck check) {
         this.withListeners = withListeners;
+        this.version = version;
         List<Hook> all = new ArrayList<>();
         for (Framework framework : frameworks(withListeners)) {
-            for (Hook hook : framework.hooks()) {
+            for (Hook hook : framework.since() <= version ? framework.hooks() : List.<Hook>of()) {
                 all.add(hook);
                 frameworks.add(framework.name());
                 if (hook.isRequired()) {
@@ -74,6 +85,11 @@ public final class Hooks {
     /** Whether listeners have a hook. */
     public boolean includesListeners() {
         return withListeners;
+    }
+
+    /** The {@linkplain #ROWS_VERSION version of the rows} that these hooks give. */
+    public int version() {
+        return version;
     }
 
     /** The hook with this number. */
