@@ -11,7 +11,7 @@ final class Extremes {
 
     private final long[] highest;
     private final long[] lowest;
-    private long[][] recent = {};
+    private RunTotals[] recent = {};
     private int next;
     private boolean empty = true;
 
@@ -22,12 +22,12 @@ final class Extremes {
         Arrays.fill(lowest, Long.MAX_VALUE);
     }
 
-    /** Adds a run. If it may grow, the array is kept, and {@link #grew} must follow each change. */
-    void add(long[] run, boolean mayGrow) {
+    /** Adds a run. If it may grow, it is kept, and {@link #grew} must follow each change. */
+    void add(RunTotals run, boolean mayGrow) {
         empty = false;
         grew(run);
         if (mayGrow) {
-            recent = recent.length == 0 ? new long[RECENT][] : recent;
+            recent = recent.length == 0 ? new RunTotals[RECENT] : recent;
             lower(lowest, recent[next]);
             recent[next] = run;
             next = (next + 1) % RECENT;
@@ -36,18 +36,21 @@ final class Extremes {
         }
     }
 
-    void grew(long[] run) {
-        for (int i = 0; i < run.length; i++) {
-            if (run[i] > highest[i]) {
-                highest[i] = run[i];
+    /** A message's share of a batch is rounded up here and down for the minimum, so that the mean lies between the two. */
+    void grew(RunTotals run) {
+        for (int i = 0; i < run.totals.length; i++) {
+            long share = run.messages == 1 ? run.totals[i] : (run.totals[i] + run.messages - 1) / run.messages;
+            if (share > highest[i]) {
+                highest[i] = share;
             }
         }
     }
 
-    private static void lower(long[] minimum, long[] run) {
-        for (int i = 0; run != null && i < run.length; i++) {
-            if (run[i] < minimum[i]) {
-                minimum[i] = run[i];
+    private static void lower(long[] minimum, RunTotals run) {
+        for (int i = 0; run != null && i < run.totals.length; i++) {
+            long share = run.messages == 1 ? run.totals[i] : run.totals[i] / run.messages;
+            if (share < minimum[i]) {
+                minimum[i] = share;
             }
         }
     }
@@ -58,7 +61,7 @@ final class Extremes {
 
     PointCounts.Cost lowest() {
         long[] minimum = empty ? new long[lowest.length] : lowest.clone();
-        for (long[] run : recent) {
+        for (RunTotals run : recent) {
             lower(minimum, run);
         }
         return new InvocationCost(minimum, null, InvocationDetails.NONE).counts();

@@ -12,7 +12,7 @@ final class HandedOverCosts {
     private final Extremes extremes;
     private InvocationCost first;
     private InvocationCost later;
-    private long[] firstRun;
+    private RunTotals firstRun;
 
     /** @param zero a cost of nothing */
     HandedOverCosts(InvocationCost zero) {
@@ -22,25 +22,23 @@ final class HandedOverCosts {
     }
 
     /** Adds a run with the cost of its own thread, and returns its totals, to be passed to {@link #grow}. */
-    synchronized long[] add(InvocationCost own, boolean isFirst, boolean mayGrow) {
+    synchronized RunTotals add(InvocationCost own, boolean isFirst, boolean mayGrow) {
         if (isFirst) {
-            firstRun = own.totals;
+            firstRun = new RunTotals(own.totals, 1);
             return firstRun;
         }
-        long[] run = own.totals.clone();
+        RunTotals run = new RunTotals(own.totals.clone(), 1);
         extremes.add(run, mayGrow);
         return run;
     }
 
-    synchronized void grow(long[] run, InvocationCost cost) {
+    synchronized void grow(RunTotals run, InvocationCost cost) {
         if (run == firstRun) {
             first = first.plus(cost);
             return;
         }
         later = later.plus(cost);
-        for (int i = 0; i < run.length; i++) {
-            run[i] += cost.totals[i];
-        }
+        run.add(cost);
         extremes.grew(run);
     }
 

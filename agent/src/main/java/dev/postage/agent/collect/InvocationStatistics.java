@@ -20,7 +20,7 @@ final class InvocationStatistics {
     private InvocationCost later;
     private InvocationCost firstHandedOver;
     private InvocationCost laterHandedOver;
-    private long[] firstRequest;
+    private RunTotals firstRequest;
     private final Extremes extremes;
 
     /** What a test has handed over. Unlike a request's, its other costs leave that out. */
@@ -70,7 +70,7 @@ final class InvocationStatistics {
             first = cost;
         } else {
             later = later.plus(cost);
-            extremes.add(cost.totals, false);
+            extremes.add(new RunTotals(cost.totals, 1), false);
         }
         return runs == 1;
     }
@@ -79,22 +79,24 @@ final class InvocationStatistics {
      * Adds a request that has finished, but may still grow.
      *
      * @param handedOver the part of the cost that is not from its initial slice; null for none
+     * @param messages how many runs it counts as, unless it is the first
      * @return its totals so far, to be passed to {@link #grow}
      */
-    synchronized long[] addRequest(InvocationCost cost, InvocationCost handedOver, boolean failed) {
-        long[] run = new long[width()];
-        thrown += failed ? 1 : 0;
-        if (++runs == 1) {
+    synchronized RunTotals addRequest(InvocationCost cost, InvocationCost handedOver, int messages, boolean failed) {
+        RunTotals run = new RunTotals(new long[width()], runs == 0 ? 1 : messages);
+        if (runs == 0) {
             firstRequest = run;
         } else {
             extremes.add(run, true);
         }
+        runs += run.messages;
+        thrown += failed ? run.messages : 0;
         grow(run, cost, handedOver);
         return run;
     }
 
     /** Adds more work to a request. */
-    synchronized void grow(long[] run, InvocationCost cost, InvocationCost handedOver) {
+    synchronized void grow(RunTotals run, InvocationCost cost, InvocationCost handedOver) {
         if (run == firstRequest) {
             first = first.plus(cost);
             firstHandedOver = handedOver == null ? firstHandedOver : firstHandedOver.plus(handedOver);
@@ -102,9 +104,7 @@ final class InvocationStatistics {
         }
         later = later.plus(cost);
         laterHandedOver = handedOver == null ? laterHandedOver : laterHandedOver.plus(handedOver);
-        for (int i = 0; i < run.length; i++) {
-            run[i] += cost.totals[i];
-        }
+        run.add(cost);
         extremes.grew(run);
     }
 

@@ -14,7 +14,7 @@ final class TestRun extends PostageTest {
     private volatile boolean thrown;
 
     /** Its totals on all threads; null until it has been added to its point. */
-    private long[] totals;
+    private RunTotals totals;
 
     TestRun(InvocationStatistics point, TestRun caller, boolean suspends) {
         super(!suspends);

@@ -24,6 +24,7 @@ final class TrackedRequest extends PostageRequest implements Request {
     private String method;
     private String route;
     private int precedence;
+    private int messages = 1;
     private volatile boolean failed;
     private volatile Object attachment;
 
@@ -34,7 +35,7 @@ final class TrackedRequest extends PostageRequest implements Request {
     private boolean nested;
 
     /** Its totals in the row; null until it has been added. */
-    private long[] run;
+    private RunTotals run;
 
     /** The slices that are waiting: their cost, the part that was handed over, and those that keep their counters. Each may be null. */
     private InvocationCost waiting;
@@ -67,6 +68,11 @@ final class TrackedRequest extends PostageRequest implements Request {
             route = name.length() > LONGEST_ROUTE ? name.substring(0, LONGEST_ROUTE) : name;
             precedence = itsPrecedence;
         }
+    }
+
+    @Override
+    public synchronized void messages(int count) {
+        messages = count < 1 ? messages : count;
     }
 
     @Override
@@ -152,7 +158,7 @@ final class TrackedRequest extends PostageRequest implements Request {
         if (nested) {
             row.nested = true;
         }
-        run = row.addRequest(cost, handedOver, failed);
+        run = row.addRequest(cost, handedOver, messages, failed);
         if (waiting != null) {
             costs.changeIncomplete(waiting, false);
         }

@@ -46,6 +46,14 @@ public interface Request {
         return false;
     }
 
+    /**
+     * Says that the request is a batch, which counts as this many runs of its row, each with an equal share of the cost. The last call
+     * before it is added to the row wins. A row's first batch stays one run, because its one-time work would distort the later ones.
+     *
+     * @param count ignored if less than 1
+     */
+    default void messages(int count) {}
+
     /** Fails the request if the HTTP status is 400 or above. */
     default void status(int status) {
         if (status >= 400) {
