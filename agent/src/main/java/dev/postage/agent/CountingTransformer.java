@@ -185,7 +185,7 @@ final class CountingTransformer implements ClassFileTransformer {
         // later.
         var unused = System.identityHashCode(loaded);
         instrumenter.inspect(className, type.classFile());
-        oversized.add(loaded.getName(), type.gaps());
+        oversized.add(loaded.getName(), type);
         coverage.counted(loaded.getName(), type.extent().methods(), false, type.tooLarge());
     }
 
@@ -213,7 +213,7 @@ final class CountingTransformer implements ClassFileTransformer {
             if (source == Source.STARTUP && startupWriter.isPresent()) {
                 startupWriter.get().add(className, classFile, instrumented);
             }
-            oversized.add(name, instrumented.gaps());
+            oversized.add(name, instrumented);
             libraries.inspect(className, classFile);
             int number = registry.add(instrumented.sites(), loader);
             if (domain != null && origins.isPresent()) {

@@ -7,6 +7,12 @@ import jdk.internal.vm.annotation.DontInline;
  * second set of counters, which the thread swaps in while such a method is on its stack.
  */
 public final class PostageInvocations {
+    /** The last code that has run uncounted outside the requests of a service; null if none has. */
+    public static String uncountedInBackground;
+
+    /** How often that has happened. Threads may lose each other's updates, since it only matters whether this grows. */
+    public static long uncountedBackgroundRuns;
+
     private static final long DIGEST_MULTIPLIER = 0x9E3779B97F4A7C15L;
 
     private PostageInvocations() {}
@@ -39,7 +45,12 @@ public final class PostageInvocations {
 
     /** Called on entry to a method that could not be instrumented. */
     public static void runsUncounted(String name) {
-        PostageExecution each = PostageThreads.current().execution;
+        PostageThread state = PostageThreads.current();
+        if (PostageRequests.serving && state.owner == null && state.request() == null) {
+            uncountedInBackground = name;
+            uncountedBackgroundRuns++;
+        }
+        PostageExecution each = state.execution;
         for (; each != null && each.oneTimeDepth == 0; each = each.around) {
             each.uncounted = name;
         }

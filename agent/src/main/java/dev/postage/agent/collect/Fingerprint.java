@@ -1,8 +1,10 @@
 package dev.postage.agent.collect;
 
+import dev.postage.agent.boot.PostageInvocations;
 import dev.postage.agent.boot.PostageLayout;
 import dev.postage.agent.boot.PostageTasks;
 import dev.postage.agent.counts.OptionRedactor;
+import dev.postage.agent.counts.UncountedCode;
 import dev.postage.agent.library.LibraryCheck;
 import java.lang.instrument.Instrumentation;
 import java.lang.management.ManagementFactory;
@@ -54,6 +56,11 @@ public final class Fingerprint {
         entries.put("unit.counted", unit);
         if (PostageTasks.pending() > 0) {
             entries.put("program.pendingTasks", String.valueOf(PostageTasks.pending()));
+        }
+        if (PostageInvocations.uncountedInBackground != null) {
+            entries.put(
+                    UncountedCode.IN_BACKGROUND,
+                    PostageInvocations.uncountedBackgroundRuns + " " + PostageInvocations.uncountedInBackground);
         }
         if (!libraries.warnings().isEmpty()) {
             entries.put("program.libraryWarnings", String.join(" ", libraries.warnings()));

@@ -8,5 +8,8 @@ public final class UncountedCode {
     /** Begins the {@link CodeCounts.Point#problem} of such a test. The name of the code follows. */
     public static final String PROBLEM = "it ran code that could not be counted, in ";
 
+    /** The fingerprint's entry for how often such code has run in the background of a service, and after a space, the last name. */
+    public static final String IN_BACKGROUND = "program.uncountedInBackground";
+
     private UncountedCode() {}
 }

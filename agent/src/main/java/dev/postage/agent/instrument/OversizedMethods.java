@@ -9,9 +9,13 @@ public final class OversizedMethods implements Probe {
     /** For each metric the alphabetically first such method, so that every run names the same; or null. */
     private final String[] methods = new String[BuiltInMetric.COUNT];
 
-    /** Records the gaps of a class, whose name has dots. */
-    public synchronized void add(String className, List<InstrumentedClass.Gap> gaps) {
+    /** Records the gaps of a class, whose name has dots. A method that is not counted at all is reported as such, and spoils no metric. */
+    public synchronized void add(String className, InstrumentedClass type) {
+        List<InstrumentedClass.Gap> gaps = type.gaps();
         for (int i = 0; i < gaps.size(); i++) {
+            if (type.tooLarge().contains(gaps.get(i).method())) {
+                continue;
+            }
             int metric = gaps.get(i).metric();
             String method = className + "#" + gaps.get(i).method();
             if (methods[metric] == null || method.compareTo(methods[metric]) < 0) {

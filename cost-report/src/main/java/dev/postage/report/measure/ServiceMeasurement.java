@@ -25,6 +25,7 @@ import dev.postage.report.runs.ServiceRow;
 import dev.postage.report.runs.ServiceRuns;
 import dev.postage.report.runs.ServiceSnapshot;
 import dev.postage.report.runs.TimeEstimate;
+import dev.postage.report.runs.UncountedRuns;
 import dev.postage.report.verdict.Failed;
 import dev.postage.report.verdict.Judged;
 import dev.postage.report.verdict.Limit;
@@ -63,6 +64,8 @@ record ServiceMeasurement(RunnerFactory runners, Cleanup call, ScenarioPlan plan
             while (jvms.size() < request.series().measurements()) {
                 jvms.add(count(request.series().deliveries(), Sizes.NONE).largest());
             }
+            UncountedRuns.warning(first.largest().rounds())
+                    .ifPresent(warning -> listener.warning(plan.name() + ": " + warning));
             List<Judged> judged = new ArrayList<>();
             for (ServiceRow row : rows(jvms)) {
                 List<RunSet> measurements = jvms.stream()

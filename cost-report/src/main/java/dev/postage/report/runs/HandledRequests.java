@@ -39,7 +39,7 @@ public record HandledRequests(long requests, long failures, Counts first, long i
         return byName;
     }
 
-    private static String name(PointCounts point) {
+    static String name(PointCounts point) {
         return point.className().isEmpty() ? point.sourceName() : point.className() + "." + point.sourceName();
     }
 

@@ -91,7 +91,7 @@ public record ServiceRuns(ServiceSnapshot cold, List<LoadRound> rounds) {
         return rest;
     }
 
-    private static Run run(ServiceRow row, long n, Tally tally, Counts waited, Counts timers, Run process) {
+    private Run run(ServiceRow row, long n, Tally tally, Counts waited, Counts timers, Run process) {
         Counts all = Items.removedFrom(TimeEstimate.withoutWork(tally.total()));
         TreeMap<String, ThreadTotals> threads = new TreeMap<>();
         threads.put(row.name(), new ThreadTotals(all.minus(timers), OptionalLong.empty(), true));
@@ -108,7 +108,7 @@ public record ServiceRuns(ServiceSnapshot cold, List<LoadRound> rounds) {
                 Optional.empty(),
                 threads,
                 process.paths(),
-                process.coverage(),
+                UncountedRuns.coverage(row, rounds),
                 process.fingerprint().with(row.entries()),
                 new TreeMap<>(),
                 process.extraMetrics(),

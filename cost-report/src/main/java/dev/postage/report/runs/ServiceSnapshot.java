@@ -19,13 +19,15 @@ import java.util.stream.Stream;
  * @param tallies their work, by the same names
  * @param waits the items of their {@link Peers}, by the same names
  * @param timers the work of scheduled jobs and of the threads that run periodic tasks, in the standard metrics
+ * @param uncounted who has run code that could not be instrumented
  */
 public record ServiceSnapshot(
         Run process,
         SortedMap<String, HandledRequests> handled,
         Map<String, Tally> tallies,
         Map<String, Counts> waits,
-        Counts timers) {
+        Counts timers,
+        UncountedRuns uncounted) {
 
     /**
      * Reads a snapshot of an agent with {@code requests=threads}.
@@ -47,7 +49,7 @@ public record ServiceSnapshot(
             tallies.put(row, sums.tally(new Snapshot(all.mark(), own)));
             waits.put(row, Peers.items(counts, own));
         }
-        return new ServiceSnapshot(process, handled, tallies, waits, timers(counts, all));
+        return new ServiceSnapshot(process, handled, tallies, waits, timers(counts, all), UncountedRuns.in(counts));
     }
 
     private static Counts timers(RawCounts counts, Snapshot all) {

@@ -8,6 +8,7 @@ import dev.postage.report.cost.Phase;
 import dev.postage.report.cost.SuiteCost;
 import dev.postage.report.cost.TestCost;
 import dev.postage.report.runs.Fingerprint;
+import dev.postage.report.runs.UncountedRuns;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
@@ -119,7 +120,7 @@ public record JudgedSuite(
         List<LimitCheck> checks =
                 tests.stream().flatMap(test -> test.checks().stream()).toList();
         boolean incomplete = cost.isComplete()
-                ? !cost.failedClasses().isEmpty() && tests.stream().anyMatch(JudgedSuite::limitsOneTimeWork)
+                ? !cost.failedClasses().isEmpty() && tests.stream().anyMatch(this::limitsOneTimeWork)
                 : saving || !checks.isEmpty();
         boolean nothingCompared = baseline.isPresent()
                 && checks.stream().allMatch(check -> check.before().isEmpty());
@@ -129,9 +130,12 @@ public record JudgedSuite(
                 : ExitCode.WITHIN_LIMITS;
     }
 
-    private static boolean limitsOneTimeWork(JudgedTest test) {
+    private boolean limitsOneTimeWork(JudgedTest test) {
+        // a fixed limit skips the first request, and later ones would have reported such code
+        boolean steady =
+                test.cost().row().isRequest() && cost.failedClasses().stream().allMatch(UncountedRuns::isTraced);
         return test.checks().stream()
-                .anyMatch(check -> !check.limit().needsBaseline()
+                .anyMatch(check -> (!check.limit().needsBaseline() && !steady)
                         || check.limit().measure().phase() == Phase.COLD
                         || (check.before().isPresent() && !test.comparesOwnCost()));
     }

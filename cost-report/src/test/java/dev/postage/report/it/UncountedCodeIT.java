@@ -72,6 +72,23 @@ class UncountedCodeIT {
                 .startsWith("Tables#large()[I could not be counted");
     }
 
+    @Test
+    void aServiceLosesOnlyTheRowsThatRunIt() throws Exception {
+        SuiteJvm.run(
+                folder,
+                "service",
+                "delivery=@Check",
+                List.of("-cp", "classes", "Suite", "direct,initialiser,initialiser"));
+        SuiteCost suite = SuiteReader.read(folder, List.of("service.counts"));
+
+        assertThat(suite.whyIncomplete()).isEmpty();
+        assertThat(suite.tests()).extracting(row -> row.method().name()).containsExactly("initialiser");
+        assertThat(CommandLineRun.of(folder, "read", "service.counts", "--limit", "*initialiser:objects<=100000")
+                        .ends(0)
+                        .out())
+                .contains("Suite.direct", "Tables.large");
+    }
+
     private static SuiteCost run(String name, String tests) throws Exception {
         SuiteJvm.run(folder, name, "test=@Check", List.of("-cp", "classes", "Suite", tests));
         return SuiteReader.read(folder, List.of(name + ".counts"));

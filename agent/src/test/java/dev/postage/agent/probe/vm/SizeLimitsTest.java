@@ -41,7 +41,7 @@ class SizeLimitsTest {
                 .find(classFile)
                 .orElseThrow();
         OversizedMethods oversized = new OversizedMethods();
-        oversized.add("Large", cached.gaps());
+        oversized.add("Large", cached);
 
         assertThat(cached.tooLarge()).isEmpty();
         assertThat(cached.extent().methods()).isEqualTo(2);

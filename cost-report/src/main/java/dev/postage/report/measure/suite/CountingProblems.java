@@ -49,9 +49,10 @@ final class CountingProblems {
         }
     }
 
-    /** Picks the rows to leave out, with the reasons. If no test would remain, lower bounds are more useful than nothing. */
+    /** Picks the rows to leave out, with the reasons. If no test would remain, or no row of a service, lower bounds are more useful than nothing. */
     SortedMap<MethodKey, String> leaveOut(Collection<TestCost> rows) {
-        if (rows.stream().allMatch(row -> row.row().isRequest() || leftOut.containsKey(row.method()))) {
+        boolean service = rows.stream().allMatch(row -> row.row().isRequest());
+        if (rows.stream().allMatch(row -> (!service && row.row().isRequest()) || leftOut.containsKey(row.method()))) {
             separable &= !leftOut.values().removeIf(reason -> reason.startsWith(UncountedCode.PROBLEM));
         }
         return leftOut;

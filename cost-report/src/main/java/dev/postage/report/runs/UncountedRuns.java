@@ -1,0 +1,101 @@
+package dev.postage.report.runs;
+
+import dev.postage.agent.counts.CodeCounts;
+import dev.postage.agent.counts.RawCounts;
+import dev.postage.agent.counts.UncountedCode;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Who in a service has run code that could not be instrumented. Such code only spoils the rows that run it.
+ *
+ * @param byRow a class or method that each endpoint or listener has run, other than as one-time work; most have no entry
+ * @param inBackground the last one that ran outside a request; empty if none has
+ * @param backgroundRuns how often that has happened since the first request
+ */
+public record UncountedRuns(Map<String, String> byRow, String inBackground, long backgroundRuns) {
+
+    /** Nobody has. */
+    public static final UncountedRuns NONE = new UncountedRuns(Map.of(), "", 0);
+
+    static UncountedRuns in(RawCounts counts) {
+        Map<String, String> byRow = new HashMap<>();
+        List<CodeCounts.Point> points = counts.code().map(CodeCounts::points).orElse(List.of());
+        for (int i = 0; i < points.size(); i++) {
+            String problem = points.get(i).problem();
+            if (problem.startsWith(UncountedCode.PROBLEM)) {
+                byRow.put(
+                        HandledRequests.name(counts.points().get(i)),
+                        problem.substring(UncountedCode.PROBLEM.length()));
+            }
+        }
+        String[] background = counts.fingerprint()
+                .getOrDefault(UncountedCode.IN_BACKGROUND, "0 ")
+                .split(" ", 2);
+        return new UncountedRuns(byRow, background[1], Long.parseLong(background[0]));
+    }
+
+    /** The coverage of the last round without the failures that do not affect a row. */
+    static Coverage coverage(ServiceRow row, List<LoadRound> rounds) {
+        Coverage all = rounds.get(rounds.size() - 1).after().process().coverage();
+        Set<String> ran = ranBy(row, rounds);
+        return new Coverage(
+                all.classes(),
+                all.methods(),
+                all.hiddenCounted(),
+                all.hiddenUncounted(),
+                all.excluded(),
+                all.failed().stream()
+                        .filter(code -> !isTraced(code) || ran.contains(name(code)))
+                        .toList());
+    }
+
+    private static Set<String> ranBy(ServiceRow row, List<LoadRound> rounds) {
+        UncountedRuns last = rounds.get(rounds.size() - 1).after().uncounted();
+        Map<String, String> byRow = new HashMap<>(last.byRow);
+        List<String> endpoints =
+                rounds.stream().flatMap(round -> round.rows().stream()).toList();
+        // jobs, and the requests that wait for readiness, have no row of their own
+        byRow.keySet()
+                .removeIf(name ->
+                        row.isEndpoint() ? !name.equals(row.name()) : !row.isTotal() && endpoints.contains(name));
+        List<String> ran = new ArrayList<>(byRow.values());
+        // one-time work cannot be recognised in the background, but it does not recur
+        if (!row.isEndpoint() && rounds.stream().allMatch(UncountedRuns::ranInBackground)) {
+            ran.add(last.inBackground);
+        }
+        return Set.copyOf(ran);
+    }
+
+    private static boolean ranInBackground(LoadRound round) {
+        return round.after().uncounted().backgroundRuns > round.before().uncounted().backgroundRuns;
+    }
+
+    /** A sentence about the code that {@link #coverage} leaves out of all rows; empty if there is none. */
+    public static Optional<String> warning(List<LoadRound> rounds) {
+        Set<String> ran = ranBy(new ServiceRow("", ServiceRow.TOTAL), rounds);
+        List<String> idle = rounds.get(rounds.size() - 1).after().process().coverage().failed().stream()
+                .filter(UncountedRuns::isTraced)
+                .map(UncountedRuns::name)
+                .filter(name -> !ran.contains(name))
+                .toList();
+        return idle.stream()
+                .findFirst()
+                .map(first -> first + (idle.size() > 1 ? " and " + (idle.size() - 1) + " more" : "")
+                        + " could not be counted. Cold costs may be too low, but the costs per request are complete");
+    }
+
+    /** Whether the code reports who runs it. Any other failure may affect every row. */
+    public static boolean isTraced(Coverage.Uncounted code) {
+        return code.reason().endsWith(UncountedCode.TRACED);
+    }
+
+    /** As the code reports itself: without a descriptor. */
+    private static String name(Coverage.Uncounted code) {
+        return code.className().replaceFirst("\\(.*", "").replace('#', '.');
+    }
+}
