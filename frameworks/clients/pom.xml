@@ -8,7 +8,7 @@
   </parent>
   <artifactId>postage-frameworks-clients</artifactId>
   <name>Postage framework tests: clients</name>
-  <description>HTTP and gRPC clients.</description>
+  <description>HTTP, gRPC, Redis and R2DBC clients.</description>
 
   <dependencies>
     <dependency>
@@ -60,6 +60,23 @@
       <groupId>io.grpc</groupId>
       <artifactId>grpc-stub</artifactId>
       <version>1.75.0</version>
+    </dependency>
+    <dependency>
+      <groupId>io.lettuce</groupId>
+      <artifactId>lettuce-core</artifactId>
+      <version>6.6.0.RELEASE</version>
+      <exclusions>
+        <!-- Reactor Netty brings a newer one -->
+        <exclusion>
+          <groupId>io.netty</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>org.postgresql</groupId>
+      <artifactId>r2dbc-postgresql</artifactId>
+      <version>1.0.7.RELEASE</version>
     </dependency>
   </dependencies>
 </project>

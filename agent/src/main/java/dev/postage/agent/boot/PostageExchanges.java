@@ -13,6 +13,7 @@ public final class PostageExchanges {
         if (socket != null && !socket.accepted) {
             socket.waitingSinceNs = System.nanoTime();
             socket.unanswered = true;
+            PostageAnswers.expects(socket);
         }
     }
 
@@ -42,7 +43,7 @@ public final class PostageExchanges {
         }
     }
 
-    /** Returns 1 if this read has completed a round trip, and otherwise 0. */
+    /** Returns 1 if this read has completed a round trip that belongs to the current thread, and otherwise 0. */
     public static long read(long bytes, int descriptor, int kind) {
         PostageSocket socket = find(descriptor, kind);
         if (socket == null || bytes <= 0) {
@@ -50,6 +51,10 @@ public final class PostageExchanges {
         }
         boolean answered = socket.unanswered;
         socket.unanswered = false;
+        if (PostageAnswers.arrived(socket)) {
+            answered = false;
+            socket.waitingSinceNs = 0;
+        }
         endWait(socket);
         record(PostageSocketTable.optionsItemOf(socket), 0, 1);
         return answered ? 1 : 0;
@@ -69,7 +74,7 @@ public final class PostageExchanges {
     }
 
     /** These items belong to no method, so call trees do without them. */
-    private static void record(int item, int slot, long amount) {
+    static void record(int item, int slot, long amount) {
         if (item >= 0 && amount > 0 && !PostageTree.on && PostageThreads.current().owner == null) {
             PostageCounters.page(item)[slot] += amount;
         }

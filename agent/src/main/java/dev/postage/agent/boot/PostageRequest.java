@@ -12,6 +12,14 @@ public abstract class PostageRequest {
     /** The shared locks that it has taken. */
     final PostageMessage message = new PostageMessage();
 
+    /** A ring of the places at which it has handed over tasks; null unless call paths are recorded. Guarded by {@link #message}. */
+    PostageOrigin[] origins;
+
+    int nextOrigin;
+
+    /** How many of its slices have begun and not ended. Guarded by {@link #message}. */
+    private int openSlices;
+
     private volatile boolean finished;
     private long finishedNs;
 
@@ -23,6 +31,20 @@ public abstract class PostageRequest {
     protected final void markFinished() {
         finishedNs = System.nanoTime();
         finished = true;
+    }
+
+    /** One of its slices begins (1) or ends (-1). */
+    final void changeOpenSlices(int change) {
+        synchronized (message) {
+            openSlices += change;
+        }
+    }
+
+    /** Whether its response is still to come, or a thread is still working for it. */
+    final boolean mayBeWaiting() {
+        synchronized (message) {
+            return !finished || (openSlices > 0 && !isExpired());
+        }
     }
 
     /** Whether it finished so long ago that it takes on no more work. */

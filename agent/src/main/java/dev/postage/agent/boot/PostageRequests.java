@@ -148,6 +148,7 @@ public final class PostageRequests {
             try {
                 PostageRequest starter = first ? starter(state.thread) : null;
                 resume(state, starter == null ? submitter(state, task, forked) : starter, starter != null);
+                PostageOrigin.begins(state, task);
             } finally {
                 PostageThreads.endSilence();
             }
@@ -198,6 +199,28 @@ public final class PostageRequests {
         state.callDepth--;
     }
 
+    /** Has the current thread count for a request until {@link #endsVisit}. Returns false if that has failed. */
+    static boolean visits(PostageThread state, PostageRequest request) {
+        PostageThreads.silence();
+        try {
+            PostageSlice before = state.requestSlice;
+            hooks.resumes(state, request, false);
+            return state.requestSlice != before;
+        } finally {
+            PostageThreads.endSilence();
+        }
+    }
+
+    /** Undoes {@link #visits}. */
+    static void endsVisit(PostageThread state) {
+        PostageThreads.silence();
+        try {
+            hooks.pauses(state);
+        } finally {
+            PostageThreads.endSilence();
+        }
+    }
+
     /** The thread runs an event loop or a pool's worker. So it serves everyone, even if a request has started it. */
     public static void loops() {
         PostageThread state = following ? counting() : null;
@@ -213,6 +236,7 @@ public final class PostageRequests {
             PostageThreads.silence();
             try {
                 tasksOf(owner).enqueue(task, owner);
+                PostageOrigin.hands(state, task);
             } finally {
                 PostageThreads.endSilence();
             }

@@ -32,6 +32,9 @@ public final class PostageSlice extends PostageExecution {
     /** Whether its test has been charged for it. Guarded by this slice's monitor. */
     public boolean settled;
 
+    /** Where its task was handed over; null if that is unknown. */
+    PostageOrigin origin;
+
     private final long begunNs = System.nanoTime();
     private final int handing;
     private final Object handedTask;
@@ -59,6 +62,7 @@ public final class PostageSlice extends PostageExecution {
         }
         state.execution = this;
         state.requestSlice = this;
+        request.changeOpenSlices(1);
         // an executor may run other requests' tasks while it accepts one
         PostageTasks.reset(state);
     }
@@ -68,6 +72,7 @@ public final class PostageSlice extends PostageExecution {
         state.paths = outerPaths;
         state.execution = around;
         state.requestSlice = interrupted;
+        request.changeOpenSlices(-1);
         state.handing = handing;
         state.handedTask = handedTask;
     }

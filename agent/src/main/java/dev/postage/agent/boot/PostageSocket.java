@@ -1,7 +1,7 @@
 package dev.postage.agent.boot;
 
 /**
- * What is known about one stream socket. Reading and writing threads share it without a lock: the kernel orders a request and
+ * What is known about one stream socket. Reading and writing threads share most of it without a lock: the kernel orders a request and
  * its answer, and where they overlap, the counts depend on timing anyway.
  */
 public final class PostageSocket {
@@ -28,6 +28,9 @@ public final class PostageSocket {
 
     /** Whether it has written since it last received anything. */
     boolean unanswered;
+
+    /** The requests that have written since then, or null. */
+    volatile PostageWaiter waiters;
 
     /** The real time at which the current wait for data began; 0 if there is none. */
     long waitingSinceNs;

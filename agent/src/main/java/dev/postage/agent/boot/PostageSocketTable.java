@@ -29,6 +29,7 @@ public abstract class PostageSocketTable {
     private static final Unsafe UNSAFE = Unsafe.getUnsafe();
 
     private static volatile PostageSocket[] sockets = new PostageSocket[256];
+    private static volatile int answersClass = PostageSocket.UNSET;
 
     /** The number of a {@code FileDescriptor}; -1 for null. */
     public static int number(Object descriptor) {
@@ -106,6 +107,19 @@ public abstract class PostageSocketTable {
         return item;
     }
 
+    /** The class number of the page for {@link PostageAnswers}. It is assigned on first use, since most programs need none. */
+    static int answersClass() {
+        if (answersClass == PostageSocket.UNSET) {
+            PostageThread state = PostageThreads.mute();
+            try {
+                answersClass = instance.answersPage();
+            } finally {
+                PostageThreads.unmute(state);
+            }
+        }
+        return answersClass;
+    }
+
     private static synchronized void put(int descriptor, PostageSocket socket) {
         PostageSocket[] all = sockets;
         if (descriptor >= all.length) {
@@ -130,4 +144,7 @@ public abstract class PostageSocketTable {
 
     /** The item that describes the socket's current options. */
     protected abstract int optionsItem(PostageSocket socket);
+
+    /** The class number of a page with the slots of {@link PostageAnswers}; always the same. */
+    protected abstract int answersPage();
 }

@@ -165,6 +165,9 @@ public final class PostageThread extends PostageLock {
     /** Whether the thread is reading, writing or closing a {@code java.nio.channels.Pipe}. */
     boolean inPipe;
 
+    /** The requests whose commands the thread has taken from a queue, and is about to write; null if there are none. */
+    PostageWaiter senders;
+
     /** What the thread's latest {@code FileChannel.transferTo} writes to: one of the kinds of {@link PostageIo}. */
     int transferTarget;
 

@@ -54,6 +54,26 @@ public final class EventLoops {
         };
     }
 
+    /** Whether the class is gRPC's queue of commands for a channel. One task sends them for all requests, and so belongs to none. */
+    public static boolean isWriteQueue(String className) {
+        return className.endsWith("io/grpc/netty/WriteQueue");
+    }
+
+    /** Whether a method of that queue takes a command as its first argument. Shapes have one letter for each operand. */
+    public static boolean queuesCommand(String name, String shape) {
+        return name.equals("enqueue") && shape.startsWith("(LL");
+    }
+
+    /** Whether a method of that queue sends its commands and flushes the channel. */
+    public static boolean drainsQueue(String name) {
+        return name.equals("flush");
+    }
+
+    /** Whether a call in such a method has a command write itself to the channel. */
+    public static boolean sendsCommand(String name, String shape) {
+        return name.equals("run") && shape.equals("(LL)V");
+    }
+
     /** Initialises this class; to be called before the program starts. */
     public static void initialize() {}
 }

@@ -7,6 +7,7 @@ import dev.postage.agent.boot.PostageSocketTable;
 import dev.postage.agent.instrument.MetricEmitter;
 import dev.postage.agent.instrument.Probe;
 import dev.postage.agent.instrument.ProbedClass;
+import dev.postage.agent.library.EventLoops;
 import dev.postage.agent.sites.BuiltInMetric;
 import java.io.File;
 import java.util.Optional;
@@ -26,7 +27,12 @@ public final class IoProbe implements Probe {
     public IoProbe() {
         initialize(
                 PostageIo.class, IoEmitter.class, Natives.class, Bypass.class, ChannelEntries.class, BootCalls.class);
-        initialize(PostageSocket.class, PostageSocketTable.class, PostageExchanges.class);
+        initialize(
+                PostageSocket.class,
+                PostageSocketTable.class,
+                PostageExchanges.class,
+                WriteQueueEmitter.class,
+                EventLoops.class);
     }
 
     private static void initialize(Class<?>... types) {
@@ -47,6 +53,9 @@ public final class IoProbe implements Probe {
         Optional<MetricEmitter> bypass = Bypass.onInstantiating(type.name());
         if (bypass.isPresent()) {
             return bypass;
+        }
+        if (EventLoops.isWriteQueue(type.name())) {
+            return Optional.of(new WriteQueueEmitter());
         }
         Optional<NativeTable> natives = jdk.nativesOf(type.name());
         if (natives.isEmpty()) {

@@ -1,14 +1,18 @@
 package dev.postage.agent.probe.io;
 
+import dev.postage.agent.boot.PostageAnswers;
 import dev.postage.agent.boot.PostagePages;
 import dev.postage.agent.boot.PostageSocket;
 import dev.postage.agent.boot.PostageSocketTable;
 import dev.postage.agent.sites.BuiltInMetric;
 import dev.postage.agent.sites.ClassSites;
+import dev.postage.agent.sites.MethodSite;
+import dev.postage.agent.sites.MetricSite;
 import dev.postage.agent.sites.SiteRegistry;
 import java.io.FileDescriptor;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import jdk.internal.misc.Unsafe;
@@ -33,6 +37,7 @@ public final class SocketRegistry extends PostageSocketTable {
     private final SiteRegistry registry;
     private final Map<String, Integer> peers = new HashMap<>();
     private final Map<String, Integer> optionSets = new HashMap<>();
+    private int answersPage = PostageSocket.UNSET;
 
     private SocketRegistry(SiteRegistry registry) {
         this.registry = registry;
@@ -90,6 +95,22 @@ public final class SocketRegistry extends PostageSocketTable {
     @Override
     protected int peerItem(Object address, int port) {
         return number(peers, BuiltInMetric.SOCKET_MICROS, peerName(address, port));
+    }
+
+    @Override
+    protected synchronized int answersPage() {
+        if (answersPage == PostageSocket.UNSET) {
+            ClassSites sites = new ClassSites(
+                    "java.nio.channels.Channel",
+                    PostageAnswers.ROUND_TRIPS_SLOT + 1,
+                    List.of(new MethodSite("<answer>", "()V", PostageAnswers.METHOD_SLOT, 0)),
+                    List.of(),
+                    List.of(new MetricSite(
+                            0, BuiltInMetric.SOCKET_ROUND_TRIPS.number(), PostageAnswers.ROUND_TRIPS_SLOT, "")));
+            answersPage = registry.add(sites, Optional.empty());
+            PostagePages.reserve(answersPage, sites.slots());
+        }
+        return answersPage;
     }
 
     /** Leaves out host names and paths, which may come from a secret. */

@@ -66,7 +66,7 @@ public final class CallingProgram {
         exchange.close();
     }
 
-    private static int startGrpc() throws IOException {
+    static int startGrpc() throws IOException {
         ServerServiceDefinition echo = ServerServiceDefinition.builder("Echo")
                 .addMethod(ECHO, ServerCalls.asyncUnaryCall((request, response) -> {
                     RECEIVED.add("/direct/grpc");
