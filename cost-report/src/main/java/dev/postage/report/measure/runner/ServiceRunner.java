@@ -56,7 +56,7 @@ public record ServiceRunner(SharedRunState shared, ScenarioLauncher launcher, Pr
             this(n, snapshot, OptionalLong.empty());
         }
 
-        private OptionalLong sizeIn(Sizes sizes) {
+        OptionalLong sizeIn(Sizes sizes) {
             return size.isPresent() || sizes.isEmpty() ? size : OptionalLong.of(sizes.largest());
         }
     }
@@ -72,7 +72,8 @@ public record ServiceRunner(SharedRunState shared, ScenarioLauncher launcher, Pr
     public List<ServiceSnapshot> run(
             ScenarioPlan plan, List<Step> steps, List<String> lineClasses, Consumer<String> warnings)
             throws LaunchException, InterruptedException {
-        return runWith(lineClasses.stream().map(name -> "lines=" + name).toList(), plan, steps, warnings);
+        return runWith(
+                lineClasses.stream().map(name -> "lines=" + name).toList(), plan, steps, Optional.empty(), warnings);
     }
 
     /**
@@ -82,7 +83,7 @@ public record ServiceRunner(SharedRunState shared, ScenarioLauncher launcher, Pr
      */
     public List<ServiceSnapshot> runWithDumps(ScenarioPlan plan, List<Step> steps, Path dumps)
             throws LaunchException, InterruptedException {
-        return runWith(List.of("dumps=" + dumps), plan, steps, warning -> {});
+        return runWith(List.of("dumps=" + dumps), plan, steps, Optional.of(dumps), warning -> {});
     }
 
     /**
@@ -109,14 +110,15 @@ public record ServiceRunner(SharedRunState shared, ScenarioLauncher launcher, Pr
     }
 
     private List<ServiceSnapshot> runWith(
-            List<String> further, ScenarioPlan plan, List<Step> steps, Consumer<String> warnings)
+            List<String> further, ScenarioPlan plan, List<Step> steps, Optional<Path> dumps, Consumer<String> warnings)
             throws LaunchException, InterruptedException {
         List<String> options = new ArrayList<>(List.of("requests=threads", "snapshots=" + SNAPSHOT_SECONDS));
         options.addAll(shared.jvm().agent().byPath() ? BY_PATH : List.of("retained=on"));
         plan.deliveryPoints().forEach(point -> options.add("delivery=" + point));
         options.addAll(further);
         return whileRunning(plan, options, (service, program) -> {
-            List<RawCounts> counts = load(service, steps, plan.sizes(), warnings);
+            IdleWait idle = new IdleWait(service, files().counts(), warnings);
+            List<RawCounts> counts = new ServiceLoad(service, idle, plan.sizes(), files().counts(), dumps).take(steps);
             service.stop();
             return read(counts, steps, plan, program);
         });
@@ -151,18 +153,6 @@ public record ServiceRunner(SharedRunState shared, ScenarioLauncher launcher, Pr
         plan.metrics().forEach(label -> options.add("metrics=" + label));
         options.addAll(further);
         return JavaArguments.agentFlag(shared.jvm().agent().jar(), options);
-    }
-
-    private List<RawCounts> load(RunningService service, List<Step> steps, Sizes sizes, Consumer<String> warnings)
-            throws LaunchException, InterruptedException {
-        IdleWait idle = new IdleWait(service, files().counts(), warnings);
-        List<RawCounts> counts = new ArrayList<>();
-        for (Step step : steps) {
-            service.load(step.n(), step.sizeIn(sizes));
-            idle.await(step.n());
-            counts.add(service.snapshot(files().counts(), step.snapshot()));
-        }
-        return counts;
     }
 
     private List<ServiceSnapshot> read(List<RawCounts> counts, List<Step> steps, ScenarioPlan plan, Program program)
