@@ -8,6 +8,7 @@ import dev.postage.report.document.ReportDocument;
 import dev.postage.report.files.OutputFile;
 import dev.postage.report.launch.LaunchException;
 import dev.postage.report.launch.ScenarioPlan;
+import dev.postage.report.launch.StartScript;
 import dev.postage.report.launch.classpath.JavaArguments;
 import dev.postage.report.measure.Request;
 import dev.postage.report.measure.RunSeries;
@@ -79,9 +80,10 @@ final class ConfigurationStarter {
     private Path target(ScenarioPlan plan, boolean force) throws IOException {
         JavaArguments java = new JavaArguments(plan.program().words());
         if (java.jar().isEmpty()
+                && StartScript.of(plan.program()).isEmpty()
                 && (java.mainClass().isEmpty() || java.classPath().isEmpty())) {
             throw new UsageException(
-                    "a configuration can only describe programs that are started with -cp PATH MAIN or -jar FILE");
+                    "a configuration can only describe programs that are started with -cp PATH MAIN, -jar FILE or a script");
         }
         Path file = console.directory().resolve(FILE);
         if (Files.exists(file) && !force) {

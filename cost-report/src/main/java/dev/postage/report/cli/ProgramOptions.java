@@ -11,6 +11,7 @@ import dev.postage.report.launch.Program;
 import dev.postage.report.launch.ScenarioPlan;
 import dev.postage.report.launch.Secrets;
 import dev.postage.report.launch.Sizes;
+import dev.postage.report.launch.StartScript;
 import dev.postage.report.launch.classpath.IndirectOptions;
 import dev.postage.report.launch.classpath.JavaArguments;
 import dev.postage.report.measure.MessageCount;
@@ -153,6 +154,11 @@ final class ProgramOptions {
                                 + example()));
         Program program = new Program(words, console.directory(), inputs());
         Optional<Load> load = load(program);
+        if (load.isEmpty() && StartScript.of(program).isPresent()) {
+            throw new UsageException(
+                    words.get(0) + " is a start script, which only works for a service. Add --load with a"
+                            + " shell command that sends {n} requests, or " + StartScript.INSTEAD);
+        }
         if (load.isEmpty() && !program.mentions(ScenarioPlan.DELIVERIES)) {
             throw new UsageException(
                     program.mentions(Load.PORT)
@@ -229,6 +235,10 @@ final class ProgramOptions {
 
     /** If an argument file names the main class, the first word after it is an argument, which may be a secret. */
     private static Optional<String> name(List<String> words, Console console) {
+        Optional<String> script = StartScript.of(new Program(words, console.directory()));
+        if (script.isPresent()) {
+            return script.map(StartScript::name);
+        }
         JavaArguments typed = new JavaArguments(words);
         Secrets secrets = new Secrets(console.directory());
         JavaArguments expanded = new JavaArguments(IndirectOptions.expanded(words, console.directory()));

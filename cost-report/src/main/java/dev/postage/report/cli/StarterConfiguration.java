@@ -6,6 +6,7 @@ import dev.postage.report.cost.size.Complexity;
 import dev.postage.report.document.text.Numbers;
 import dev.postage.report.launch.Clock;
 import dev.postage.report.launch.ScenarioPlan;
+import dev.postage.report.launch.StartScript;
 import dev.postage.report.launch.classpath.JavaArguments;
 import dev.postage.report.runs.Glob;
 import dev.postage.report.verdict.SuggestedLimits;
@@ -38,7 +39,7 @@ record StarterConfiguration(ScenarioPlan plan, long messages, Optional<Clock> cl
                         + " broken.",
                 "schema: 2"));
         JavaArguments words = new JavaArguments(plan.program().words());
-        if (words.jar().isEmpty()) {
+        if (words.jar().isEmpty() && script().isEmpty()) {
             lines.addAll(classPath(words));
         }
         lines.add("messages: " + messages
@@ -50,7 +51,8 @@ record StarterConfiguration(ScenarioPlan plan, long messages, Optional<Clock> cl
         }
         lines.add("");
         lines.add("scenarios:");
-        lines.add("  - name: " + YamlScalars.text(name(words)));
+        lines.add(
+                "  - name: " + YamlScalars.text(script().map(StartScript::name).orElseGet(() -> name(words))));
         program(words).forEach(line -> lines.add("    " + line));
         counted().forEach(line -> lines.add("    " + line));
         Cost cost = costs.get(costs.size() - 1);
@@ -89,6 +91,10 @@ record StarterConfiguration(ScenarioPlan plan, long messages, Optional<Clock> cl
             });
         }
         return lines;
+    }
+
+    private Optional<String> script() {
+        return StartScript.of(plan.program());
     }
 
     /** {@code com.acme.OrderImport} is {@code order-import}. */
@@ -130,7 +136,8 @@ record StarterConfiguration(ScenarioPlan plan, long messages, Optional<Clock> cl
         SecretVariables settings = new SecretVariables(plan.program(), plan.sizes());
         List<String> lines = new ArrayList<>();
         words.jar().ifPresent(jar -> lines.add("jar: " + YamlScalars.text(jar)));
-        words.mainClass().ifPresent(main -> lines.add("main: " + YamlScalars.text(main)));
+        words.mainClass()
+                .ifPresent(main -> lines.add((script().isPresent() ? "script: " : "main: ") + YamlScalars.text(main)));
         add(lines, "jvm", settings.options());
         if (!words.arguments().isEmpty()) {
             lines.add("arguments: " + YamlScalars.list(settings.arguments())

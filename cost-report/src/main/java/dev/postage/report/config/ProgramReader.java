@@ -59,6 +59,23 @@ final class ProgramReader {
         return new Program(words, folder, inputs(section));
     }
 
+    /** Reads a section that describes a service with a start script. */
+    Program scripted(YamlMapping section) throws ConfigurationException {
+        for (String key : List.of("main", "jar", "classPath", "jvm")) {
+            if (section.entries().containsKey(key)) {
+                throw new ConfigurationException(
+                        section.entries().get(key).key(),
+                        "'" + key + "' cannot be combined with 'script', which decides how Java is started. Remove it;"
+                                + " most scripts take JVM options from JAVA_OPTS, which you can set in 'env'");
+            }
+        }
+        String script = section.required("script", this::existing);
+        // a bare name could also be that of a class
+        List<String> words = new ArrayList<>(List.of(script.contains("/") ? script : "./" + script));
+        words.addAll(section.values("arguments", YamlMapping::text));
+        return new Program(words, folder, inputs(section));
+    }
+
     private static Inputs inputs(YamlMapping section) throws ConfigurationException {
         Optional<String> standardInput = section.optional("stdin", YamlMapping::text);
         try {

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 /** Reads an entry of {@code scenarios} that describes a service and its load. */
 record ServiceReader(ProgramReader programs) {
 
-    private static final Set<String> OWN_KEYS = Set.of("load", "ready", "endpoints");
+    private static final Set<String> OWN_KEYS = Set.of("load", "ready", "endpoints", "script");
 
     private static final Set<String> KEYS = Stream.of(
                     OWN_KEYS,
@@ -35,7 +35,8 @@ record ServiceReader(ProgramReader programs) {
     ConfiguredScenario scenario(YamlMapping section) throws ConfigurationException {
         section.allow(KEYS);
         String name = section.required("name", YamlMapping::text);
-        Program program = programs.program(section);
+        Program program =
+                section.entries().containsKey("script") ? programs.scripted(section) : programs.program(section);
         ScenarioPlan plan = ScenarioPlan.ofService(
                 name,
                 program,

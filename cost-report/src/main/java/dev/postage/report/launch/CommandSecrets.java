@@ -103,6 +103,8 @@ public final class CommandSecrets {
                 .filter(environment::containsKey)
                 .forEach(name -> inherited.addArguments(List.of(name + "=" + environment.get(name))));
         Set<String> all = new HashSet<>(in(text));
+        // the options that give curl a cookie or a user give other clients their server
+        all.removeIf(Addresses::isCertain);
         all.addAll(inherited.mask().secrets());
         return all;
     }

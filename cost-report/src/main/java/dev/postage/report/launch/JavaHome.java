@@ -34,6 +34,15 @@ public record JavaHome(Path home, int feature) {
                 : at(Path.of(variable), "JAVA_HOME");
     }
 
+    /** Whether the folder contains Java 17 or later. */
+    static boolean isUsable(Path home) {
+        try {
+            return feature(home, "") >= OLDEST;
+        } catch (LaunchException unknown) {
+            return false;
+        }
+    }
+
     private static JavaHome at(Path home, String origin) throws LaunchException {
         if (!Files.isExecutable(executable(home))) {
             throw new LaunchException(

@@ -12,10 +12,12 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.TreeMap;
 
 /** A user's service, and the load that is sent to it. Closing it ends its process. Not thread-safe. */
@@ -33,6 +35,7 @@ public final class RunningService implements AutoCloseable {
     private final PrintStream copy;
     private final Load load;
     private final Readiness readiness;
+    private final Set<Integer> ports = new HashSet<>();
     private final Command command;
     private final Cleanup.Held<ChildProcess> process;
 
@@ -56,10 +59,18 @@ public final class RunningService implements AutoCloseable {
         this.environment = environment;
         this.copy = copy;
         load = planned.filled(port, environment);
+        readiness = Readiness.parse(load.ready());
+        ports.add(port);
+        ports.addAll(Addresses.portsIn(load.command() + "\n" + load.ready()));
+        if (readiness instanceof Readiness.Port awaited) {
+            ports.add(awaited.number());
+        }
         // either process may print what it got from the other
         command = service.hiding(CommandSecrets.in(
-                String.join("\n", load.command(), load.ready(), planned.ready()), environment, service.directory()));
-        readiness = Readiness.parse(load.ready());
+                        String.join("\n", load.command(), load.ready(), planned.ready()),
+                        environment,
+                        service.directory()))
+                .showing(ports.stream().map(String::valueOf).toList());
         readiness.requireVacant();
         process = Processes.start(command, readiness.watching(copy), launcher.cleanup());
     }
@@ -176,6 +187,33 @@ public final class RunningService implements AutoCloseable {
     /** Gives the service time to shut down, so that it can leave its consumer group and the agent can save its class cache. */
     public void stop() throws InterruptedException {
         process.value().stop(STOP_LIMIT);
+    }
+
+    /** The ports at which it is expected. */
+    Set<Integer> ports() {
+        return Set.copyOf(ports);
+    }
+
+    /** The process that was started. */
+    ProcessHandle handle() {
+        return process.value().handle();
+    }
+
+    /** Whether that has exited with code 0. */
+    boolean hasSucceeded() throws InterruptedException {
+        return !process.value().isAlive()
+                && process.value().await(Duration.ZERO).succeeded();
+    }
+
+    /** Like {@link #stop}, for a script, which may pass no signal on to its JVM, and may tidy up after it. */
+    void stopThrough(ProcessHandle jvm) throws InterruptedException {
+        jvm.destroy();
+        long startNs = System.nanoTime();
+        // a zombie is alive, but has no command
+        while (jvm.info().command().isPresent() && System.nanoTime() - startNs < STOP_LIMIT.toNanos()) {
+            Thread.sleep(POLL.toMillis());
+        }
+        process.value().await(DYING);
     }
 
     @Override

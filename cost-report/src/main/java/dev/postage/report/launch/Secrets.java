@@ -20,7 +20,7 @@ import java.util.regex.Pattern;
 
 /**
  * Collects the values that a program is given and that could be secrets, to hide them wherever Postage quotes the program or
- * its command line. Quotes must stay readable, so short words, dates and existing files are shown as well as the values that
+ * its command line. Quotes must stay readable, so addresses, short words, dates and existing files are shown as well as the values that
  * {@link Redaction} keeps. Not thread-safe.
  */
 public final class Secrets {
@@ -103,7 +103,7 @@ public final class Secrets {
         return secrets;
     }
 
-    /** Whether a value could be a secret. The name is empty if it has none. */
+    /** Whether a value could be a secret, or an address that does not belong in a committed file. The name is empty if it has none. */
     public boolean isSecret(String name, String value) {
         if (value.isBlank()
                 || value.equals(ScenarioPlan.SIZE)
@@ -207,7 +207,10 @@ public final class Secrets {
     }
 
     private void addWhole(String name, String value) {
-        value.lines().map(String::strip).filter(line -> isSecret(name, line)).forEach(found::add);
+        value.lines()
+                .map(String::strip)
+                .filter(line -> isSecret(name, line))
+                .forEach(line -> found.addAll(Addresses.secretParts(name, line).orElse(List.of(line))));
     }
 
     private boolean isFile(String name) {

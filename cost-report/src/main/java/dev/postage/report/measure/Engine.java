@@ -17,6 +17,7 @@ import dev.postage.report.measure.runner.ScenarioRunner;
 import dev.postage.report.runs.Run;
 import dev.postage.report.runs.RunException;
 import dev.postage.report.runs.RunSet;
+import dev.postage.report.verdict.Failed;
 import dev.postage.report.verdict.Judged;
 import dev.postage.report.verdict.Limit;
 import dev.postage.report.verdict.Report;
@@ -87,14 +88,30 @@ public final class Engine implements AutoCloseable {
             // one at a time, because services tend to share a database or a port
             for (PlannedScenario service : request.services()) {
                 requireOpen();
-                List<ScenarioResult> rows = new ServiceMeasurement(runners, call.value(), service.plan(), listener)
-                        .results(service, request, judge);
-                finished.addAll(service.scenario().name(), explained(rows, service.plan(), request, listener));
+                finished.addAll(service.scenario().name(), rowsOf(service, request, judge, call.value(), listener));
             }
             requireOpen();
             return finished.report();
         } catch (InterruptedException e) {
             throw finished.interrupted(e);
+        }
+    }
+
+    private List<ScenarioResult> rowsOf(
+            PlannedScenario service,
+            Request request,
+            BiFunction<Cost, List<Limit>, Judged> judge,
+            Cleanup call,
+            Listener listener)
+            throws InterruptedException {
+        try {
+            ScenarioPlan plan = runners.withoutScript(service.plan(), listener);
+            List<ScenarioResult> rows =
+                    new ServiceMeasurement(runners, call, plan, listener).results(service, request, judge);
+            return explained(rows, plan, request, listener);
+        } catch (LaunchException e) {
+            listener.failed(service.plan().name(), e.lastLines());
+            return List.of(new Failed(service.plan().name(), e.getMessage()));
         }
     }
 
@@ -159,7 +176,8 @@ public final class Engine implements AutoCloseable {
             throws InterruptedException {
         try (Cleanup.Held<Cleanup> call = cleanup.hold(Cleanup::new, Cleanup::close)) {
             if (plan.isService()) {
-                return new ServiceMeasurement(runners, call.value(), plan, listener).withCold(cost, classes);
+                return new ServiceMeasurement(runners, call.value(), runners.withoutScript(plan, listener), listener)
+                        .withCold(cost, classes);
             }
             ScenarioRunner runner = runners.byPath(plan, new TreeShape(true, false, false), call.value());
             return new LineMeasurement(new NotifyingRunner(runner, plan, listener), Owners.standard())
@@ -194,8 +212,9 @@ public final class Engine implements AutoCloseable {
         }
         LineCosts lines = judged.cost().lines();
         try (Cleanup.Held<Cleanup> call = cleanup.hold(Cleanup::new, Cleanup::close)) {
-            return judged.withLines(
-                    lines.withLeaks(new LeakMeasurement(runners, call.value(), plan, listener).of(judged)));
+            return judged.withLines(lines.withLeaks(
+                    new LeakMeasurement(runners, call.value(), runners.withoutScript(plan, listener), listener)
+                            .of(judged)));
         } catch (LaunchException e) {
             return judged.withLines(lines.withLeaks(Leaks.failed(e.getMessage())));
         }
@@ -268,7 +287,8 @@ public final class Engine implements AutoCloseable {
         begin(List.of(plan), shape.wholeRun() || plan.isService() ? 1 : 2, listener);
         try (Cleanup.Held<Cleanup> call = cleanup.hold(Cleanup::new, Cleanup::close)) {
             if (plan.isService()) {
-                return new ServiceMeasurement(runners, call.value(), plan, listener).tree(messages, shape);
+                return new ServiceMeasurement(runners, call.value(), runners.withoutScript(plan, listener), listener)
+                        .tree(messages, shape);
             }
             NotifyingRunner runs = new NotifyingRunner(runners.byPath(plan, shape, call.value()), plan, listener);
             return runs.runner().withOneDate(plan, () -> new TreeMeasurement(runs, shape).of(messages));

@@ -8,6 +8,7 @@ import dev.postage.report.launch.PlainJvm;
 import dev.postage.report.launch.PlainRunner;
 import dev.postage.report.launch.ScenarioLauncher;
 import dev.postage.report.launch.ScenarioPlan;
+import dev.postage.report.launch.StartScript;
 import dev.postage.report.launch.TempFolder;
 import dev.postage.report.measure.runner.ScenarioRunner;
 import dev.postage.report.measure.runner.ServiceRunner;
@@ -52,6 +53,21 @@ final class RunnerFactory {
             throws LaunchException, InterruptedException {
         ChildJvm jvm = shape.wholeRun() ? setting.jvm().byPath() : setting.jvm().byPathOfDeliveries();
         return runner(jvm, List.of(plan), call);
+    }
+
+    /**
+     * The scenario with the JVM that its start script starts, if it has one.
+     *
+     * @throws LaunchException if that cannot be found out
+     */
+    ScenarioPlan withoutScript(ScenarioPlan plan, Listener listener) throws LaunchException, InterruptedException {
+        ScenarioLauncher launcher = new ScenarioLauncher(Optional.empty(), setting.timeLimit(), cleanup);
+        return new StartScript(
+                        setting.jvm(),
+                        launcher,
+                        setting.output(),
+                        warning -> listener.warning(plan.name() + ": " + warning))
+                .resolve(plan);
     }
 
     /** A runner for a service. */

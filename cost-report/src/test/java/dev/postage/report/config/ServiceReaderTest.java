@@ -42,12 +42,21 @@ final class ServiceReaderTest {
         assertThat(plan.metrics()).containsExactly("calls(shop.Books#find)");
     }
 
+    @Test
+    void readsAStartScript() throws Exception {
+        ScenarioPlan plan =
+                read(SERVICE.replace("jar:", "script:")).scenarios().get(0).plan();
+
+        assertThat(plan.program().words()).containsExactly("./postage.yaml", "{port}");
+    }
+
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             {n} | 10 | the load command contains no {n}
             "{port}" | 8080 | the service is not given {port}
             "{port}" | "{n}" | so remove {n}
             ./log-in | {env:USER} | write $NAME instead
+            arguments | script | cannot be combined with
             arguments | inside | unknown key
             calls(shop.Books#find) | retained.bytes | belongs to the service as a whole
             """)

@@ -28,6 +28,38 @@ final class SecretsTest {
     }
 
     @Test
+    void showsAddressesWithoutTheirCredentials() throws Exception {
+        Program program = new Program(
+                List.of(
+                        "-Ddb=jdbc:postgresql://ann:ti/ger@db.internal:5432/inventory?sslkey=opal77",
+                        "-Dhook=https://chat.example.com/hooks/T0jade9/send",
+                        "Shop",
+                        "--server.port=43211",
+                        "--host",
+                        "shop-1.internal",
+                        "10.0.0.7:6379",
+                        "kafka-1:9092,kafka-2:9092"),
+                folder);
+        Secrets secrets = Secrets.of(program, Map.of());
+
+        String addresses = "shop-1.internal:43211 10.0.0.7:6379 kafka-1:9092,kafka-2:9092";
+        assertThat(secrets.hideIn(addresses)).isEqualTo(addresses);
+        assertThat(secrets.hideIn(String.join(" ", program.words().subList(0, 2)) + " ti/ger opal77 T0jade9"))
+                .isEqualTo("-Ddb=jdbc:postgresql://***@db.internal:5432/inventory?***"
+                        + " -Dhook=https://chat.example.com/hooks/***/send *** *** ***");
+    }
+
+    @Test
+    void hidesSecretsThatLookLikeAddresses() throws Exception {
+        Program program = new Program(
+                List.of("Shop", "--user", "ann.lee:7731", "--token=https://a.example/b", "--passport=4411", "48213"),
+                folder);
+
+        assertThat(Secrets.of(program, Map.of()).hideIn("ann.lee:7731 https://a.example/b 4411 48213"))
+                .isEqualTo("*** *** *** ***");
+    }
+
+    @Test
     void knowsThePropertiesAndVariablesThatATestInherits() throws Exception {
         Path properties = Files.writeString(folder.resolve("properties"), "test=CheckoutTest\ncolour=made-up");
         Program test = new Program(

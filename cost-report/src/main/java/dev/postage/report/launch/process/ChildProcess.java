@@ -88,6 +88,11 @@ public final class ChildProcess implements AutoCloseable {
         return tree.process().waitFor(wait.toMillis(), TimeUnit.MILLISECONDS);
     }
 
+    /** The process itself. */
+    public ProcessHandle handle() {
+        return tree.process().toHandle();
+    }
+
     /** Whether it is still running. */
     public boolean isAlive() {
         return tree.process().isAlive();

@@ -42,6 +42,13 @@ public record Command(
         return new Command(words, environment, directory, input, new SecretMask(all));
     }
 
+    /** A copy whose mask leaves these texts readable. */
+    public Command showing(List<String> harmless) {
+        Set<String> rest = new HashSet<>(mask.secrets());
+        harmless.forEach(rest::remove);
+        return new Command(words, environment, directory, input, new SecretMask(rest));
+    }
+
     ProcessBuilder builder() {
         ProcessBuilder builder = new ProcessBuilder(WindowsArguments.quotedIfNeeded(words))
                 .directory(directory.toAbsolutePath().toFile());

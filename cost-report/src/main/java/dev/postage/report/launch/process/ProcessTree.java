@@ -9,6 +9,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
 
 /**
  * A process and its descendants. They are collected while it runs, because the children of a process that has exited
@@ -67,17 +68,23 @@ final class ProcessTree {
 
     /** Sends SIGTERM to all of them, and SIGKILL to those that are left after three seconds. */
     void end() {
-        findDescendants();
-        List<ProcessHandle> all = all();
+        end(() -> {
+            findDescendants();
+            return all();
+        });
+        release();
+    }
+
+    /** The same for any processes. */
+    static void end(Supplier<List<ProcessHandle>> running) {
+        List<ProcessHandle> all = running.get();
         all.forEach(ProcessHandle::destroy);
         if (!ended(all, GRACE_MS)) {
             // a process asked to end may have started another one meanwhile
-            findDescendants();
-            all = all();
+            all = running.get();
             all.forEach(ProcessHandle::destroyForcibly);
             ended(all, AFTER_KILL_MS);
         }
-        release();
     }
 
     private synchronized void release() {
