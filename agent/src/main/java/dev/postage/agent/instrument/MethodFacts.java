@@ -31,8 +31,8 @@ final class MethodFacts {
     /** Whether it creates an object. */
     boolean creating;
 
-    /** Whether it casts an object to the type of a polled message. */
-    boolean takesMessages;
+    /** The type of polled message to which it casts an object; null if there is none. */
+    String messageType;
 
     /** Whether local 0 is written to, so that it may no longer be {@code this}. */
     boolean thisOverwritten;

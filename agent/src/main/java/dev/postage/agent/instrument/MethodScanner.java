@@ -172,7 +172,9 @@ final class MethodScanner extends MethodVisitor {
     @Override
     public void visitTypeInsn(int opcode, String type) {
         facts.creating |= opcode == Opcodes.NEW;
-        facts.takesMessages |= opcode == Opcodes.CHECKCAST && Libraries.isPolledMessage(type);
+        if (opcode == Opcodes.CHECKCAST && Libraries.isPolledMessage(type)) {
+            facts.messageType = type;
+        }
         if (opcode == Opcodes.NEW && constructor.isPresent()) {
             constructor.get().created();
         }

@@ -1,5 +1,6 @@
 package dev.postage.agent.instrument;
 
+import dev.postage.agent.library.Libraries;
 import dev.postage.agent.library.request.Hook;
 import dev.postage.agent.library.request.Hooks;
 import java.util.Optional;
@@ -42,7 +43,11 @@ final class RequestCalls {
     private static boolean matches(Hook hook, MethodPlan plan, boolean isPoint) {
         if (hook.role() == Hook.Role.MESSAGES) {
             // the messages that a test or listener goes through are part of its own work
-            return plan.facts().takesMessages && !plan.constructor() && !isPoint;
+            String message = plan.facts().messageType;
+            return message != null
+                    && !plan.constructor()
+                    && !isPoint
+                    && Libraries.mayHandle(plan.className(), message, hook.includesCopies());
         }
         boolean needsReceiver = hook.role() != Hook.Role.CALL && hook.role() != Hook.Role.EVENT_LOOP;
         return (!needsReceiver || plan.isThis(0))

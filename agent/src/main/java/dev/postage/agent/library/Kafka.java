@@ -5,8 +5,10 @@ import java.util.List;
 /** Kafka's producer stamps a batch on the calling thread, and its sender thread waits until {@code linger.ms} after that. */
 final class Kafka implements Library {
 
-    static final String CONSUMER_PACKAGE = "org/apache/kafka/clients/consumer/";
-    static final String RECORD = CONSUMER_PACKAGE + "ConsumerRecord";
+    static final String ROOT = "org/apache/kafka/";
+    static final String RECORD_IN_ROOT = "clients/consumer/ConsumerRecord";
+    static final ClassPattern RECORD = new ClassPattern(ROOT + RECORD_IN_ROOT).withCopies();
+    static final ClassPattern CONSUMER_PACKAGE = new ClassPattern(ROOT + "clients/consumer/*").withCopies();
 
     @Override
     public String name() {

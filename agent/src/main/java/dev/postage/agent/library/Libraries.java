@@ -76,12 +76,22 @@ public final class Libraries {
 
     /** Whether the class is that of messages which a program fetches itself, in batches. */
     public static boolean isPolledMessage(String className) {
-        return className.equals(Kafka.RECORD);
+        return Kafka.RECORD.matches(className);
+    }
+
+    /**
+     * Whether a class that casts to such a type may be handling messages. The classes of a relocated library only pass them on.
+     *
+     * @param withCopies whether the messages of a relocated library count at all
+     */
+    public static boolean mayHandle(String className, String messageType, boolean withCopies) {
+        String root = messageType.substring(0, messageType.length() - Kafka.RECORD_IN_ROOT.length());
+        return root.equals(Kafka.ROOT) || (withCopies && !className.startsWith(root));
     }
 
     /** Whether a call fetches such a batch. */
     public static boolean polls(String owner, String name) {
-        return name.equals("poll") && owner.startsWith(Kafka.CONSUMER_PACKAGE);
+        return name.equals("poll") && Kafka.CONSUMER_PACKAGE.matches(owner);
     }
 
     /** Whether a test framework runs the method as a test. Annotations are given as descriptors. */

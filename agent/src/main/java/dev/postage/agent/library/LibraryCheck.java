@@ -14,7 +14,7 @@ public final class LibraryCheck {
     private static final int MEMBER_HEADER = 6;
 
     /** An array, because it is read for every class and the JDK's lists are instrumented. */
-    private Requirement[] requirements;
+    private ExpectedMethod[] expected;
 
     private final List<String> warnings = new ArrayList<>();
 
@@ -29,18 +29,13 @@ public final class LibraryCheck {
                 all.add(new Requirement(library.name(), seed.asRequirement()));
             }
         }
-        requirements = all.toArray(new Requirement[0]);
+        expected = all.toArray(new ExpectedMethod[0]);
     }
 
-    /**
-     * Adds a method that the agent relies on; to be called before any class is inspected.
-     *
-     * @param consequence what goes wrong without it, as a clause that follows "so"
-     */
-    public void require(String library, ClassPattern owner, String method, String consequence) {
-        requirements = Arrays.copyOf(requirements, requirements.length + 1);
-        requirements[requirements.length - 1] =
-                new Requirement(library, new RequiredMethod(owner, method, consequence));
+    /** Adds a method that the agent relies on; to be called before any class is inspected. */
+    public void expect(ExpectedMethod method) {
+        expected = Arrays.copyOf(expected, expected.length + 1);
+        expected[expected.length - 1] = method;
     }
 
     /**
@@ -50,15 +45,21 @@ public final class LibraryCheck {
      * @param classFile must be a class file that ASM can read
      */
     public void inspect(String className, byte[] classFile) {
-        for (Requirement requirement : requirements) {
-            RequiredMethod method = requirement.method();
-            if (method.owner().matches(className) && !declares(new ClassReader(classFile), method.name())) {
-                warn("Postage does not support this version of "
-                        + requirement.library() + ": "
-                        + className.replace('/', '.') + " has no method " + method.name() + ", so "
-                        + method.consequence() + ".");
+        for (ExpectedMethod method : expected) {
+            if (method.isExpectedIn(className)) {
+                method.inspected(className, declares(new ClassReader(classFile), method), this);
             }
         }
+    }
+
+    /**
+     * Warns that a class lacks a method.
+     *
+     * @param consequence what goes wrong without it, as a clause that follows "so"
+     */
+    public void missing(String library, String className, String method, String consequence) {
+        warn("Postage does not support this version of " + library + ": " + className.replace('/', '.')
+                + " has no method " + method + ", so " + consequence + ".");
     }
 
     /** Adds a sentence to the warnings, unless it is there already. */
@@ -77,7 +78,7 @@ public final class LibraryCheck {
      * Walks the class file by hand. A visitor would box the values of constant fields, and so initialise JDK classes that
      * the program should pay for.
      */
-    private static boolean declares(ClassReader reader, String method) {
+    private static boolean declares(ClassReader reader, ExpectedMethod method) {
         int interfaces = reader.header + 6;
         int offset = interfaces + 2 + 2 * reader.readUnsignedShort(interfaces);
         int fields = reader.readUnsignedShort(offset);
@@ -87,7 +88,8 @@ public final class LibraryCheck {
         char[] buffer = new char[reader.getMaxStringLength()];
         int methods = reader.readUnsignedShort(offset);
         for (offset += 2; methods > 0; methods--) {
-            if (reader.readUTF8(offset + 2, buffer).equals(method)) {
+            String name = reader.readUTF8(offset + 2, buffer);
+            if (method.matches(reader.readUnsignedShort(offset), name, reader.readUTF8(offset + 4, buffer))) {
                 return true;
             }
             offset = endOfMember(reader, offset);
@@ -104,5 +106,22 @@ public final class LibraryCheck {
         return offset;
     }
 
-    private record Requirement(String library, RequiredMethod method) {}
+    private record Requirement(String library, RequiredMethod method) implements ExpectedMethod {
+        @Override
+        public boolean isExpectedIn(String className) {
+            return method.owner().matches(className);
+        }
+
+        @Override
+        public boolean matches(int access, String name, String descriptor) {
+            return name.equals(method.name());
+        }
+
+        @Override
+        public void inspected(String className, boolean found, LibraryCheck check) {
+            if (!found) {
+                check.missing(library, className, method.name(), method.consequence());
+            }
+        }
+    }
 }

@@ -39,6 +39,14 @@ class Callback extends Hook {
     }
 
     @Override
+    final void includeCopies() {
+        super.includeCopies();
+        for (Hook candidate : methods) {
+            candidate.includeCopies();
+        }
+    }
+
+    @Override
     public final int callbackVariable() {
         return variable;
     }

@@ -12,9 +12,11 @@ final class Grizzly implements Framework {
 
     @Override
     public List<Hook> hooks() {
+        Hook handles = new Handles();
         return List.of(
-                new Handles(),
+                handles,
                 new Completes().required(),
+                new Witness("org/glassfish/grizzly/http/server/HttpServerFilter", "afterService").needs(handles),
                 new Hook("org/glassfish/grizzly/threadpool/AbstractThreadPool$Worker", "doWork", Hook.Role.EVENT_LOOP));
     }
 

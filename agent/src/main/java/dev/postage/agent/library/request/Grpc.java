@@ -18,13 +18,18 @@ final class Grpc implements Framework {
 
     @Override
     public List<Hook> hooks() {
+        Hook begins = new Begins().required();
+        Hook finds = new Finds("io/grpc/internal/InternalHandlerRegistry").required();
+        Hook closed = new Ends(LISTENER, "closed").required();
         return List.of(
-                new Begins().required(),
-                new Finds("io/grpc/internal/InternalHandlerRegistry").required(),
-                new Finds("io/grpc/util/MutableHandlerRegistry"),
+                begins,
+                finds,
+                new Finds("io/grpc/util/MutableHandlerRegistry").required(),
+                new Witness(SERVER_CALL, "close").needs(begins).needs(finds).needs(closed),
                 new Ends("io/grpc/internal/AbstractServerStream", "close").required(),
-                new Ends("io/grpc/inprocess/InProcessTransport$InProcessStream$InProcessServerStream", "close"),
-                new Ends(LISTENER, "closed").required(),
+                new Ends("io/grpc/inprocess/InProcessTransport$InProcessStream$InProcessServerStream", "close")
+                        .required(),
+                closed,
                 Callback.created(LISTENER),
                 Callback.runs(LISTENER, "messagesAvailable", "halfClosed", "onReady"),
                 Callback.boundIn(TRANSPORT, "setListener"),

@@ -1,6 +1,8 @@
 package dev.postage.agent.library.request;
 
 import dev.postage.agent.library.ClassPattern;
+import dev.postage.agent.library.ExpectedMethod;
+import dev.postage.agent.library.LibraryCheck;
 import java.util.Set;
 import net.bytebuddy.jar.asm.Opcodes;
 
@@ -26,11 +28,14 @@ public class Hook {
         EVENT_LOOP
     }
 
-    final ClassPattern owner;
     final String method;
     private final String parameters;
     private final Role role;
+    private ClassPattern owner;
+    private boolean withCopies;
     private boolean required;
+    private boolean watched;
+    private volatile boolean found;
 
     /** A hook with the role {@link Role#CALL}. */
     Hook(String owner, String method) {
@@ -49,14 +54,39 @@ public class Hook {
         this.role = role;
     }
 
-    /** Warns the user if the class is loaded and has no method of this name. */
+    /** Warns the user if the class is loaded and has no matching method. If versions differ in the class or method, use a {@link Witness}. */
     final Hook required() {
         required = true;
+        return watched();
+    }
+
+    /** Notes whether a loaded class has the method. */
+    final Hook watched() {
+        watched = true;
         return this;
     }
 
-    final boolean isRequired() {
-        return required;
+    /** Whether a class with the method has been loaded. Known only for a {@linkplain #watched watched} hook. */
+    final boolean isFound() {
+        return found;
+    }
+
+    /** Lets the check look for the method, if that is wanted. */
+    final void register(String framework, LibraryCheck check) {
+        if (watched) {
+            check.expect(new Expected(framework));
+        }
+    }
+
+    /** Makes the class, and the types in the descriptor, match their {@linkplain ClassPattern#withCopies relocated copies} too. */
+    void includeCopies() {
+        owner = owner.withCopies();
+        withCopies = true;
+    }
+
+    /** Whether it applies to the relocated copies of a library. */
+    public final boolean includesCopies() {
+        return withCopies;
     }
 
     /** What happens in the method. */
@@ -76,7 +106,29 @@ public class Hook {
 
     /** Whether to watch a method of such a class. Annotations are given as descriptors. */
     public boolean matches(int access, String name, String descriptor, Set<String> annotations) {
-        return name.equals(method) && descriptor.startsWith(parameters) && (access & Opcodes.ACC_BRIDGE) == 0;
+        return name.equals(method)
+                && (access & Opcodes.ACC_BRIDGE) == 0
+                && (descriptor.startsWith(parameters) || (withCopies && hasRelocatedParameters(descriptor)));
+    }
+
+    private boolean hasRelocatedParameters(String descriptor) {
+        int actual = 0;
+        for (int wanted = 0; wanted < parameters.length(); wanted++, actual++) {
+            if (actual == descriptor.length() || descriptor.charAt(actual) != parameters.charAt(wanted)) {
+                return false;
+            }
+            int endOfType = parameters.charAt(wanted) == 'L' ? parameters.indexOf(';', wanted) : -1;
+            if (endOfType > 0) {
+                ClassPattern type = new ClassPattern(parameters.substring(wanted + 1, endOfType)).withCopies();
+                int endOfActual = descriptor.indexOf(';', actual);
+                if (!type.matches(descriptor.substring(actual + 1, endOfActual))) {
+                    return false;
+                }
+                wanted = endOfType;
+                actual = endOfActual;
+            }
+        }
+        return true;
     }
 
     /** Runs before the method's first instruction. */
@@ -84,4 +136,38 @@ public class Hook {
 
     /** Runs when the method returns or throws, while the thread still works for the request that {@link #enter} chose. */
     public void exit(Call call) {}
+
+    /** The class and method, as a warning names them. */
+    @Override
+    public final String toString() {
+        return owner.toString().replace('/', '.') + "." + method;
+    }
+
+    private final class Expected implements ExpectedMethod {
+        private final String framework;
+
+        Expected(String framework) {
+            this.framework = framework;
+        }
+
+        @Override
+        public boolean isExpectedIn(String className) {
+            return owner.matches(className);
+        }
+
+        @Override
+        public boolean matches(int access, String name, String descriptor) {
+            return Hook.this.matches(access, name, descriptor, Set.of());
+        }
+
+        @Override
+        public void inspected(String className, boolean declared, LibraryCheck check) {
+            if (declared) {
+                found = true;
+            } else if (required) {
+                String wanted = parameters.isEmpty() ? method : method.concat(" with the expected parameters");
+                check.missing(framework, className, wanted, "its requests may be missing or misnamed");
+            }
+        }
+    }
 }

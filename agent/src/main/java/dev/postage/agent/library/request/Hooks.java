@@ -14,6 +14,9 @@ public final class Hooks {
      */
     public static final int ROWS_VERSION = 2;
 
+    /** The first version in which the relocated copy of a library counts as that library. */
+    private static final int COPIES_SINCE = 2;
+
     private final List<String> frameworks = new ArrayList<>();
 
     /** An array, because it is read for every class and request, and the JDK's lists are instrumented. */
@@ -30,30 +33,35 @@ public final class Hooks {
         this.withListeners = withListeners;
         this.version = version;
         List<Hook> all = new ArrayList<>();
-        for (Framework framework : frameworks(withListeners)) {
+        for (Framework framework : frameworks(withListeners, version)) {
             for (Hook hook : framework.since() <= version ? framework.hooks() : List.<Hook>of()) {
                 all.add(hook);
                 frameworks.add(framework.name());
-                if (hook.isRequired()) {
-                    check.require(framework.name(), hook.owner, hook.method, "its requests may be missing or misnamed");
+                if (version >= COPIES_SINCE) {
+                    hook.includeCopies();
                 }
+                hook.register(framework.name(), check);
             }
         }
         hooks = all.toArray(new Hook[0]);
     }
 
-    private static List<Framework> frameworks(boolean withListeners) {
+    private static List<Framework> frameworks(boolean withListeners, int version) {
         return List.of(
                 new AnnotatedMethods(withListeners),
                 new Coroutines(),
                 new Grizzly(),
                 new Grpc(),
+                new Javalin(),
                 new JdkConcurrency(),
                 new JdkHttpServer(),
                 new Jersey(),
-                new Jetty(),
+                new Jetty(version),
                 new KafkaConsumers(),
+                new Ktor(),
+                new Micronaut(),
                 new Mutiny(),
+                new NettyHttp(),
                 new NettyTasks(),
                 new QuarkusRest(),
                 new RabbitConsumers(),

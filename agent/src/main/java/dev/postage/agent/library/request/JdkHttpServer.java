@@ -19,10 +19,10 @@ final class JdkHttpServer implements Framework {
         return List.of(
                 new Reads().required(),
                 new Parsed(),
-                new Rejects(),
-                new Filters(),
+                new Rejects().required(),
+                new Filters().required(),
                 new Ends("sendResponseHeaders").required(),
-                new Ends("close"));
+                new Ends("close").required());
     }
 
     /** This also runs when a client merely closes its connection. Such a request never gets a name. */

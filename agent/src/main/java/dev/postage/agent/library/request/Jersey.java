@@ -15,12 +15,17 @@ final class Jersey implements Framework {
 
     @Override
     public List<Hook> hooks() {
+        Hook begins = new Begins();
+        Hook matches = new Matches();
         return List.of(
-                new InServlet(),
-                new Begins(),
-                new Matches().required(),
+                new InServlet().required(),
+                begins,
+                matches,
+                new Witness("org/glassfish/jersey/server/ApplicationHandler", "handle")
+                        .needs(begins)
+                        .needs(matches),
                 new Hook(SUSPENDED, "<init>", Hook.Role.CREATES_CALLBACK),
-                new Hook(SUSPENDED, "resume", Hook.Role.RUNS_CALLBACK));
+                new Hook(SUSPENDED, "resume", Hook.Role.RUNS_CALLBACK).required());
     }
 
     /** In a servlet, the base URI has the client's spelling. */

@@ -1,12 +1,19 @@
 package dev.postage.agent.library.request;
 
 import java.util.List;
+import java.util.Set;
 
 /** Jetty 9.4 and later. Up to version 11, its channel for servlets handles the whole request; version 12 has a core around it. */
 final class Jetty implements Framework {
 
     private static final String CORE = "org/eclipse/jetty/server/internal/HttpChannelState";
     private static final String CHANNEL = "org/eclipse/jetty/server/HttpChannel";
+
+    private final int rowsVersion;
+
+    Jetty(int rowsVersion) {
+        this.rowsVersion = rowsVersion;
+    }
 
     @Override
     public String name() {
@@ -15,14 +22,27 @@ final class Jetty implements Framework {
 
     @Override
     public List<Hook> hooks() {
+        Hook coreHandles = new CoreHandles().required();
+        Hook coreCompletes = new CoreCompletes();
+        Hook dispatches = new Dispatches("*/servlet/ServletChannel");
+        Hook nestedDispatches = new Dispatches("*/nested/HttpChannel");
+        Hook handles = new Handles();
+        Hook completes = new Completes();
+        Hook matches = new Matches(rowsVersion >= 2);
         return List.of(
-                new CoreHandles().required(),
-                new CoreCompletes(),
-                new Dispatches("*/servlet/ServletChannel"),
-                new Dispatches("*/nested/HttpChannel"),
-                new Handles(),
-                new Completes(),
-                new Matches(),
+                coreHandles,
+                coreCompletes,
+                dispatches,
+                nestedDispatches,
+                handles,
+                completes,
+                matches,
+                new Witness("org/eclipse/jetty/http/HttpGenerator", "generateResponse")
+                        .needs(coreHandles, handles)
+                        .needs(coreCompletes, completes),
+                new Witness("*/servlet/ServletHolder", "handle")
+                        .needs(matches)
+                        .needs(dispatches, nestedDispatches, handles),
                 new Hook("org/eclipse/jetty/util/thread/QueuedThreadPool$Runner", "run", Hook.Role.EVENT_LOOP));
     }
 
@@ -118,8 +138,18 @@ final class Jetty implements Framework {
     }
 
     private static final class Matches extends Hook {
-        Matches() {
+        private final boolean withOlderName;
+
+        /** @param withOlderName whether to watch the method that releases such as 9.4.46 have in its place */
+        Matches(boolean withOlderName) {
             super("*/servlet/ServletHandler", "getMatchedServlet");
+            this.withOlderName = withOlderName;
+        }
+
+        @Override
+        public boolean matches(int access, String name, String descriptor, Set<String> annotations) {
+            return super.matches(access, name, descriptor, annotations)
+                    || (withOlderName && name.equals("getMappedServlet"));
         }
 
         @Override

@@ -1,5 +1,6 @@
 package dev.postage.agent.library.request;
 
+import dev.postage.agent.library.ClassPattern;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
@@ -26,10 +27,35 @@ final class Members {
 
     private final Map<String, Optional<Slot>> fields = new ConcurrentHashMap<>();
     private final Map<String, Method> methods = new ConcurrentHashMap<>();
+    private final Map<ClassPattern, Boolean> supertypes = new ConcurrentHashMap<>();
 
     private record Slot(Class<?> type, long offset) {}
 
     private Members() {}
+
+    /** Whether the object's class, or any of its supertypes, matches. The answer is kept, so the pattern must be a constant. */
+    static boolean isInstance(Object receiver, ClassPattern type) {
+        if (receiver == null) {
+            return false;
+        }
+        Map<ClassPattern, Boolean> known = OF_CLASS.get(receiver.getClass()).supertypes;
+        Boolean answer = known.get(type);
+        if (answer == null) {
+            answer = isSubtype(receiver.getClass(), type);
+            known.put(type, answer);
+        }
+        return answer;
+    }
+
+    private static boolean isSubtype(Class<?> candidate, ClassPattern type) {
+        for (Class<?> implemented : candidate.getInterfaces()) {
+            if (isSubtype(implemented, type)) {
+                return true;
+            }
+        }
+        return type.matches(candidate.getName().replace('.', '/'))
+                || (candidate.getSuperclass() != null && isSubtype(candidate.getSuperclass(), type));
+    }
 
     /** Whether the object has an instance field of this name. */
     static boolean hasField(Object receiver, String name) {

@@ -5,7 +5,6 @@ final class MessageRelays {
 
     private static final String[] PACKAGES = {
         "brave/",
-        "com/rabbitmq/client/RpcClient",
         "datadog/",
         "io/micrometer/",
         "io/opentelemetry/",
@@ -38,6 +37,7 @@ final class MessageRelays {
                 return true;
             }
         }
-        return false;
+        // by the end of its package, because the client may have been relocated
+        return className.contains("/rabbitmq/client/RpcClient");
     }
 }

@@ -14,7 +14,13 @@ final class QuarkusRest implements Framework {
 
     @Override
     public List<Hook> hooks() {
-        return List.of(new Matches().required(), Callback.created(CONTEXT), Callback.runs(CONTEXT, "run", "resume"));
+        Hook matches = new Matches();
+        return List.of(
+                matches,
+                new Witness("org/jboss/resteasy/reactive/server/handlers/RestInitialHandler", "beginProcessing")
+                        .needs(matches),
+                Callback.created(CONTEXT),
+                Callback.runs(CONTEXT, "run", "resume").required());
     }
 
     /** The route up to a sub-resource. */

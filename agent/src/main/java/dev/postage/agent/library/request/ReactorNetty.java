@@ -6,7 +6,7 @@ import java.util.List;
 final class ReactorNetty implements Framework {
 
     private static final String SERVER = "reactor/netty/http/server/HttpServerOperations";
-    private static final String SERVER_NAME = SERVER.replace('/', '.');
+    private static final String SERVER_NAME = ".http.server.HttpServerOperations";
     private static final String CLIENT_OBSERVER = "reactor/netty/http/client/HttpClientConnect$HttpIOHandlerObserver";
     private static final String STATE_CHANGE = "onStateChange(Lreactor/netty/Connection;";
     private static final int BODY_SENT = 2;
@@ -18,13 +18,18 @@ final class ReactorNetty implements Framework {
 
     @Override
     public List<Hook> hooks() {
+        Hook receives = new Receives().required();
+        Hook ends = new Ends("reactor/netty/channel/ChannelOperations", "terminate");
         return List.of(
-                new Receives().required(),
-                new Matches(),
-                new Fails(),
-                new Disconnects(),
-                new Ends("reactor/netty/channel/ChannelOperations", "terminate").required(),
-                new Ends(SERVER, "withWebsocketSupport"),
+                receives,
+                new Matches().required(),
+                new Fails().required(),
+                new Disconnects().required(),
+                ends,
+                new Ends(SERVER, "withWebsocketSupport").required(),
+                new Witness("reactor/netty/http/server/HttpTrafficHandler", "write")
+                        .needs(receives)
+                        .needs(ends),
                 Callback.created(CLIENT_OBSERVER),
                 Callback.runs(CLIENT_OBSERVER, STATE_CHANGE),
                 Callback.boundIn(CLIENT_OBSERVER, STATE_CHANGE).forArgument(0),
@@ -33,7 +38,7 @@ final class ReactorNetty implements Framework {
 
     /** The operations of clients and WebSockets inherit the same methods. */
     private static boolean isServer(Call call) {
-        return call.self().getClass().getName().equals(SERVER_NAME);
+        return call.self().getClass().getName().endsWith(SERVER_NAME);
     }
 
     /** Called with the headers, and then with each part of the body. */

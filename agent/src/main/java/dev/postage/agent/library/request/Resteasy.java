@@ -18,11 +18,11 @@ final class Resteasy implements Framework {
     @Override
     public List<Hook> hooks() {
         return List.of(
-                new InServlet(),
+                new InServlet().required(),
                 new Matches("SynchronousDispatcher", "getInvoker", "fullpath").required(),
-                new Matches("LocatorRegistry", "getResourceInvoker", "path"),
+                new Matches("LocatorRegistry", "getResourceInvoker", "path").required(),
                 new Hook(SUSPENDED, "<init>", Hook.Role.CREATES_CALLBACK),
-                new Hook(SUSPENDED, "internalResume", Hook.Role.RUNS_CALLBACK));
+                new Hook(SUSPENDED, "internalResume", Hook.Role.RUNS_CALLBACK).required());
     }
 
     /** In a servlet, the context path of RESTEasy's request has the client's spelling. */

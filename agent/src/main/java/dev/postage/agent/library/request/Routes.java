@@ -33,6 +33,16 @@ final class Routes {
                 && type.name().equals("ERROR");
     }
 
+    /**
+     * Reads an attribute of Spring's, in a hook on one of its web classes. Attributes are named after classes, and so move with a relocated copy.
+     *
+     * @param name from {@code web.} on
+     */
+    static Object springAttribute(Call call, Object requestOrExchange, String name) {
+        String spring = call.method().substring(0, call.method().lastIndexOf(".web.") + 1);
+        return Members.call(requestOrExchange, "getAttribute", spring.concat(name));
+    }
+
     /** Joins two paths, which may be null or empty. The result starts with a slash, and there is exactly one between them. */
     static String join(String first, String second) {
         String start = absolute(first);

@@ -5,7 +5,7 @@ import java.util.List;
 /** Spring MVC names the requests of a servlet container. MockMvc has no container, so its filter chain stands in for one. */
 final class SpringMvc implements Framework {
 
-    private static final String PATTERN = "org.springframework.web.servlet.HandlerMapping.bestMatchingPattern";
+    private static final String PATTERN = "web.servlet.HandlerMapping.bestMatchingPattern";
 
     @Override
     public String name() {
@@ -14,7 +14,7 @@ final class SpringMvc implements Framework {
 
     @Override
     public List<Hook> hooks() {
-        return List.of(new Matches().required(), new MockRequests());
+        return List.of(new Matches().required(), new MockRequests().required());
     }
 
     /** Only controllers and router functions have set their pattern by now. Other handlers do so later, and may use the raw path. */
@@ -27,12 +27,12 @@ final class SpringMvc implements Framework {
         public void exit(Call call) {
             Object request = call.argument(0);
             if (!call.current().isFinished() && !Routes.isErrorPage(request)) {
-                call.current().route(route(request), Request.ROUTER);
+                call.current().route(route(call, request), Request.ROUTER);
             }
         }
 
-        private static String route(Object request) {
-            return Members.call(request, "getAttribute", PATTERN) instanceof String pattern
+        private static String route(Call call, Object request) {
+            return Routes.springAttribute(call, request, PATTERN) instanceof String pattern
                     ? Routes.join(Routes.base(request, pattern.isEmpty() || pattern.equals("/")), pattern)
                     : Request.NO_ROUTE;
         }

@@ -14,8 +14,8 @@ final class Undertow implements Framework {
     public List<Hook> hooks() {
         return List.of(
                 new Handles().required(),
-                new Dispatches(),
-                new Completes(),
+                new Dispatches().required(),
+                new Completes().required(),
                 new Hook("org/jboss/threads/EnhancedQueueExecutor$ThreadBody", "run", Hook.Role.EVENT_LOOP));
     }
 

@@ -17,15 +17,22 @@ final class VertxServer implements Framework {
 
     @Override
     public List<Hook> hooks() {
-        List<Hook> hooks = new ArrayList<>();
+        Hook[] begins = {
+            new Receives(HTTP + "http1/Http1ServerConnection").required(),
+            new Receives(HTTP + "Http1xServerConnection").required(),
+            new OpensStream(HTTP + "HttpServerRequestImpl", "handleHeaders").required(),
+            new OpensStream(HTTP + "Http2ServerStream", "onHeaders").required()
+        };
+        List<Hook> hooks = new ArrayList<>(List.of(begins));
+        hooks.add(
+                new Witness("io/vertx/core/http/*", "response()Lio/vertx/core/http/HttpServerResponse;").needs(begins));
         hooks.add(new Flushes("io/vertx/core/net/impl/ConnectionBase", "endReadAndFlush"));
         hooks.add(new Flushes("io/vertx/core/net/impl/VertxConnection", "readComplete"));
         hooks.addAll(http1(HTTP + "Http1xServer"));
-        hooks.addAll(http2(HTTP + "Http2ServerStream", "onHeaders", "onClose", HTTP + "Http2ServerResponse"));
+        hooks.addAll(http2(HTTP + "Http2ServerStream", "onClose", HTTP + "Http2ServerResponse"));
         // the names since version 5.1
         hooks.addAll(http1(HTTP + "http1/Http1Server"));
-        hooks.addAll(http2(
-                HTTP + "HttpServerRequestImpl", "handleHeaders", "handleClosed", HTTP + "HttpServerResponseImpl"));
+        hooks.addAll(http2(HTTP + "HttpServerRequestImpl", "handleClosed", HTTP + "HttpServerResponseImpl"));
         return hooks;
     }
 
@@ -33,7 +40,6 @@ final class VertxServer implements Framework {
         String connection = prefix + "Connection";
         String response = prefix + "Response";
         return List.of(
-                new Receives(connection).required(),
                 new Responds(connection).required(),
                 new Disconnects(response).required(),
                 Callback.created(prefix + "Request"),
@@ -42,9 +48,8 @@ final class VertxServer implements Framework {
                 Callback.runs(response, "write", "end", WRITABLE, DRAINED));
     }
 
-    private static List<Hook> http2(String stream, String opens, String closes, String response) {
+    private static List<Hook> http2(String stream, String closes, String response) {
         return List.of(
-                new OpensStream(stream, opens).required(),
                 new ClosesStream(stream, closes).required(),
                 Callback.runs(stream, "handleData", "handleEnd", "handleTrailers", WRITABLE),
                 Callback.runs(response, "write", "end", DRAINED));

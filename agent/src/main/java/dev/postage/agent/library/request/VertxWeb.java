@@ -14,7 +14,13 @@ final class VertxWeb implements Framework {
 
     @Override
     public List<Hook> hooks() {
-        return List.of(new Matches().required(), Callback.created(CONTEXT), Callback.runs(CONTEXT, "iterateNext"));
+        Hook matches = new Matches();
+        return List.of(
+                matches,
+                new Witness("io/vertx/ext/web/*", "handler(Lio/vertx/core/Handler;)Lio/vertx/ext/web/Route;")
+                        .needs(matches),
+                Callback.created(CONTEXT),
+                Callback.runs(CONTEXT, "iterateNext"));
     }
 
     private static final class Matches extends Hook {

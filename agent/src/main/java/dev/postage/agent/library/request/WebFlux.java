@@ -10,9 +10,8 @@ final class WebFlux implements Framework {
     private static final String CONNECTOR = "org/springframework/test/web/reactive/server/HttpHandlerConnector";
     private static final String RESPONSE_BODY =
             "org/springframework/http/server/reactive/ChannelSendOperator$WriteBarrier";
-    private static final String PATTERN = "org.springframework.web.reactive.HandlerMapping.bestMatchingPattern";
-    private static final String FUNCTION_PATTERN =
-            "org.springframework.web.reactive.function.server.RouterFunctions.matchingPattern";
+    private static final String PATTERN = "web.reactive.HandlerMapping.bestMatchingPattern";
+    private static final String FUNCTION_PATTERN = "web.reactive.function.server.RouterFunctions.matchingPattern";
 
     @Override
     public String name() {
@@ -21,13 +20,15 @@ final class WebFlux implements Framework {
 
     @Override
     public List<Hook> hooks() {
+        Hook dispatches = new Dispatches("handleRequestWith");
+        Hook dispatchesInSpring5 = new Dispatches("invokeHandler");
         return List.of(
-                new Dispatches("handleRequestWith"),
-                // its name in Spring 5
-                new Dispatches("invokeHandler"),
-                new CallsFunction(),
-                new MockRequests(),
-                new MockResponses(),
+                dispatches,
+                dispatchesInSpring5,
+                new Witness(DISPATCHER, "initStrategies").needs(dispatches, dispatchesInSpring5),
+                new CallsFunction().required(),
+                new MockRequests().required(),
+                new MockResponses().required(),
                 // a long response is produced as the connection asks for more
                 Callback.created(RESPONSE_BODY),
                 Callback.runs(RESPONSE_BODY, "request", "onNext", "onError", "onComplete"),
@@ -49,7 +50,7 @@ final class WebFlux implements Framework {
 
         @Override
         public void enter(Call call) {
-            route(call, Members.call(call.argument(0), "getAttribute", PATTERN));
+            route(call, Routes.springAttribute(call, call.argument(0), PATTERN));
         }
     }
 
@@ -64,8 +65,8 @@ final class WebFlux implements Framework {
         @Override
         public boolean matches(int access, String name, String descriptor, Set<String> annotations) {
             return name.startsWith(method)
-                    && descriptor.contains(
-                            "/ServerRequest;Lorg/springframework/web/reactive/function/server/HandlerFunction;)");
+                    && descriptor.contains("/ServerRequest;L")
+                    && descriptor.contains("/HandlerFunction;)");
         }
 
         @Override
@@ -73,7 +74,7 @@ final class WebFlux implements Framework {
             // depending on the version, the lambda captures the request or its exchange first
             Object first = call.argument(0);
             Object exchange = Members.hasField(first, "exchange") ? Members.field(first, "exchange") : first;
-            route(call, Members.call(exchange, "getAttribute", FUNCTION_PATTERN));
+            route(call, Routes.springAttribute(call, exchange, FUNCTION_PATTERN));
         }
     }
 
