@@ -1,5 +1,6 @@
 package dev.postage.agent;
 
+import dev.postage.agent.collect.HandlerRows;
 import dev.postage.agent.boot.PostageClock;
 import dev.postage.agent.boot.PostageCounters;
 import dev.postage.agent.boot.PostageDeliveries;
@@ -71,7 +72,8 @@ final class AgentInstaller {
     static void start(AgentOptions options, Instrumentation instrumentation)
             throws ReflectiveOperationException, IOException {
         PostageTree.on = options.tree();
-        PostagePathTracker.startsAtPoints = options.apart();
+        PostagePathTracker.startsAtPoints = options.apart() && !options.treeOfBackground();
+        PostagePathTracker.keepsLoops = options.treeOfBackground();
         PostageTree.warmUp = options.warmUp();
         PostageTasks.follows = options.follows();
         PostageInside.on = !options.inside().isEmpty();
@@ -108,10 +110,13 @@ final class AgentInstaller {
                 options.out(), options.snapshotSeconds(), !options.tests().isEmpty());
         if (hooks.isPresent()) {
             RequestCosts requests = points.trackRequests(marks, options.requestThreads(), snapshots);
-            PostageRequests.track(new HookRunner(hooks.get(), requests, points, libraries, coverage));
+            Optional<HandlerRows> handlers = options.own().isPresent()
+                    ? Optional.of(new HandlerRows(requests, options.own().get(), options.requestThreads()))
+                    : Optional.empty();
+            PostageRequests.track(new HookRunner(hooks.get(), requests, handlers, points, libraries, coverage));
         }
         DeliveryPoints deliveries = new DeliveryPoints(
-                options.deliveries(), options.inside(), new TestMethods(options.apart(), options.tests()), hooks);
+                options.deliveries(), options.inside(), new TestMethods(options.apart(), options.tests()), hooks, options.own());
         ClassInstrumenter instrumenter = new ClassInstrumenter(
                 deliveries, unit, options.layout(unit), options.timed(), options.tracksContacts(), probes);
         ConstantPatcher patcher = options.pinned() ? ConstantPatcher.on() : ConstantPatcher.off();

@@ -1,5 +1,6 @@
 package dev.postage.agent;
 
+import dev.postage.agent.library.handler.OwnCode;
 import dev.postage.agent.instrument.CounterLayout;
 import dev.postage.agent.instrument.CountingUnit;
 import dev.postage.agent.instrument.DeliveryPoint;
@@ -31,6 +32,7 @@ import java.util.regex.Pattern;
  * @param apart whether each test and listener is counted separately
  * @param tests further test methods, besides those with a known annotation
  * @param treeOfDeliveries whether to write only the call paths that ran between the first and the last delivery
+ * @param treeOfBackground whether the work outside requests has call paths too
  * @param realDate whether the program gets the real date from the start, even with the virtual clock
  * @param contacts where the program's contacts with the outside world are logged; empty if nobody will read them
  * @param metrics what is counted in addition to instructions, objects and bytes
@@ -44,6 +46,7 @@ import java.util.regex.Pattern;
  * @param requests whether requests get rows
  * @param requestThreads whether snapshots also list each of those rows as a thread
  * @param rowsVersion the version of the rules that give work to those rows
+ * @param own the code in which handlers of unknown frameworks get rows; empty if there is none
  * @param snapshotSeconds how often a running service writes its counts; or one of the constants of {@code LiveSnapshots}
  * @param longTimeouts whether the timeouts of test frameworks are extended
  */
@@ -64,6 +67,7 @@ record AgentOptions(
         boolean apart,
         List<DeliveryPoint> tests,
         boolean treeOfDeliveries,
+        boolean treeOfBackground,
         boolean realDate,
         Optional<Path> contacts,
         List<ExtraMetric> metrics,
@@ -77,6 +81,7 @@ record AgentOptions(
         boolean requests,
         boolean requestThreads,
         int rowsVersion,
+        Optional<OwnCode> own,
         long snapshotSeconds,
         boolean longTimeouts) {
 

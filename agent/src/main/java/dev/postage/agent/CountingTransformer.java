@@ -1,5 +1,6 @@
 package dev.postage.agent;
 
+import dev.postage.agent.library.handler.HandlerNames;
 import dev.postage.agent.boot.PostagePages;
 import dev.postage.agent.boot.PostageThread;
 import dev.postage.agent.boot.PostageThreads;
@@ -146,6 +147,7 @@ final class CountingTransformer implements ClassFileTransformer {
         ConstantPatcher.initializeRarelyUsed();
         lines.prepare();
         Class.forName(Source.class.getName());
+        Class.forName(HandlerNames.class.getName());
         try (InputStream in = CountingTransformer.class.getResourceAsStream("CountingTransformer.class")) {
             if (in == null) {
                 throw new IOException("CountingTransformer.class is missing from the agent's jar");
@@ -218,6 +220,8 @@ final class CountingTransformer implements ClassFileTransformer {
             int number = registry.add(instrumented.sites(), loader);
             if (domain != null && origins.isPresent()) {
                 origins.get().add(number, className, domain);
+            } else if (loader.isPresent() && origins.isPresent() && HandlerNames.isLambda(className)) {
+                origins.get().addLambda(number, classFile);
             }
             PostagePages.reserve(number, instrumented.extent().slots());
             coverage.counted(name, instrumented.extent().methods(), source == Source.HIDDEN, instrumented.tooLarge());

@@ -1,5 +1,8 @@
 package dev.postage.agent;
 
+import dev.postage.agent.library.handler.OwnCode;
+import dev.postage.agent.metrics.OwnCallsMetric;
+import dev.postage.agent.instrument.ExtraMetric;
 import dev.postage.agent.collect.LiveSnapshots;
 import dev.postage.agent.instrument.CountingUnit;
 import dev.postage.agent.instrument.DeliveryPoint;
@@ -15,7 +18,7 @@ import java.util.regex.Pattern;
 /** Splits the text of the {@link AgentOptions} into keys and values, and collects them. */
 final class OptionParser {
     private static final String VALID =
-            "valid keys are out (required), delivery, test, apart, requests, rows, snapshots, inside, follow, expect, metrics, retained, dumps, threads, exclude, pin, unit, tree, lines, warmup, woven, jdk, startup, clock, date, timeouts, contacts and hold";
+            "valid keys are out (required), delivery, test, apart, requests, own, rows, snapshots, inside, follow, expect, metrics, retained, dumps, threads, exclude, pin, unit, tree, lines, warmup, woven, jdk, startup, clock, date, timeouts, contacts and hold";
 
     private Optional<Path> out = Optional.empty();
     private final List<DeliveryPoint> deliveries = new ArrayList<>();
@@ -26,6 +29,7 @@ final class OptionParser {
     private boolean pinned;
     private boolean tree;
     private boolean treeOfDeliveries;
+    private boolean treeOfBackground;
     private Optional<CountingUnit> unit = Optional.empty();
     private Optional<Path> cacheFile = Optional.empty();
     private Optional<Path> jdkCacheFile = Optional.empty();
@@ -39,6 +43,7 @@ final class OptionParser {
     private final List<DeliveryPoint> tests = new ArrayList<>();
     private final List<String> metrics = new ArrayList<>();
     private final List<String> lines = new ArrayList<>();
+    private final List<String> own = new ArrayList<>();
     private long warmUp;
     private boolean held;
     private boolean longTimeouts;
@@ -89,6 +94,7 @@ final class OptionParser {
             case "test" -> tests.add(DeliveryPoint.parse(value));
             case "apart" -> apart = Optional.of(OptionValues.choice(key, value, "on", "off"));
             case "requests" -> requests = OptionValues.requests(value);
+            case "own" -> own.add(value);
             case "rows" -> rowsVersion = OptionValues.choice(key, value, "1", "2") ? 1 : 2;
             case "snapshots" -> snapshotSeconds = OptionValues.interval(value);
             case "inside" -> inside.add(OptionValues.inside(value));
@@ -118,7 +124,8 @@ final class OptionParser {
 
     private void tree(String value) {
         treeOfDeliveries = value.equals("deliveries");
-        tree = treeOfDeliveries || value.equals("on");
+        treeOfBackground = value.equals("background");
+        tree = treeOfDeliveries || treeOfBackground || value.equals("on");
         if (!tree && !value.equals("off")) {
             throw new IllegalArgumentException("option tree=" + value + " is invalid: use on, off or deliveries");
         }
@@ -142,6 +149,7 @@ final class OptionParser {
             throw new IllegalArgumentException(
                     "the options requests and inside both choose what is counted: remove one of them");
         }
+        Optional<OwnCode> handlers = tracked && separately && findsHandlers() ? OwnCode.of(own) : Optional.empty();
         return new AgentOptions(
                 out.get(),
                 List.copyOf(deliveries),
@@ -159,9 +167,10 @@ final class OptionParser {
                 separately,
                 List.copyOf(tests),
                 treeOfDeliveries,
+                treeOfBackground,
                 realDate,
                 contacts,
-                ExtraMetrics.of(metrics),
+                extraMetrics(handlers),
                 // only the JVMs that Postage starts have a default limit on it
                 pinned || requests.equals("threads") || metrics.contains(BuiltInMetric.LOCKS_INSTRUCTIONS.label()),
                 retained,
@@ -173,8 +182,23 @@ final class OptionParser {
                 tracked,
                 requests.equals("threads"),
                 rowsVersion,
+                handlers,
                 // another thread would take hash codes out of the fixed sequence
                 pinned && snapshotSeconds == LiveSnapshots.AUTOMATIC ? LiveSnapshots.OFF : snapshotSeconds,
                 longTimeouts);
+    }
+
+    /** Whoever names tests or a delivery point for a JVM of their own has said what to count. */
+    private boolean findsHandlers() {
+        boolean told = !tests.isEmpty() || (!deliveries.isEmpty() && !requests.equals("threads"));
+        return rowsVersion > 1 && !pinned && (!told || !own.isEmpty());
+    }
+
+    private List<ExtraMetric> extraMetrics(Optional<OwnCode> handlers) {
+        List<ExtraMetric> all = new ArrayList<>(ExtraMetrics.of(metrics));
+        if (handlers.isPresent() && requests.equals("threads") && !tree) {
+            all.add(new OwnCallsMetric(handlers.get()));
+        }
+        return all;
     }
 }

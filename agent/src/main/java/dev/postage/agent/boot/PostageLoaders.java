@@ -25,6 +25,7 @@ public final class PostageLoaders {
         PostageInside.class,
         PostageTasks.class,
         PostageRequests.class,
+        PostageHandlers.class,
         PostageHandoffs.class,
         PostageTimeouts.class,
         PostageEpollWaits.class,

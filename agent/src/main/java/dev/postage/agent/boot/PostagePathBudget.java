@@ -29,11 +29,13 @@ final class PostagePathBudget {
         }
     }
 
+    /** Whether it is too early for call paths. */
+    static boolean isWarmingUp() {
+        return PostageTree.warmUp > 0 && !delivering;
+    }
+
     /** Takes paths from the budget, or returns them if the number is negative. Returns false if too few are left. */
     static boolean change(int paths) {
-        if (paths > 0 && PostageTree.warmUp > 0 && !delivering) {
-            return false;
-        }
         Thread self = Thread.currentThread();
         try {
             PostageLock.TABLES.acquire();

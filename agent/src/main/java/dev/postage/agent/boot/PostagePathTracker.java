@@ -10,11 +10,20 @@ public final class PostagePathTracker {
     /** The most methods on one path. Recursion can go deeper, and would cost memory for every level. */
     private static final int MAX_DEPTH = 3_000;
 
+    /** The most methods and lines on such a short path. A loop in a pool's thread has about twelve. */
+    private static final int LOOP_DEPTH = 20;
+
     /**
      * Whether paths start at tests and listeners, with everything else in the overflow paths; to be set before anything
      * is counted.
      */
     public static boolean startsAtPoints;
+
+    /**
+     * Whether short paths are told apart even during the warm-up, because a consumer's loop is entered then and never again; to be set
+     * before anything is counted.
+     */
+    public static boolean keepsLoops;
 
     /** The node of the method that is running. */
     PostageTreeNode current;
@@ -116,13 +125,17 @@ public final class PostagePathTracker {
         }
         PostageTreeNode callee = PostageTree.find(current, classNumber, method);
         if (callee == null) {
-            if (current.depth >= MAX_DEPTH || !tree.reserve()) {
+            if (current.depth >= MAX_DEPTH || !tree.reserve(mayBeLoop())) {
                 return overflowCallee(classNumber, method, slots);
             }
             callee = tree.add(current, classNumber, method, slots);
         }
         current.recent = callee;
         return callee;
+    }
+
+    private boolean mayBeLoop() {
+        return keepsLoops && current.depth < LOOP_DEPTH;
     }
 
     /**
@@ -163,7 +176,7 @@ public final class PostagePathTracker {
         }
         PostageTreeNode leaf = PostageTree.find(method, number, 0);
         if (leaf == null) {
-            leaf = tree.reserve() ? tree.add(method, number, 0, slots) : overflow.node(number, 0, slots);
+            leaf = tree.reserve(false) ? tree.add(method, number, 0, slots) : overflow.node(number, 0, slots);
         }
         return leaf.counts;
     }

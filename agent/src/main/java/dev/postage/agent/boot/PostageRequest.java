@@ -6,6 +6,9 @@ public abstract class PostageRequest {
     /** Work that goes on for this long after the response is a background activity that the request merely happened to start. */
     static final long LONGEST_AFTERMATH_NS = 60_000_000_000L;
 
+    /** Whether it is a call of a {@linkplain PostageHandlers handler} that no framework has announced. It then hides no other request. */
+    public boolean guessed;
+
     /** Whether its response is still being produced. Until that ends, it keeps all its callbacks. */
     protected volatile boolean streaming;
 

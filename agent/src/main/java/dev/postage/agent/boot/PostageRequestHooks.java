@@ -24,4 +24,11 @@ public abstract class PostageRequestHooks {
 
     /** That method ends. */
     protected abstract void pauses(PostageThread state);
+
+    /** A method that could be a handler is entered outside any request. The parameters are those of {@link PostageHandlers#begins}. */
+    protected abstract void entersHandler(
+            PostageThread state, Object self, Object message, String method, boolean task, int classNumber, int number);
+
+    /** The handler with which the thread's innermost slice began returns or throws. */
+    protected abstract void leavesHandler(PostageThread state, boolean thrown);
 }

@@ -20,10 +20,11 @@ public final class PostageRequests {
     /** The owners of callbacks, and of the objects that stand for requests in frameworks; null unless requests are tracked. */
     public static PostageOwners owners;
 
+    static PostageRequestHooks hooks;
+
     private static PostageOwners tasks;
     private static PostageOwners testTasks;
     private static PostageOwners testCallbacks;
-    private static PostageRequestHooks hooks;
 
     private PostageRequests() {}
 
@@ -172,6 +173,7 @@ public final class PostageRequests {
     /** A request that calls a shared {@code Runnable} itself must not be taken for the executor to which another has submitted it. */
     private static boolean mayRunQueue(PostageThread state, PostageRequest current) {
         return current == null
+                || current.guessed
                 || state.handing > 0
                 || (state.requestSlice != null && state.requestSlice.wholeThread && current.isFinished());
     }

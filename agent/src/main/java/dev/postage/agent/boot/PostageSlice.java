@@ -11,6 +11,11 @@ public final class PostageSlice extends PostageExecution {
     /** The {@link PostageThread#callDepth} of the task or callback with which it ends, if any. */
     public int callDepth = Integer.MIN_VALUE;
 
+    /** The handler with whose call it ends, or null; and how many further calls of that are on the stack. */
+    public PostageHandler handler;
+
+    int handlerDepth;
+
     /** Whether the request has started the thread. */
     public boolean wholeThread;
 

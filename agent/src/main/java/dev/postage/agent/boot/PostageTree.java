@@ -128,9 +128,13 @@ public final class PostageTree {
         return found != null && found.counts == counts ? found : null;
     }
 
-    /** Takes one node from the budget; returns false if that is used up. */
-    boolean reserve() {
-        boolean granted = PostagePathBudget.change(1);
+    /**
+     * Takes one node from the budget; returns false if that is used up.
+     *
+     * @param evenInWarmUp whether it is needed before the warm-up has ended
+     */
+    boolean reserve(boolean evenInWarmUp) {
+        boolean granted = (evenInWarmUp || !PostagePathBudget.isWarmingUp()) && PostagePathBudget.change(1);
         reserved += granted ? 1 : 0;
         return granted;
     }

@@ -93,7 +93,7 @@ final class BackgroundCosts {
     }
 
     private static void add(PostageThread state, ThreadSnapshot group, ThreadSnapshot incomplete) {
-        group.add(state.tree == null ? PostagePages.of(state, null) : CallTreeSnapshot.overflowPages(state.tree), 0);
+        group.add(state.tree == null ? PostagePages.of(state, null) : CallTreeSnapshot.backgroundPages(state.tree), 0);
         for (PostageExecution open = state.execution; open != null; open = open.around) {
             ThreadSnapshot target = open instanceof PostageSlice slice && (slice.isBackground() || slice.test != null)
                     ? group

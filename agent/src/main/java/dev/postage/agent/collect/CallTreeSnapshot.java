@@ -1,5 +1,6 @@
 package dev.postage.agent.collect;
 
+import dev.postage.agent.boot.PostagePathTracker;
 import dev.postage.agent.boot.PostagePages;
 import dev.postage.agent.boot.PostageTree;
 import dev.postage.agent.boot.PostageTreeNode;
@@ -60,8 +61,11 @@ final class CallTreeSnapshot {
         return pages;
     }
 
-    /** The totals of a live tree's overflow paths, which hold the work outside tests and requests. */
-    static long[][] overflowPages(PostageTree tree) {
+    /** The totals of a live tree's work outside tests and requests. If only those have paths, it is in the overflow paths. */
+    static long[][] backgroundPages(PostageTree tree) {
+        if (!PostagePathTracker.startsAtPoints) {
+            return pages(tree);
+        }
         int paths = tree.number;
         PostageTreeNode[] all = tree.nodes;
         long[][] pages = new long[0][];

@@ -20,6 +20,7 @@ public final class ClassOrigins {
     private final Map<String, CodeLocation> byPath = new HashMap<>();
     private final List<CodeLocation> locations = new ArrayList<>();
     private final IndirectTests indirectTests = new IndirectTests();
+    private final Map<Integer, byte[]> lambdas = new HashMap<>();
     private CodeLocation[] byClass = new CodeLocation[0];
     private String[] names = new String[0];
 
@@ -37,6 +38,16 @@ public final class ClassOrigins {
         if (url != null && url.getProtocol().equals("file")) {
             add(classNumber, className, url);
         }
+    }
+
+    /** Records the class that the JVM has generated for a lambda, which has no file. */
+    public synchronized void addLambda(int classNumber, byte[] classFile) {
+        lambdas.put(classNumber, classFile);
+    }
+
+    /** Null unless the class is such a lambda. */
+    synchronized byte[] lambda(int classNumber) {
+        return lambdas.get(classNumber);
     }
 
     /** Marks the {@link IndirectTests} of a class from a build's compiled tests. A security manager must not see the files being read. */

@@ -1,5 +1,6 @@
 package dev.postage.agent.collect;
 
+import java.util.Optional;
 import dev.postage.agent.boot.PostageExecution;
 import dev.postage.agent.boot.PostageRequest;
 import dev.postage.agent.boot.PostageRequestHooks;
@@ -15,6 +16,7 @@ public final class HookRunner extends PostageRequestHooks {
 
     private final Hooks hooks;
     private final RequestCosts requests;
+    private final Optional<HandlerRows> handlers;
     private final InvocationCosts invocations;
     private final LibraryCheck libraries;
     private final CoverageLog coverage;
@@ -22,11 +24,13 @@ public final class HookRunner extends PostageRequestHooks {
     public HookRunner(
             Hooks hooks,
             RequestCosts requests,
+            Optional<HandlerRows> handlers,
             InvocationCosts invocations,
             LibraryCheck libraries,
             CoverageLog coverage) {
         this.hooks = hooks;
         this.requests = requests;
+        this.handlers = handlers;
         this.invocations = invocations;
         this.libraries = libraries;
         this.coverage = coverage;
@@ -133,6 +137,26 @@ public final class HookRunner extends PostageRequestHooks {
     @Override
     protected void pauses(PostageThread state) {
         unwindTo(state, state.requestSlice.around);
+    }
+
+    @Override
+    protected void entersHandler(
+            PostageThread state, Object self, Object message, String method, boolean task, int classNumber, int number) {
+        try {
+            handlers.orElseThrow().enters(state, self, message, method, task, classNumber, number);
+        } catch (RuntimeException | Error e) {
+            failed(e);
+        }
+    }
+
+    @Override
+    protected void leavesHandler(PostageThread state, boolean thrown) {
+        Request request = (Request) state.requestSlice.request;
+        if (thrown) {
+            request.fail();
+        }
+        request.finish();
+        pauses(state);
     }
 
     /** Ends the invocations inside one, unless that has ended itself. */

@@ -80,7 +80,7 @@ final class HookedCall implements Call {
 
     @Override
     public Request current() {
-        return state.request() instanceof TrackedRequest request ? request : Request.NONE;
+        return state.request() instanceof TrackedRequest request && !request.guessed ? request : Request.NONE;
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.postage.agent.collect;
 
+import dev.postage.agent.boot.PostageRequests;
 import dev.postage.agent.boot.PostageExecution;
 import dev.postage.agent.boot.PostageInside;
 import dev.postage.agent.boot.PostagePages;
@@ -43,7 +44,7 @@ public final class InvocationCosts {
         this.registry = registry;
         this.origins = origins;
         this.sums = new CounterTotals(vm, registry, coverage, origins);
-        this.points = new PointRegistry(registry, sums.width());
+        this.points = new PointRegistry(registry, origins, sums.width());
     }
 
     /**
@@ -71,7 +72,9 @@ public final class InvocationCosts {
     /** The current thread enters a delivery point; {@code self} may be null, and {@code call} is unless it is a suspend function. */
     public void enters(
             PostageThread state, int classNumber, int method, Object self, PostageSuspendCall call, boolean delivery) {
-        InvocationStatistics point = points.point(classNumber, method, self, call);
+        boolean inRow = delivery && requests.isPresent() && PostageRequests.rowsVersion > 1;
+        InvocationStatistics lambda = inRow ? points.lambdaListener(classNumber, method) : null;
+        InvocationStatistics point = lambda != null ? lambda : points.point(classNumber, method, self, call);
         if (point != null) {
             CodeLocation location = origins.of(classNumber);
             if (location != null

@@ -1,5 +1,6 @@
 package dev.postage.agent.collect;
 
+import dev.postage.agent.library.handler.HandlerNames;
 import dev.postage.agent.boot.PostageSuspendCall;
 import dev.postage.agent.counts.MethodName;
 import dev.postage.agent.counts.ServiceCounts;
@@ -23,6 +24,7 @@ final class PointRegistry {
 
     private final Map<String, InvocationStatistics> rows = new HashMap<>();
     private final SiteRegistry registry;
+    private final ClassOrigins origins;
     private final int width;
     private final Map<Place, InvocationStatistics> places = new HashMap<>();
 
@@ -33,8 +35,9 @@ final class PointRegistry {
     private final Map<String, InvocationStatistics> points = new TreeMap<>();
 
     /** @param width how many numbers a cost has */
-    PointRegistry(SiteRegistry registry, int width) {
+    PointRegistry(SiteRegistry registry, ClassOrigins origins, int width) {
         this.registry = registry;
+        this.origins = origins;
         this.width = width;
     }
 
@@ -62,6 +65,31 @@ final class PointRegistry {
         }
         Optional<LambdaTest> test = Libraries.LAMBDA_TESTS.describe(self);
         return test.isEmpty() ? null : lambdaTestPoint(test.get());
+    }
+
+    /** The row of a lambda that is a delivery point; null for any other class. */
+    InvocationStatistics lambdaListener(int classNumber, int method) {
+        if (origins.lambda(classNumber) == null) {
+            return null;
+        }
+        Place place = new Place(classNumber, method, "");
+        synchronized (this) {
+            if (places.containsKey(place)) {
+                return places.get(place);
+            }
+        }
+        InvocationStatistics row =
+                row(ServiceCounts.Kind.LISTENER, lambdaName(classNumber, name(place).name()), false);
+        synchronized (this) {
+            places.put(place, row);
+        }
+        return row;
+    }
+
+    /** Names a lambda after its source. The caller must hold no lock, because this reads class files. */
+    String lambdaName(int classNumber, String method) {
+        return new HandlerNames(registry.entry(classNumber).loader().get())
+                .ofLambda(origins.lambda(classNumber), method);
     }
 
     private synchronized InvocationStatistics lambdaTestPoint(LambdaTest test) {

@@ -65,6 +65,7 @@ public final class RequestCosts {
             endStartup();
         }
         TrackedRequest request = new TrackedRequest(this, kind, point);
+        request.guessed = kind == ServiceCounts.Kind.HANDLER;
         HookedCall.begun(state, request);
         PostageSlice slice = new PostageSlice(state, request, point);
         slice.initial = true;
@@ -80,7 +81,7 @@ public final class RequestCosts {
             tests.settleWaiting();
             return false;
         }
-        if (suspends || state.request() != null) {
+        if (suspends || (state.request() != null && !state.request().guessed)) {
             endStartup();
             return false;
         }
@@ -252,6 +253,8 @@ public final class RequestCosts {
             PostageSlice slice = state.requestSlice;
             busy += slice != null
                             && slice.test == null
+                            // it may serve a connection for as long as that lasts
+                            && !slice.request.guessed
                             && !slice.isBackground()
                             && state.thread != Thread.currentThread()
                     ? 1

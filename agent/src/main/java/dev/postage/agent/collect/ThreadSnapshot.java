@@ -160,7 +160,7 @@ final class ThreadSnapshot {
 
     /** Of a total of ended threads, what they counted outside tests and requests. */
     long[][] outsidePoints() {
-        return tree == null ? pages : CallTreeSnapshot.overflowPages(tree);
+        return tree == null ? pages : CallTreeSnapshot.backgroundPages(tree);
     }
 
     /** Adds the pages. If memory runs out, nothing is added. */

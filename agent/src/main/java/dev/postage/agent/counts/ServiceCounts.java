@@ -34,6 +34,9 @@ public record ServiceCounts(
      */
     public static final String THREAD_PREFIX = "request: ";
 
+    /** The label of the metric that counts the calls of the program's own methods, in a service that Postage has started. */
+    public static final String OWN_CALLS = "own.calls";
+
     public ServiceCounts {
         rows = List.copyOf(rows);
         background = List.copyOf(background);
@@ -44,7 +47,9 @@ public record ServiceCounts(
         TEST,
         LISTENER,
         ENDPOINT,
-        JOB
+        JOB,
+        /** A method of the program that library code has called again and again, although no framework announced a request. */
+        HANDLER
     }
 
     /**

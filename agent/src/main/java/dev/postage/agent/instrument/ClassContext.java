@@ -1,5 +1,6 @@
 package dev.postage.agent.instrument;
 
+import dev.postage.agent.library.handler.HandlerShape;
 import dev.postage.agent.library.GeneratedTests;
 import dev.postage.agent.library.Libraries;
 import java.util.HashSet;
@@ -23,6 +24,8 @@ final class ClassContext {
     private final SlotAllocator sites;
     private final ClassReader reader;
     private final int[] hooks;
+    private final boolean mayHaveHandlers;
+    private int handlers;
 
     /** Null until a test needs them. */
     private Map<String, String> sourceNames;
@@ -51,6 +54,7 @@ final class ClassContext {
         this.layout = layout;
         this.clock = clock;
         this.hooks = deliveries.hooksIn(className, superName);
+        this.mayHaveHandlers = deliveries.mayHaveHandlers(className);
         this.sites = new SlotAllocator(layout == CounterLayout.PATHS);
         // these two change the current thread in mid-method, and the thread that entered pays
         this.buffered = layout == CounterLayout.BUFFERS
@@ -157,6 +161,18 @@ final class ClassContext {
     /** The calls that track requests in a method; empty for most. */
     Optional<RequestCalls> requestCalls(MethodPlan method, boolean isPoint) {
         return hooks.length == 0 ? Optional.empty() : RequestCalls.of(method, isPoint, deliveries.hooks(), hooks);
+    }
+
+    /** Numbers a method that could be a handler, from 0 in each class; -1 for any other. */
+    int handlerNumber(MethodPlan method) {
+        if (!mayHaveHandlers || !HandlerShape.fits(method.access(), method.name(), method.descriptor())) {
+            return -1;
+        }
+        boolean knownToLibraries = interfaces.length > 0
+                || !"java/lang/Object".equals(superName)
+                || !annotations.isEmpty()
+                || !method.facts().annotations.isEmpty();
+        return knownToLibraries ? handlers++ : -1;
     }
 
     boolean findsTests() {

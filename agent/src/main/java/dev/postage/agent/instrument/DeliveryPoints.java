@@ -1,5 +1,6 @@
 package dev.postage.agent.instrument;
 
+import dev.postage.agent.library.handler.OwnCode;
 import dev.postage.agent.library.Libraries;
 import dev.postage.agent.library.request.Hooks;
 import java.util.ArrayList;
@@ -21,6 +22,7 @@ public final class DeliveryPoints {
     private volatile List<String> replacedClasses = List.of();
     private final TestMethods tests;
     private final Optional<Hooks> hooks;
+    private final Optional<OwnCode> own;
 
     /**
      * @param points the delivery points that the user named; if empty, methods with a known listener annotation are
@@ -29,13 +31,17 @@ public final class DeliveryPoints {
      * @param tests recognises tests
      */
     public DeliveryPoints(List<DeliveryPoint> points, List<DeliveryPoint> inside, TestMethods tests) {
-        this(points, inside, tests, Optional.empty());
+        this(points, inside, tests, Optional.empty(), Optional.empty());
     }
 
-    /** @param hooks empty unless requests are tracked */
+    /**
+     * @param hooks empty unless requests are tracked
+     * @param own the code in which handlers are looked for; empty if there is none
+     */
     public DeliveryPoints(
-            List<DeliveryPoint> points, List<DeliveryPoint> inside, TestMethods tests, Optional<Hooks> hooks) {
+            List<DeliveryPoint> points, List<DeliveryPoint> inside, TestMethods tests, Optional<Hooks> hooks, Optional<OwnCode> own) {
         this.hooks = hooks;
+        this.own = own;
         this.points = List.copyOf(points);
         this.inside = List.copyOf(inside);
         this.tests = tests;
@@ -64,7 +70,12 @@ public final class DeliveryPoints {
         boolean hooked = hooksIn(type.getClassName(), type.getSuperName()).length > 0;
         return namedIn(points, type, " delivery ")
                 .concat(namedIn(inside, type, " inside "))
-                .concat(hooked ? hookKey() : "");
+                .concat(hooked ? hookKey() : "")
+                .concat(mayHaveHandlers(type.getClassName()) ? " handlers" : "");
+    }
+
+    boolean mayHaveHandlers(String className) {
+        return own.isPresent() && own.get().contains(className);
     }
 
     private String hookKey() {

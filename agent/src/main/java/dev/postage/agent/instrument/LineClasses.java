@@ -1,27 +1,22 @@
 package dev.postage.agent.instrument;
 
 import dev.postage.agent.counts.SourceSite;
+import dev.postage.agent.library.ClassPrefixes;
 import dev.postage.agent.library.InlinedLines;
 import java.util.List;
 
 /** The classes whose methods are counted by source line. Immutable. */
 public final class LineClasses {
-    /** Stands for the classes that are in no package. */
-    private static final String UNNAMED_PACKAGE = "-";
+    private final ClassPrefixes classes;
 
-    private final String[] prefixes;
-
-    /** @param names packages, which include their subpackages, and classes, which include their nested classes */
+    /** @param names as for {@link ClassPrefixes} */
     public LineClasses(List<String> names) {
-        prefixes = new String[names.size()];
-        for (int i = 0; i < prefixes.length; i++) {
-            prefixes[i] = names.get(i).replace('.', '/');
-        }
+        classes = new ClassPrefixes(names);
     }
 
     /** Initialises what splitting needs. Doing that later would use up the program's identity hash codes. */
     public void prepare() throws ClassNotFoundException {
-        if (prefixes.length > 0) {
+        if (!classes.isEmpty()) {
             Class.forName(SourceSite.class.getName());
             Class.forName(LineScanner.class.getName());
             Class.forName(LineDigests.class.getName());
@@ -32,16 +27,6 @@ public final class LineClasses {
 
     /** Whether the class with this internal name is one of them. */
     public boolean contains(String className) {
-        for (String prefix : prefixes) {
-            if (prefix.equals(UNNAMED_PACKAGE) ? className.indexOf('/') < 0 : isBelow(className, prefix)) {
-                return true;
-            }
-        }
-        return false;
-    }
-
-    private static boolean isBelow(String className, String prefix) {
-        return className.startsWith(prefix)
-                && (className.length() == prefix.length() || "/$".indexOf(className.charAt(prefix.length())) >= 0);
+        return classes.contains(className);
     }
 }

@@ -23,6 +23,9 @@ final class MethodCallbacks {
     private final boolean coroutine;
     private final Optional<RequestCalls> requests;
 
+    /** The method's number among those that could be handlers, or -1. */
+    private final int handler;
+
     MethodCallbacks(ClassContext context, MethodPlan plan) {
         this.context = context;
         this.plan = plan;
@@ -50,11 +53,12 @@ final class MethodCallbacks {
                     + " calls it instead");
         }
         this.requests = plan.objectsOnly() || plan.direct() ? Optional.empty() : context.requestCalls(plan, isPoint());
+        this.handler = plan.objectsOnly() || isPoint() || requests.isPresent() ? -1 : context.handlerNumber(plan);
     }
 
     /** Whether a callback has to run if the method throws. */
     boolean needHandler() {
-        return isPoint() || oneTime || inside || task || acceptsTasks || coroutine || requests.isPresent();
+        return isPoint() || oneTime || inside || task || acceptsTasks || coroutine || requests.isPresent() || handler >= 0;
     }
 
     /** Emits the entry callbacks. They may switch the thread's counters, so they run before the page is fetched. */
@@ -67,6 +71,8 @@ final class MethodCallbacks {
         }
         if (requests.isPresent()) {
             requests.get().begins(mv);
+        } else if (handler >= 0) {
+            HandlerCalls.begins(mv, name, descriptor, handler);
         }
         if (coroutine) {
             CoroutineCalls.resumes(mv);
@@ -98,6 +104,8 @@ final class MethodCallbacks {
         }
         if (requests.isPresent()) {
             requests.get().ends(mv, thrown);
+        } else if (handler >= 0) {
+            HandlerCalls.ends(mv, thrown, handler);
         }
         if (task) {
             TaskCalls.ends(mv);

@@ -1,0 +1,157 @@
+package dev.postage.agent.library.handler;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import net.bytebuddy.jar.asm.ClassReader;
+import net.bytebuddy.jar.asm.ClassVisitor;
+import net.bytebuddy.jar.asm.Handle;
+import net.bytebuddy.jar.asm.Label;
+import net.bytebuddy.jar.asm.MethodVisitor;
+import net.bytebuddy.jar.asm.Opcodes;
+
+/** Finds where a class creates its lambdas and the instances of its anonymous classes, and what becomes of each. */
+final class CreationSites extends ClassVisitor {
+
+    /** One such place. */
+    static final class Site {
+        /** The method in which it is written. */
+        final String method;
+
+        /** The variable or field that it is assigned to, or else the next method that is called; empty if there is none. */
+        String use = "";
+
+        private Site(String method) {
+            this.method = method;
+        }
+    }
+
+    /** By the name of a lambda's body, or the internal name of an anonymous class. */
+    private final Map<String, Site> sites = new HashMap<>();
+
+    private final List<Site> inOrder = new ArrayList<>();
+
+    /** The internal name of the class around an anonymous or local one; otherwise null. */
+    String outerClass;
+
+    private CreationSites() {
+        super(Opcodes.ASM9);
+    }
+
+    static CreationSites in(byte[] classFile) {
+        CreationSites found = new CreationSites();
+        new ClassReader(classFile).accept(found, ClassReader.SKIP_FRAMES);
+        return found;
+    }
+
+    /** Null if the class does not create it. */
+    Site of(String created) {
+        return sites.get(created);
+    }
+
+    /** The site's use, with a number if earlier ones in its method have the same. */
+    String label(Site site) {
+        int number = 1;
+        for (Site other : inOrder.subList(0, inOrder.indexOf(site))) {
+            number += other.method.equals(site.method) && other.use.equals(site.use) ? 1 : 0;
+        }
+        String use = site.use.isEmpty() ? "lambda" : site.use;
+        return number == 1 ? use : use + "-" + number;
+    }
+
+    @Override
+    public void visitOuterClass(String owner, String name, String descriptor) {
+        outerClass = owner;
+    }
+
+    @Override
+    public MethodVisitor visitMethod(int access, String name, String descriptor, String signature, String[] thrown) {
+        return new Scanner(name);
+    }
+
+    private final class Scanner extends MethodVisitor {
+        private final String method;
+
+        /** The sites whose use is not known yet. */
+        private final List<Site> open = new ArrayList<>();
+
+        /** Those that have just been stored in a local variable, whose scope begins at the next label. */
+        private final List<Site> stored = new ArrayList<>();
+
+        private final Map<Label, List<Site>> byScope = new HashMap<>();
+        private final Map<Site, Integer> variables = new HashMap<>();
+
+        Scanner(String method) {
+            super(Opcodes.ASM9);
+            this.method = method;
+        }
+
+        @Override
+        public void visitInvokeDynamicInsn(String name, String descriptor, Handle bootstrap, Object... arguments) {
+            if (arguments.length > 1 && arguments[1] instanceof Handle body && HandlerNames.isBody(body.getName())) {
+                creates(body.getName());
+            }
+        }
+
+        @Override
+        public void visitMethodInsn(int opcode, String owner, String name, String descriptor, boolean ofInterface) {
+            if (!name.equals("<init>")) {
+                usedBy(name);
+            } else if (HandlerNames.isAnonymous(owner)) {
+                creates(owner);
+            }
+        }
+
+        @Override
+        public void visitFieldInsn(int opcode, String owner, String name, String descriptor) {
+            if (opcode == Opcodes.PUTFIELD || opcode == Opcodes.PUTSTATIC) {
+                usedBy(name);
+            } else if (name.equals("INSTANCE") && HandlerNames.isAnonymous(owner)) {
+                // Kotlin's class for a lambda that captures nothing
+                creates(owner);
+            }
+        }
+
+        @Override
+        public void visitVarInsn(int opcode, int variable) {
+            if (opcode == Opcodes.ASTORE) {
+                for (Site site : open) {
+                    variables.put(site, variable);
+                    stored.add(site);
+                }
+                open.clear();
+            }
+        }
+
+        @Override
+        public void visitLabel(Label label) {
+            byScope.put(label, List.copyOf(stored));
+            stored.clear();
+        }
+
+        @Override
+        public void visitLocalVariable(String name, String type, String signature, Label start, Label end, int index) {
+            for (Site site : byScope.getOrDefault(start, List.of())) {
+                site.use = variables.get(site) == index ? name : site.use;
+            }
+        }
+
+        private void creates(String created) {
+            // a compiler may repeat code, as for each constructor
+            if (!sites.containsKey(created)) {
+                Site site = new Site(method);
+                sites.put(created, site);
+                inOrder.add(site);
+                open.add(site);
+            }
+        }
+
+        private void usedBy(String name) {
+            for (Site site : open) {
+                site.use = name;
+            }
+            open.clear();
+        }
+    }
+}

@@ -1,0 +1,116 @@
+package dev.postage.agent.library.handler;
+
+import dev.postage.agent.library.ClassPrefixes;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.jar.Attributes;
+import java.util.jar.JarFile;
+import java.util.jar.Manifest;
+
+/** The classes that the program's authors wrote, in which handlers are looked for. Immutable. */
+public final class OwnCode {
+
+    /** Main classes that run someone else's code. In a test runner, the suite gate accounts for the work of other threads instead. */
+    private static final ClassPrefixes LAUNCHERS = new ClassPrefixes(List.of(
+            "clojure",
+            "com.intellij",
+            "io.ktor",
+            "io.quarkus",
+            "io.vertx",
+            "jdk",
+            "org.apache.camel",
+            "org.apache.catalina",
+            "org.apache.maven",
+            "org.apache.tools",
+            "org.codehaus",
+            "org.eclipse.jdt",
+            "org.eclipse.jetty",
+            "org.gradle",
+            "org.jboss",
+            "org.junit",
+            "org.openjdk",
+            "org.springframework",
+            "org.testng",
+            "sbt",
+            "worker.org.gradle"));
+
+    /** Many projects share these. Below them, the third part of a package identifies the owner. */
+    private static final List<String> SHARED =
+            List.of("com.github", "com.gitlab", "com.google", "io.github", "io.gitlab", "org.apache", "org.eclipse");
+
+    /** Parts of the names of the proxies and invokers that frameworks generate in the program's packages. */
+    private static final String[] GENERATED = {"/$", "$$", "$ByteBuddy", "$Hibernate", "_ClientProxy", "_Subclass"};
+
+    private final ClassPrefixes classes;
+
+    private OwnCode(List<String> names) {
+        classes = new ClassPrefixes(names);
+    }
+
+    /**
+     * The own code of this JVM.
+     *
+     * @param named its packages and classes; if there are none, it is the organisation of the main class
+     * @return empty if it is unknown
+     */
+    public static Optional<OwnCode> of(List<String> named) {
+        return named.isEmpty() ? around(mainClass()) : Optional.of(new OwnCode(named));
+    }
+
+    /** @param mainClass a binary name; empty if it is unknown */
+    static Optional<OwnCode> around(String mainClass) {
+        if (mainClass.isEmpty() || LAUNCHERS.contains(mainClass.replace('.', '/'))) {
+            return Optional.empty();
+        }
+        int end = mainClass.indexOf('.');
+        if (end < 0) {
+            return Optional.of(new OwnCode(List.of(ClassPrefixes.UNNAMED_PACKAGE)));
+        }
+        end = withNextPart(mainClass, end);
+        end = SHARED.contains(mainClass.substring(0, end)) ? withNextPart(mainClass, end) : end;
+        return Optional.of(new OwnCode(List.of(mainClass.substring(0, end))));
+    }
+
+    private static int withNextPart(String className, int end) {
+        return Math.max(end, className.indexOf('.', end + 1));
+    }
+
+    private static String mainClass() {
+        String command = System.getProperty("sun.java.command", "").concat(" ");
+        String classPath = System.getProperty("java.class.path", "");
+        if (classPath.indexOf('.') >= 0 && command.startsWith(classPath.concat(" "))) {
+            return mainClassOf(classPath);
+        }
+        String first = command.substring(0, command.indexOf(' '));
+        // a module's name comes before a slash
+        return first.substring(first.indexOf('/') + 1);
+    }
+
+    private static String mainClassOf(String jar) {
+        try (JarFile file = new JarFile(jar, false)) {
+            Manifest manifest = file.getManifest();
+            Attributes entries = manifest == null ? new Attributes() : manifest.getMainAttributes();
+            // Spring Boot's launcher is the main class, and names the program's
+            String start = entries.getValue("Start-Class");
+            String main = start == null ? entries.getValue(Attributes.Name.MAIN_CLASS) : start;
+            return main == null ? "" : main.trim();
+        } catch (IOException e) {
+            return "";
+        }
+    }
+
+    /** Whether the class with this internal name is own code. A lambda's class is if the class around the lambda is. */
+    public boolean contains(String className) {
+        String written = HandlerNames.withoutLambda(className);
+        if (!classes.contains(written) || written.startsWith("$")) {
+            return false;
+        }
+        for (String part : GENERATED) {
+            if (written.contains(part)) {
+                return false;
+            }
+        }
+        return true;
+    }
+}
