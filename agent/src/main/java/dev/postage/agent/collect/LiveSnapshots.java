@@ -1,6 +1,5 @@
 package dev.postage.agent.collect;
 
-import dev.postage.agent.boot.PostageHandlers;
 import dev.postage.agent.boot.PostageThread;
 import dev.postage.agent.boot.PostageThreads;
 import dev.postage.agent.counts.SnapshotRequest;
@@ -116,7 +115,6 @@ public final class LiveSnapshots {
             File file = request.file(out).toFile();
             long modifiedMs = file.lastModified();
             if (modifiedMs != 0 && modifiedMs != undeletableMs.getOrDefault(file, 0L)) {
-                PostageHandlers.starting = false;
                 writer.snapshot(request);
                 undeletableMs.put(file, file.delete() ? 0 : modifiedMs);
                 asked = true;

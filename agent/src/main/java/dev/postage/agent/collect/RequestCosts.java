@@ -1,5 +1,6 @@
 package dev.postage.agent.collect;
 
+import dev.postage.agent.boot.PostageHandlers;
 import dev.postage.agent.boot.PostageDeliveries;
 import dev.postage.agent.boot.PostagePages;
 import dev.postage.agent.boot.PostageRequest;
@@ -263,8 +264,13 @@ public final class RequestCosts {
         return busy;
     }
 
-    /** Empty if no request has begun. */
+    /** Empty if the startup has not ended. */
     Optional<ServiceCounts> counts(List<ServiceCounts.Row> rows, long untilMs, boolean running) {
+        if (rowsAsThreads && running) {
+            // Postage asks for the first snapshot when the service is ready for its load
+            PostageHandlers.starting = false;
+            endStartup();
+        }
         InvocationCost unassigned;
         synchronized (this) {
             unassigned = incomplete;

@@ -51,15 +51,15 @@ final class ShopRun {
     }
 
     static Map<String, Row> rows(RawCounts counts) {
-        return counts.points().stream()
-                .collect(Collectors.toMap(
-                        PointCounts::sourceName,
-                        point -> new Row(
-                                point.runs(),
-                                calls(point.first().extra())
-                                        + calls(point.later().extra()),
-                                calls(point.lowest().extra()),
-                                calls(point.highest().extra()))));
+        return counts.points().stream().collect(Collectors.toMap(PointCounts::sourceName, ShopRun::row));
+    }
+
+    static Row row(PointCounts point) {
+        return new Row(
+                point.runs(),
+                calls(point.first().extra()) + calls(point.later().extra()),
+                calls(point.lowest().extra()),
+                calls(point.highest().extra()));
     }
 
     static long calls(List<MetricCount> extra) {

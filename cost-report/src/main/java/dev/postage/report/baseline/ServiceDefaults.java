@@ -1,5 +1,6 @@
 package dev.postage.report.baseline;
 
+import java.util.stream.Stream;
 import dev.postage.agent.counts.LiveMemory;
 import dev.postage.report.cost.Cost;
 import dev.postage.report.cost.LimitProfile;
@@ -15,15 +16,23 @@ final class ServiceDefaults {
         if (row.isEndpoint()) {
             return DefaultLimit.of(LimitProfile.ENDPOINT, cost.metrics());
         }
-        if (row.isTotal()) {
-            return DefaultLimit.of(
-                    LimitProfile.SERVICE_TOTAL,
-                    MetricId.standardAnd(List.of(LiveMemory.OBJECTS, LiveMemory.BYTES, LiveMemory.DIRECT)));
+        if (!row.isTotal()) {
+            return DefaultLimit.of(metric -> unlessTimed(LimitProfile.SERVICE_BACKGROUND, metric, cost), cost.metrics());
+        }
+        List<MetricId> retained = MetricId.standardAnd(List.of(LiveMemory.OBJECTS, LiveMemory.BYTES, LiveMemory.DIRECT));
+        if (!cost.runs().fingerprint().entries().containsKey(ServiceRow.CONSUMERS_ENTRY)) {
+            return DefaultLimit.of(LimitProfile.SERVICE_TOTAL, retained);
         }
         return DefaultLimit.of(
-                metric -> cost.spread().width(metric) == 0
-                        ? LimitProfile.SERVICE_BACKGROUND
-                        : LimitProfile.SERVICE_TIMERS,
-                cost.metrics());
+                metric -> unlessTimed(LimitProfile.SERVICE_WHOLE, metric, cost),
+                Stream.concat(cost.metrics().stream(), retained.stream())
+                        .distinct()
+                        .toList());
+    }
+
+    private static LimitProfile unlessTimed(LimitProfile profile, MetricId metric, Cost cost) {
+        boolean timed = cost.spread().width(metric) > 0
+                && LimitProfile.SERVICE_TIMERS.ownGrowth(metric.type()).isPresent();
+        return timed ? LimitProfile.SERVICE_TIMERS : profile;
     }
 }

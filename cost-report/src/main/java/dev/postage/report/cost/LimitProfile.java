@@ -82,6 +82,15 @@ public enum LimitProfile {
             retained.direct          +10%+64
             """),
 
+    /** All threads are counted, so timing decides more here than in a row. Objects depend on it least. */
+    SERVICE_WHOLE(SERVICE_TOTAL, "a service without rows; in a background, such growth of your own code is a notice", """
+            instructions             +25%+500
+            objects                  +10%+5
+            bytes                    +25%+1024
+            sql.statements           +0%+0.2
+            http.calls               +0%+0.2
+            """),
+
     /**
      * A baseline does not list these, so other values need a new version of its format. They come from the replay in
      * {@code docs/results/suites.md}. The floor on bytes leaves room for pooled buffers. Copying includes one-time work,

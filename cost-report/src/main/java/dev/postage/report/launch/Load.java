@@ -1,5 +1,6 @@
 package dev.postage.report.launch;
 
+import dev.postage.report.runs.RowRules;
 import dev.postage.report.launch.process.WindowsArguments;
 import java.io.File;
 import java.nio.file.Path;
@@ -14,14 +15,20 @@ import java.util.stream.Stream;
  *
  * @param command a shell command that sends <code>{n}</code> requests, or <code>{env:NAME}</code> for one in a variable
  * @param ready what shows that the service has started: a URL, a port, or a text in its output
+ * @param rows how the work that it causes is divided into rows
  */
-public record Load(String command, String ready) {
+public record Load(String command, String ready, RowRules rows) {
 
     /** The placeholder for a port that is free when the service starts. */
     public static final String PORT = "{port}";
 
     /** The default N. A request costs far more than the message of a typical scenario. */
     public static final long MESSAGES = 200;
+
+    /** A load without a baseline. */
+    public Load(String command, String ready) {
+        this(command, ready, RowRules.CURRENT);
+    }
 
     /**
      * The load of a service.
@@ -65,7 +72,7 @@ public record Load(String command, String ready) {
                 .withVariables(environment)
                 .filled(Map.of(PORT, Integer.toString(port)))
                 .words();
-        return new Load(texts.get(0), texts.get(1));
+        return new Load(texts.get(0), texts.get(1), rows);
     }
 
     boolean isInVariable() {

@@ -1,5 +1,6 @@
 package dev.postage.report.runs;
 
+import dev.postage.agent.counts.ServiceCounts;
 import dev.postage.agent.counts.CountedMetric;
 import dev.postage.agent.counts.ItemCount;
 import dev.postage.agent.counts.MethodCounts;
@@ -54,9 +55,9 @@ public final class CountsDecoder {
         }
     }
 
-    /** Whether a label in a counts file is that of a counted metric. Others feed the estimate of time, or {@link Peers}. */
+    /** Whether a label in a counts file is that of a counted metric. Others feed the estimate of time, {@link Peers} or {@link OwnCalls}. */
     public static boolean isCount(String label) {
-        return !isWork(label) && !Peers.includes(label);
+        return !isWork(label) && !Peers.includes(label) && !label.equals(ServiceCounts.OWN_CALLS);
     }
 
     private static boolean isWork(String label) {

@@ -3,36 +3,37 @@ package dev.postage.report.runs;
 import dev.postage.agent.counts.PointCounts;
 import dev.postage.agent.counts.RawCounts;
 import dev.postage.agent.counts.ServiceCounts;
+import dev.postage.agent.counts.ServiceCounts.Kind;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * What an endpoint or listener has handled since its service started.
+ * What an endpoint, listener or handler has handled since its service started.
  *
  * @param requests how many have ended
  * @param failures how many of those failed
  * @param first the cost of the first
  * @param instructions of all of them; it keeps growing until the work that they handed over is done
- * @param listener whether they are messages, which may arrive long after they were sent
+ * @param kind never a test or a job
  */
-public record HandledRequests(long requests, long failures, Counts first, long instructions, boolean listener) {
+public record HandledRequests(long requests, long failures, Counts first, long instructions, Kind kind) {
 
     /** Before the first request. */
-    public static final HandledRequests NONE = new HandledRequests(0, 0, Counts.ZERO, 0, false);
+    public static final HandledRequests NONE = new HandledRequests(0, 0, Counts.ZERO, 0, Kind.ENDPOINT);
 
-    /** The endpoints and listeners of a snapshot, by name. */
+    /** The endpoints, listeners and handlers of a snapshot, by name. */
     public static SortedMap<String, HandledRequests> in(RawCounts counts) {
         SortedMap<String, HandledRequests> byName = new TreeMap<>();
         CountsDecoder decoder = new CountsDecoder(counts);
         List<ServiceCounts.Row> rows = counts.service().map(ServiceCounts::rows).orElse(List.of());
         for (int i = 0; i < rows.size(); i++) {
             PointCounts point = counts.points().get(i);
-            boolean listener = rows.get(i).kind() == ServiceCounts.Kind.LISTENER;
-            if (listener || rows.get(i).kind() == ServiceCounts.Kind.ENDPOINT) {
+            Kind kind = rows.get(i).kind();
+            if (kind != Kind.TEST && kind != Kind.JOB) {
                 long instructions = point.first().instructions() + point.later().instructions();
                 HandledRequests handled = new HandledRequests(
-                        point.runs(), point.thrown(), decoder.of(point.first()), instructions, listener);
+                        point.runs(), point.thrown(), decoder.of(point.first()), instructions, kind);
                 byName.merge(name(point), handled, HandledRequests::plus);
             }
         }
@@ -43,13 +44,14 @@ public record HandledRequests(long requests, long failures, Counts first, long i
         return point.className().isEmpty() ? point.sourceName() : point.className() + "." + point.sourceName();
     }
 
+    /** Whether no framework has announced them: the agent only saw library code call the method again and again. */
+    public boolean isGuessed() {
+        return kind == Kind.HANDLER;
+    }
+
     /** Overloaded listeners share a name. */
     private HandledRequests plus(HandledRequests other) {
         return new HandledRequests(
-                requests + other.requests,
-                failures + other.failures,
-                first,
-                instructions + other.instructions,
-                listener);
+                requests + other.requests, failures + other.failures, first, instructions + other.instructions, kind);
     }
 }

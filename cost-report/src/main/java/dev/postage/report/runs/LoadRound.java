@@ -1,5 +1,7 @@
 package dev.postage.report.runs;
 
+import java.util.Map;
+import java.util.HashMap;
 import java.util.List;
 import java.util.function.LongUnaryOperator;
 import java.util.function.UnaryOperator;
@@ -54,6 +56,23 @@ public record LoadRound(ServiceSnapshot before, ServiceSnapshot after) {
                     UnaryOperator.identity());
         }
         return builder.build();
+    }
+
+    /** The call paths of the whole process, if those of the background were recorded too. */
+    public CallTree wholeTree() {
+        return after.process().paths().whole(false).minus(before.process().paths().whole(false));
+    }
+
+    /** The part of the {@link #wholeTree} that is in none of the {@link #rows}. */
+    public CallTree backgroundTree() {
+        return rows().stream().map(this::difference).reduce(wholeTree(), CallTree::minus);
+    }
+
+    /** How often the service's own methods were called outside its rows. */
+    Map<MethodKey, Long> backgroundCalls() {
+        Map<MethodKey, Long> calls = new HashMap<>(after.calls().outside(after.handled().keySet()));
+        before.calls().outside(after.handled().keySet()).forEach((method, count) -> calls.merge(method, -count, Long::sum));
+        return calls;
     }
 
     private CallTree difference(String row) {

@@ -21,6 +21,12 @@ public record ServiceRow(String service, String name) {
     /** Name of the fingerprint's entry for the service. */
     public static final String SERVICE_ENTRY = "service";
 
+    /**
+     * Name of the entry that marks a row as holding the work of messages that have no row of their own: the background, or the total of a
+     * service without other rows. It lists the methods to suggest as delivery points, separated by spaces.
+     */
+    public static final String CONSUMERS_ENTRY = Fingerprint.PROGRAM + "consumers";
+
     private static final String ROW_ENTRY = "service.row";
 
     /** Empty unless the fingerprint is that of such a result. */

@@ -1,5 +1,9 @@
 package dev.postage.report.runs;
 
+import dev.postage.agent.library.handler.HandlerNames;
+import java.util.Set;
+import java.util.Map;
+import java.util.stream.Collectors;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -31,15 +35,49 @@ public record ServiceRuns(ServiceSnapshot cold, List<LoadRound> rounds) {
                 .toList();
     }
 
+    /** The service's own methods that ran exactly once for each message, outside any row. */
+    public Set<MethodKey> calledOncePerMessage() {
+        List<Map<MethodKey, Long>> calls =
+                rounds.stream().map(LoadRound::backgroundCalls).toList();
+        long n = rounds.get(0).n();
+        return calls.get(0).keySet().stream()
+                .filter(method -> calls.stream().allMatch(round -> round.getOrDefault(method, 0L) == n))
+                .collect(Collectors.toSet());
+    }
+
+    /** Whether a method of the service's own stays outside any row while it loops over the messages. */
+    public boolean hasOwnLoop() {
+        OwnCode own = OwnCode.of(cold.process().fingerprint());
+        List<Tally> background = rounds.stream()
+                .map(round -> round.after().outside(rows()).minus(round.before().outside(rows())))
+                .toList();
+        Map<MethodKey, Long> calls = rounds.get(0).backgroundCalls();
+        long n = rounds.get(0).n();
+        return !cold.calls().equals(OwnCalls.NONE)
+                && background.get(0).methods().keySet().stream()
+                        .filter(method -> own.declares(method) && calls.getOrDefault(method, 0L) == 0)
+                        .filter(method -> !method.name().startsWith("<") && !HandlerNames.isLambda(method.className()))
+                        .map(method -> background.stream()
+                                .map(round -> round.methods().getOrDefault(method, Counts.ZERO).instructions())
+                                .distinct()
+                                .toList())
+                        .anyMatch(instructions -> instructions.size() == 1 && instructions.get(0) >= n);
+    }
+
     /** A measurement for each round that reached the row, as if that round had come straight after the warm-up. */
     public List<RunSet> measurements(ServiceRow row) {
+        return measurements(row, Map.of());
+    }
+
+    /** The same with further entries in the fingerprint. */
+    public List<RunSet> measurements(ServiceRow row, Map<String, String> entries) {
         return rounds.stream()
                 .filter(round -> !row.isEndpoint() || round.rows().contains(row.name()))
-                .map(round -> measurement(row, round))
+                .map(round -> measurement(row, round, entries))
                 .toList();
     }
 
-    private RunSet measurement(ServiceRow row, LoadRound round) {
+    private RunSet measurement(ServiceRow row, LoadRound round, Map<String, String> entries) {
         ServiceSnapshot warm = rounds.get(0).before();
         Tally warmUp = tally(row, warm);
         Tally counted = tally(row, round.after()).minus(tally(row, round.before()));
@@ -51,7 +89,7 @@ public record ServiceRuns(ServiceSnapshot cold, List<LoadRound> rounds) {
                         .minus(round.before().waited(row.name()))
                         .map(round.scale(row.name()))
                 : Counts.ZERO;
-        Counts timers = row.name().equals(ServiceRow.BACKGROUND)
+        Counts timers = row.name().equals(ServiceRow.BACKGROUND) || rows().isEmpty()
                 ? round.after().timers().minus(round.before().timers()).positivePart()
                 : Counts.ZERO;
         List<Run> runs = List.of(
@@ -70,25 +108,26 @@ public record ServiceRuns(ServiceSnapshot cold, List<LoadRound> rounds) {
                         waited,
                         timers,
                         round.after().process()));
-        return new RunSet(runs, Optional.empty(), List.of());
+        return new RunSet(runs.stream().map(run -> run.withFingerprint(entries)).toList(), Optional.empty(), List.of());
     }
 
-    /** The methods of an endpoint's first request are only known if no second one came before the snapshot. */
+    /**
+     * The methods of an endpoint's first request are only known if no second one came before the snapshot. A late message may also have
+     * ended while the snapshot was being taken, which then has its row, but not its work.
+     */
     private Tally coldTally(ServiceRow row, LoadRound round) {
-        return !row.isEndpoint() || cold.handled(row.name()).requests() == 1
-                ? tally(row, cold)
-                : Tally.of(round.after().handled(row.name()).first());
+        Tally counted = tally(row, cold);
+        Counts first = round.after().handled(row.name()).first();
+        boolean complete =
+                cold.handled(row.name()).requests() == 1 && 2 * counted.total().instructions() >= first.instructions();
+        return !row.isEndpoint() || complete ? counted : Tally.of(first);
     }
 
     private Tally tally(ServiceRow row, ServiceSnapshot snapshot) {
         if (row.isEndpoint()) {
             return snapshot.tally(row.name());
         }
-        Tally rest = snapshot.process().whole();
-        for (String endpoint : row.isTotal() ? List.<String>of() : rows()) {
-            rest = rest.minus(snapshot.tally(endpoint));
-        }
-        return rest;
+        return snapshot.outside(row.isTotal() ? List.of() : rows());
     }
 
     private Run run(ServiceRow row, long n, Tally tally, Counts waited, Counts timers, Run process) {

@@ -1,5 +1,6 @@
 package dev.postage.report.runs;
 
+import java.util.Set;
 import dev.postage.agent.counts.RawCounts;
 import dev.postage.agent.counts.ServiceCounts;
 import dev.postage.agent.counts.Snapshot;
@@ -20,6 +21,7 @@ import java.util.stream.Stream;
  * @param waits the items of their {@link Peers}, by the same names
  * @param timers the work of scheduled jobs and of the threads that run periodic tasks, in the standard metrics
  * @param uncounted who has run code that could not be instrumented
+ * @param calls those of the service's own methods
  */
 public record ServiceSnapshot(
         Run process,
@@ -27,7 +29,8 @@ public record ServiceSnapshot(
         Map<String, Tally> tallies,
         Map<String, Counts> waits,
         Counts timers,
-        UncountedRuns uncounted) {
+        UncountedRuns uncounted,
+        OwnCalls calls) {
 
     /**
      * Reads a snapshot of an agent with {@code requests=threads}.
@@ -49,7 +52,7 @@ public record ServiceSnapshot(
             tallies.put(row, sums.tally(new Snapshot(all.mark(), own)));
             waits.put(row, Peers.items(counts, own));
         }
-        return new ServiceSnapshot(process, handled, tallies, waits, timers(counts, all), UncountedRuns.in(counts));
+        return new ServiceSnapshot(process, handled, tallies, waits, timers(counts, all), UncountedRuns.in(counts), OwnCalls.in(counts, all));
     }
 
     private static Counts timers(RawCounts counts, Snapshot all) {
@@ -64,6 +67,18 @@ public record ServiceSnapshot(
                         && UncountedMethods.isPeriodic(counts, thread))
                 .map(thread -> new Counts(thread.instructions(), thread.blocks(), thread.bytes()));
         return Stream.concat(jobs, threads).reduce(Counts.ZERO, Counts::plus);
+    }
+
+    /** The same with only these rows. The work of the others becomes background work. */
+    public ServiceSnapshot withRows(Set<String> rows) {
+        SortedMap<String, HandledRequests> kept = new TreeMap<>(handled);
+        kept.keySet().retainAll(rows);
+        return new ServiceSnapshot(process, kept, tallies, waits, timers, uncounted, calls);
+    }
+
+    /** The work that is in none of these rows. */
+    Tally outside(List<String> rows) {
+        return rows.stream().map(this::tally).reduce(process.whole(), Tally::minus);
     }
 
     HandledRequests handled(String row) {

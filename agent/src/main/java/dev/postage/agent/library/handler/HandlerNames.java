@@ -34,7 +34,7 @@ public final class HandlerNames {
     }
 
     /** Whether javac, Kotlin or Scala gives this name to the body of a lambda. */
-    static boolean isBody(String method) {
+    public static boolean isBody(String method) {
         return method.startsWith("lambda$") || method.contains("$lambda") || method.startsWith("$anonfun$");
     }
 

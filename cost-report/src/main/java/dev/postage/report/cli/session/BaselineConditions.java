@@ -1,5 +1,10 @@
 package dev.postage.report.cli.session;
 
+import dev.postage.report.launch.Load;
+import dev.postage.report.runs.RowRules;
+import dev.postage.report.runs.ServiceRow;
+import java.util.Set;
+import java.util.stream.Collectors;
 import dev.postage.report.baseline.BaselineFile;
 import dev.postage.report.baseline.Recorded;
 import dev.postage.report.launch.Clock;
@@ -10,11 +15,12 @@ import java.util.Optional;
 
 /**
  * Repeats the conditions that a baseline was measured under, so that the numbers stay comparable: its choice of threads
- * and its clock.
+ * and its clock, and the rows of a service.
  *
  * @param baseline empty if nothing is compared
+ * @param renews whether the baseline is about to be replaced, so that a service can get today's rows
  */
-record BaselineConditions(Optional<BaselineFile> baseline) {
+record BaselineConditions(Optional<BaselineFile> baseline, boolean renews) {
 
     /**
      * The plan adapted to the baseline.
@@ -27,8 +33,36 @@ record BaselineConditions(Optional<BaselineFile> baseline) {
                 .filter(String::isEmpty)
                 .isPresent();
         Clock clock = asked.or(() -> recorded.map(BaselineConditions::clock)).orElse(plan.clock());
-        return (plan.threads().isByDeliveries() && countedAll ? plan.counting(ThreadFilter.standard()) : plan)
+        ScenarioPlan adapted = (plan.threads().isByDeliveries() && countedAll
+                        ? plan.counting(ThreadFilter.standard())
+                        : plan)
                 .timed(clock);
+        return plan.isService() && recorded.isPresent() && !renews
+                ? withRows(adapted, RowRules.of(recorded.get(), savedRows(plan.name())))
+                : adapted;
+    }
+
+    private Set<String> savedRows(String service) {
+        return baseline.orElseThrow().serviceRows().stream()
+                .filter(row -> row.service().equals(service))
+                .map(ServiceRow::name)
+                .collect(Collectors.toSet());
+    }
+
+    private static ScenarioPlan withRows(ScenarioPlan plan, RowRules rows) {
+        return new ScenarioPlan(
+                plan.name(),
+                plan.program(),
+                plan.deliveryPoints(),
+                plan.inside(),
+                plan.excluded(),
+                plan.threads(),
+                plan.clock(),
+                plan.follows(),
+                plan.inherited(),
+                plan.metrics(),
+                plan.load().map(load -> new Load(load.command(), load.ready(), rows)),
+                plan.sizes());
     }
 
     private static Clock clock(Fingerprint recorded) {

@@ -150,7 +150,7 @@ public record Gate(
             throw new UsageException("the counts of the service '" + scenario.name()
                     + "' depend on timing, so they cannot be exact: leave out " + (prove ? "--prove" : "--exact"));
         }
-        ScenarioPlan plan = new BaselineConditions(baseline)
+        ScenarioPlan plan = new BaselineConditions(baseline, writer.renews())
                 .in(planned.plan(), session.settings().clock().or(() -> configuredClock));
         return new PlannedScenario(scenario, plan.withMetrics(metrics), planned.limits(), planned.endpointLimits());
     }

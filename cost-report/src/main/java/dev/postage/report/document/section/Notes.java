@@ -42,6 +42,7 @@ final class Notes {
                 .items(Tone.WARNING, ofEach(report, SpreadFormatter::unknown))
                 .items(Tone.WARNING, UncountedMetrics.notes(report))
                 .items(Tone.WARNING, ThreadNotes.notes(report))
+                .items(Tone.WARNING, ofEach(report, measured -> ServiceNotes.of(report, measured)))
                 .items(Tone.WARNING, HandoverNotes.notes(report))
                 .items(Tone.WARNING, ofEachProgram(report, measured -> unsupportedLibraries(report, measured)))
                 .items(Tone.WARNING, SelfCheckSections.notes(report))

@@ -1,13 +1,22 @@
 package dev.postage.report.measure.runner;
 
 import dev.postage.agent.counts.RawCounts;
+import dev.postage.agent.counts.ServiceCounts;
 import dev.postage.agent.counts.SnapshotRequest;
 import dev.postage.report.launch.LaunchException;
 import dev.postage.report.launch.RunningService;
 import dev.postage.report.runs.HandledRequests;
+import dev.postage.report.runs.RowRules;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Waits until a service has done the work that its load caused, because listeners and asynchronous steps lag behind the responses.
@@ -23,83 +32,167 @@ final class IdleWait {
     /** The same if more work is likely to come: five to ten seconds, which is enough for a consumer to join its group. */
     private static final int PATIENT_POLLS = 40;
 
+    /** A guessed handler that a single message keeps busy in this many snapshots is a timer. */
+    private static final int TIMER_POLLS = 6;
+
     /** A consumer without a row is taken to be at work if the background runs this many instructions between two snapshots. */
     private static final long BUSY_INSTRUCTIONS = 1_000_000;
+
+    /** No service receives a message in fewer. */
+    private static final long LEAST_INSTRUCTIONS_PER_MESSAGE = 20;
+
+    /**
+     * What a snapshot shows.
+     *
+     * @param background its instructions so far
+     * @param busy whether a thread is working for a request
+     */
+    private record State(Map<String, HandledRequests> rows, long background, boolean busy, long timeNs) {
+
+        HandledRequests row(String name) {
+            return rows.getOrDefault(name, HandledRequests.NONE);
+        }
+
+        long instructions() {
+            return background
+                    + rows.values().stream()
+                            .mapToLong(HandledRequests::instructions)
+                            .sum();
+        }
+
+        /** The rows that have changed since an earlier state. */
+        Stream<String> changed(State earlier, Predicate<HandledRequests> chosen) {
+            return rows.keySet().stream()
+                    .filter(name -> chosen.test(row(name)) && !row(name).equals(earlier.row(name)));
+        }
+    }
 
     private final RunningService service;
     private final Path counts;
     private final Consumer<String> warnings;
-    private Map<String, HandledRequests> before = Map.of();
+    private final Set<String> timers = new HashSet<>();
+    private State before;
+    private long sent;
 
     /** False if the background never comes to rest, as with a thread that spins. */
     private boolean backgroundRests = true;
 
-    IdleWait(RunningService service, Path counts, Consumer<String> warnings) {
+    /**
+     * Takes the first snapshot, which tells the agent that the startup is over.
+     *
+     * @throws LaunchException if the agent does not answer
+     */
+    IdleWait(RunningService service, Path counts, Consumer<String> warnings)
+            throws LaunchException, InterruptedException {
         this.service = service;
         this.counts = counts;
         this.warnings = warnings;
+        this.before = read(service.snapshot(counts, SnapshotRequest.ROWS));
+    }
+
+    private static State read(RawCounts snapshot) {
+        long background = snapshot.service().stream()
+                .flatMap(state -> state.background().stream())
+                .mapToLong(group -> group.cost().instructions())
+                .sum();
+        boolean busy = snapshot.service().filter(state -> state.busyThreads() > 0).isPresent();
+        return new State(HandledRequests.in(snapshot), background, busy, System.nanoTime());
     }
 
     /**
      * To be called after each run of the load, with its <code>{n}</code>.
      *
-     * @throws LaunchException if the service never comes to rest, or if a load of several requests has reached no endpoint
+     * @throws LaunchException if the service never comes to rest, or if a load of several requests has not reached it
      */
     void await(long n) throws LaunchException, InterruptedException {
-        long startNs = System.nanoTime();
-        Map<String, HandledRequests> rows = before;
-        boolean busy = false;
-        long background = 0;
-        boolean draining = false;
-        for (int quiet = 0; quiet < (busy || draining || expectsMore(rows, n) ? PATIENT_POLLS : QUIET_POLLS); ) {
-            Thread.sleep(POLL_MS);
-            RawCounts snapshot = service.snapshot(counts, SnapshotRequest.ROWS);
-            Map<String, HandledRequests> now = HandledRequests.in(snapshot);
-            quiet = now.equals(rows) ? quiet + 1 : 0;
-            if (quiet == 0 && service.isOverdue(startNs)) {
-                throw service.failure(
-                        "the service kept handling requests after the load had ended. Stop its other clients and empty its queues, or raise the time limit");
-            }
-            busy = snapshot.service().filter(state -> state.busyThreads() > 0).isPresent();
-            draining = backgroundRests && background(snapshot) - background > BUSY_INSTRUCTIONS;
-            background = background(snapshot);
-            rows = now;
+        sent += n;
+        List<State> states = poll(n);
+        State now = states.get(states.size() - 1);
+        boolean draining = isDraining(states);
+        if (n > 1 && !reachedRow(now, n) && !causedWork(states, n)) {
+            throw service.failure("the load reached no endpoint or listener, and the service did no more than when it"
+                    + " is idle. Check the address that the load uses, or send more messages with --at");
         }
         if (draining && n > 1) {
             warnings.accept(
                     "background threads were still busy long after the load had ended, so some of their work may be missing");
         }
-        backgroundRests &= !draining || n > 1;
-        finish(rows, n, busy);
-    }
-
-    private static long background(RawCounts snapshot) {
-        return snapshot.service().stream()
-                .flatMap(state -> state.background().stream())
-                .mapToLong(group -> group.cost().instructions())
-                .sum();
-    }
-
-    private boolean expectsMore(Map<String, HandledRequests> rows, long n) {
-        return n > 1
-                && (rows.equals(before)
-                        || rows.entrySet().stream()
-                                .anyMatch(row -> row.getValue().listener()
-                                        && row.getValue().requests()
-                                                        - before.getOrDefault(row.getKey(), HandledRequests.NONE)
-                                                                .requests()
-                                                < n));
-    }
-
-    private void finish(Map<String, HandledRequests> rows, long n, boolean busy) throws LaunchException {
-        if (n > 1 && rows.equals(before)) {
-            throw service.failure(
-                    "the load reached no endpoint or listener. Check the address that it uses. If Postage does not know the service's framework, name the handler with --delivery ('delivery' in postage.yaml)");
-        }
-        if (busy) {
+        if (now.busy()) {
             warnings.accept(
                     "a request or job was still running long after the load had ended, so its work may be missing");
         }
-        before = rows;
+        backgroundRests &= !draining || n > 1;
+        before = now;
+    }
+
+    /** The states from the end of the previous wait until the service is at rest. */
+    private List<State> poll(long n) throws LaunchException, InterruptedException {
+        long startNs = System.nanoTime();
+        List<State> states = new ArrayList<>(List.of(before));
+        Map<String, Integer> activePolls = new HashMap<>();
+        // a slow timer must not restart a patient wait again and again, so guessed handlers are timed apart
+        int quiet = 0;
+        int handlersQuiet = 0;
+        while (quiet < (expectsMore(states, n) ? PATIENT_POLLS : QUIET_POLLS) || handlersQuiet < QUIET_POLLS) {
+            Thread.sleep(POLL_MS);
+            State last = states.get(states.size() - 1);
+            State now = read(service.snapshot(counts, SnapshotRequest.ROWS));
+            states.add(now);
+            List<String> active = now.changed(last, HandledRequests::isGuessed).toList();
+            active.stream()
+                    .filter(name -> activePolls.merge(name, 1, Integer::sum) >= TIMER_POLLS && n == 1)
+                    .forEach(timers::add);
+            quiet = now.changed(last, row -> !row.isGuessed()).findAny().isEmpty() ? quiet + 1 : 0;
+            handlersQuiet = timers.containsAll(active) ? handlersQuiet + 1 : 0;
+            if ((quiet == 0 || handlersQuiet == 0) && service.isOverdue(startNs)) {
+                throw service.failure(
+                        "the service kept handling requests after the load had ended. Stop its other clients and empty its queues, or raise the time limit");
+            }
+        }
+        return states;
+    }
+
+    private boolean expectsMore(List<State> states, long n) {
+        State now = states.get(states.size() - 1);
+        return now.busy()
+                || isDraining(states)
+                || (n > 1 && (!reachedRow(now, n) || now.rows().keySet().stream().anyMatch(row -> lags(now, row, n))));
+    }
+
+    private boolean isDraining(List<State> states) {
+        int last = states.size() - 1;
+        return backgroundRests
+                && last > 0
+                && states.get(last).background() - states.get(last - 1).background() > BUSY_INSTRUCTIONS;
+    }
+
+    private boolean reachedRow(State now, long n) {
+        return now.changed(before, row -> true)
+                .anyMatch(name -> !now.row(name).isGuessed()
+                        || (!timers.contains(name) && RowRules.mayBeInStep(requests(now, name), n)));
+    }
+
+    /** Whether a row may be waiting for more messages, which can arrive long after they were sent. */
+    private boolean lags(State now, String name, long n) {
+        HandledRequests row = now.row(name);
+        boolean listens = row.isGuessed()
+                ? !timers.contains(name) && RowRules.mayBeInStep(row.requests(), sent)
+                : row.kind() == ServiceCounts.Kind.LISTENER;
+        return listens && requests(now, name) < n;
+    }
+
+    private long requests(State now, String row) {
+        return now.row(row).requests() - before.row(row).requests();
+    }
+
+    /** Whether the service has done more than twice what it would have done at the pace of the second half of the wait. */
+    private static boolean causedWork(List<State> states, long n) {
+        State first = states.get(0);
+        State middle = states.get(states.size() / 2);
+        State last = states.get(states.size() - 1);
+        double idle = (double) (last.instructions() - middle.instructions())
+                * (last.timeNs() - first.timeNs())
+                / Math.max(1, last.timeNs() - middle.timeNs());
+        return last.instructions() - first.instructions() > 2 * idle + n * LEAST_INSTRUCTIONS_PER_MESSAGE;
     }
 }

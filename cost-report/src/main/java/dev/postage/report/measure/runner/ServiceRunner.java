@@ -1,5 +1,9 @@
 package dev.postage.report.measure.runner;
 
+import dev.postage.report.runs.RowRules;
+import dev.postage.report.runs.OwnCode;
+import dev.postage.agent.library.ClassPrefixes;
+import java.util.stream.Stream;
 import dev.postage.agent.counts.RawCounts;
 import dev.postage.agent.counts.SnapshotRequest;
 import dev.postage.report.launch.JvmCommands;
@@ -65,15 +69,17 @@ public record ServiceRunner(SharedRunState shared, ScenarioLauncher launcher, Pr
      * Starts the service, takes the steps, and stops it.
      *
      * @param lineClasses the packages and classes to split by source line
+     * @param withBackground whether the work outside requests gets call paths too, if this runner records any
      * @param warnings is told about work that may be missing
      * @return a snapshot for each step
      * @throws LaunchException if the service, the load or the agent fails
      */
     public List<ServiceSnapshot> run(
-            ScenarioPlan plan, List<Step> steps, List<String> lineClasses, Consumer<String> warnings)
+            ScenarioPlan plan, List<Step> steps, List<String> lineClasses, boolean withBackground, Consumer<String> warnings)
             throws LaunchException, InterruptedException {
-        return runWith(
-                lineClasses.stream().map(name -> "lines=" + name).toList(), plan, steps, Optional.empty(), warnings);
+        List<String> options = new ArrayList<>(withBackground ? List.of("tree=background") : List.of());
+        lineClasses.forEach(name -> options.add("lines=" + name));
+        return runWith(options, plan, steps, Optional.empty(), warnings);
     }
 
     /**
@@ -115,6 +121,8 @@ public record ServiceRunner(SharedRunState shared, ScenarioLauncher launcher, Pr
         List<String> options = new ArrayList<>(List.of("requests=threads", "snapshots=" + SNAPSHOT_SECONDS));
         options.addAll(shared.jvm().agent().byPath() ? BY_PATH : List.of("retained=on"));
         plan.deliveryPoints().forEach(point -> options.add("delivery=" + point));
+        options.add("rows=" + rowsVersion(plan));
+        ownCode(plan).forEach(name -> options.add("own=" + name));
         options.addAll(further);
         return whileRunning(plan, options, (service, program) -> {
             IdleWait idle = new IdleWait(service, files().counts(), warnings);
@@ -122,6 +130,16 @@ public record ServiceRunner(SharedRunState shared, ScenarioLauncher launcher, Pr
             service.stop();
             return read(counts, steps, plan, program);
         });
+    }
+
+    private static int rowsVersion(ScenarioPlan plan) {
+        return plan.load().orElseThrow().rows().version();
+    }
+
+    /** If no package is known, the agent goes by the main class. */
+    private List<String> ownCode(ScenarioPlan plan) {
+        String packages = shared.ownPackages(plan);
+        return packages.isEmpty() ? List.of() : List.of((ClassPrefixes.UNNAMED_PACKAGE + " " + packages).split(" ", -1));
     }
 
     /** What to do with a service once it is ready. */
@@ -169,7 +187,7 @@ public record ServiceRunner(SharedRunState shared, ScenarioLauncher launcher, Pr
                         program,
                         Optional.empty(),
                         shared.classPathDigest(program),
-                        shared.ownPackages(plan));
+                        shared.ownPackages(plan)).withFingerprint(Map.of(RowRules.VERSION_ENTRY, Integer.toString(rowsVersion(plan))));
                 snapshots.add(ServiceSnapshot.of(raw, process));
             }
             return snapshots;

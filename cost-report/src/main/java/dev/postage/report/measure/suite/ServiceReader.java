@@ -25,7 +25,8 @@ final class ServiceReader {
     /** @param point an index of the file's points */
     static RowKind kind(RawCounts counts, int point) {
         return counts.service()
-                .map(service -> RowKind.valueOf(service.rows().get(point).kind().name()))
+                .map(service -> service.rows().get(point).kind())
+                .map(kind -> kind == ServiceCounts.Kind.HANDLER ? RowKind.LISTENER : RowKind.valueOf(kind.name()))
                 .orElse(RowKind.TEST);
     }
 

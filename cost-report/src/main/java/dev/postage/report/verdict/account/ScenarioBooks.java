@@ -85,6 +85,12 @@ public final class ScenarioBooks {
     private boolean isLarge(Measure measure) {
         Amount most = before.highestExpected(measure);
         Amount least = cost.lowest(measure);
+        if (isBackground()
+                && LargeGrowth.exceeds(LimitProfile.SERVICE_WHOLE, measure.id(), most, least)
+                && before.fingerprint().entries().containsKey(ServiceRow.CONSUMERS_ENTRY)
+                && grown().stream().anyMatch(before::isOwn)) {
+            return true;
+        }
         return least.difference() / LARGE_FACTOR > most.difference()
                 && (measure.id().type().onRequest()
                         || LargeGrowth.exceeds(LimitProfile.NOTICE, measure.id(), most, least));
@@ -102,13 +108,17 @@ public final class ScenarioBooks {
 
     /** The program's own method that grew most, because most of the growth is usually in what that calls. */
     private Optional<LargeGrowth.Site> site() {
-        List<MethodKey> grown = judged.changed(Integer.MAX_VALUE).stream()
-                .filter(MethodGrowth::grew)
-                .map(MethodGrowth::method)
-                .toList();
+        List<MethodKey> grown = grown();
         return Stream.concat(grown.stream().filter(before::isOwn), grown.stream())
                 .findFirst()
                 .map(LargeGrowth.Site::of);
+    }
+
+    private List<MethodKey> grown() {
+        return judged.changed(Integer.MAX_VALUE).stream()
+                .filter(MethodGrowth::grew)
+                .map(MethodGrowth::method)
+                .toList();
     }
 
     private List<LargeGrowth> oneTime() {

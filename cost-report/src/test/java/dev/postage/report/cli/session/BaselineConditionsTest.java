@@ -27,14 +27,14 @@ final class BaselineConditionsTest {
     }
 
     private static ThreadFilter counted(Optional<BaselineFile> baseline, String scenario, ThreadFilter threads) {
-        return new BaselineConditions(baseline)
+        return new BaselineConditions(baseline, false)
                 .in(plan(scenario, threads), Optional.empty())
                 .threads();
     }
 
     private static Clock clock(Optional<BaselineFile> baseline, String scenario, Optional<Clock> asked) {
         ScenarioPlan plan = plan(scenario, ThreadFilter.delivering()).timed(Clock.WORK);
-        return new BaselineConditions(baseline).in(plan, asked).clock();
+        return new BaselineConditions(baseline, false).in(plan, asked).clock();
     }
 
     private static ScenarioPlan plan(String scenario, ThreadFilter threads) {

@@ -1,0 +1,60 @@
+package dev.postage.report.runs;
+
+import dev.postage.agent.library.request.Hooks;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * Decides which rows a service under load gets.
+ *
+ * @param version that of the agent's rules, from 1 to {@link Hooks#ROWS_VERSION}
+ * @param saved the names of the rows in the baseline
+ */
+public record RowRules(int version, Set<String> saved) {
+
+    /** Name of the fingerprint's entry for the version. Baselines of version 1 may lack it. */
+    public static final String VERSION_ENTRY = "service.rows";
+
+    /** The rules of a measurement without a baseline. */
+    public static final RowRules CURRENT = new RowRules(Hooks.ROWS_VERSION, Set.of());
+
+    /** A load may spread its messages over this many handlers. */
+    private static final int MOST_MESSAGES_PER_CALL = 4;
+
+    public RowRules {
+        saved = Set.copyOf(saved);
+    }
+
+    /** The rules under which a baseline with these conditions and rows was measured. */
+    public static RowRules of(Fingerprint baseline, Set<String> rows) {
+        boolean first = baseline.entries().getOrDefault(VERSION_ENTRY, "1").equals("1");
+        return new RowRules(first ? 1 : Hooks.ROWS_VERSION, rows);
+    }
+
+    /**
+     * The rows that some rounds of the same size show. A handler that the agent has merely guessed needs to be called in step with
+     * the messages. The calls of a timer or a socket's callback vary, and so would its row, so its work stays in the background.
+     */
+    public Set<String> rowsOf(List<LoadRound> rounds) {
+        return rounds.stream()
+                .flatMap(round -> round.after().handled().entrySet().stream())
+                .filter(row ->
+                        !row.getValue().isGuessed() || saved.contains(row.getKey()) || isInStep(row.getKey(), rounds))
+                .map(row -> row.getKey())
+                .collect(Collectors.toSet());
+    }
+
+    private static boolean isInStep(String row, List<LoadRound> rounds) {
+        long calls = rounds.get(0).requests(row);
+        long n = rounds.get(0).n();
+        return mayBeInStep(calls, n)
+                && (calls % n == 0 || n % calls == 0)
+                && rounds.stream().allMatch(round -> round.requests(row) == calls);
+    }
+
+    /** Whether a handler has had enough calls for n messages to be theirs. */
+    public static boolean mayBeInStep(long calls, long n) {
+        return calls * MOST_MESSAGES_PER_CALL >= n;
+    }
+}
