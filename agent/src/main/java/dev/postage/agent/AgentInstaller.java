@@ -1,10 +1,10 @@
 package dev.postage.agent;
 
-import dev.postage.agent.collect.HandlerRows;
 import dev.postage.agent.boot.PostageClock;
 import dev.postage.agent.boot.PostageCounters;
 import dev.postage.agent.boot.PostageDeliveries;
 import dev.postage.agent.boot.PostageDirectMemory;
+import dev.postage.agent.boot.PostageHandlers;
 import dev.postage.agent.boot.PostageHotSlots;
 import dev.postage.agent.boot.PostageInside;
 import dev.postage.agent.boot.PostageJdkHooks;
@@ -21,6 +21,7 @@ import dev.postage.agent.collect.ClassOrigins;
 import dev.postage.agent.collect.CoverageLog;
 import dev.postage.agent.collect.ExitWriter;
 import dev.postage.agent.collect.Fingerprint;
+import dev.postage.agent.collect.HandlerRows;
 import dev.postage.agent.collect.HookRunner;
 import dev.postage.agent.collect.InvocationCosts;
 import dev.postage.agent.collect.LiveSnapshots;
@@ -103,6 +104,7 @@ final class AgentInstaller {
         }
         LibraryCheck libraries = new LibraryCheck(options.pinned());
         PostageRequests.rowsVersion = options.rowsVersion();
+        PostageHandlers.starting = options.requestThreads();
         Optional<Hooks> hooks = options.requests()
                 ? Optional.of(new Hooks(options.requestThreads(), options.rowsVersion(), libraries))
                 : Optional.empty();
@@ -116,7 +118,11 @@ final class AgentInstaller {
             PostageRequests.track(new HookRunner(hooks.get(), requests, handlers, points, libraries, coverage));
         }
         DeliveryPoints deliveries = new DeliveryPoints(
-                options.deliveries(), options.inside(), new TestMethods(options.apart(), options.tests()), hooks, options.own());
+                options.deliveries(),
+                options.inside(),
+                new TestMethods(options.apart(), options.tests()),
+                hooks,
+                options.own());
         ClassInstrumenter instrumenter = new ClassInstrumenter(
                 deliveries, unit, options.layout(unit), options.timed(), options.tracksContacts(), probes);
         ConstantPatcher patcher = options.pinned() ? ConstantPatcher.on() : ConstantPatcher.off();

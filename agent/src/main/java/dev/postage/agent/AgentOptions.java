@@ -1,10 +1,10 @@
 package dev.postage.agent;
 
-import dev.postage.agent.library.handler.OwnCode;
 import dev.postage.agent.instrument.CounterLayout;
 import dev.postage.agent.instrument.CountingUnit;
 import dev.postage.agent.instrument.DeliveryPoint;
 import dev.postage.agent.instrument.ExtraMetric;
+import dev.postage.agent.library.handler.OwnCode;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;

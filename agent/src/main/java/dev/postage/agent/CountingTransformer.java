@@ -1,6 +1,5 @@
 package dev.postage.agent;
 
-import dev.postage.agent.library.handler.HandlerNames;
 import dev.postage.agent.boot.PostagePages;
 import dev.postage.agent.boot.PostageThread;
 import dev.postage.agent.boot.PostageThreads;
@@ -22,6 +21,7 @@ import dev.postage.agent.instrument.LineClasses;
 import dev.postage.agent.instrument.OversizedMethods;
 import dev.postage.agent.instrument.UncountedCodeTracer;
 import dev.postage.agent.library.LibraryCheck;
+import dev.postage.agent.library.handler.HandlerNames;
 import dev.postage.agent.sites.SiteRegistry;
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,13 +1,13 @@
 package dev.postage.agent;
 
-import dev.postage.agent.library.handler.OwnCode;
-import dev.postage.agent.metrics.OwnCallsMetric;
-import dev.postage.agent.instrument.ExtraMetric;
 import dev.postage.agent.collect.LiveSnapshots;
 import dev.postage.agent.instrument.CountingUnit;
 import dev.postage.agent.instrument.DeliveryPoint;
+import dev.postage.agent.instrument.ExtraMetric;
+import dev.postage.agent.library.handler.OwnCode;
 import dev.postage.agent.library.request.Hooks;
 import dev.postage.agent.metrics.ExtraMetrics;
+import dev.postage.agent.metrics.OwnCallsMetric;
 import dev.postage.agent.sites.BuiltInMetric;
 import java.nio.file.Path;
 import java.util.ArrayList;

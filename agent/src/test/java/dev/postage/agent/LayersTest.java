@@ -59,8 +59,9 @@ class LayersTest {
             entry(".heap", List.of(JDK, "com.sun.management", UNSAFE, ASM, ".boot", ".counts", ".library")),
             entry(".instrument", List.of(JDK, ASM, ".contact", ".counts", ".library..", ".sites")),
             entry(".library", List.of(JDK, ASM)),
+            entry(".library.handler", List.of(JDK, ASM, ".library")),
             entry(".library.request", List.of(JDK, UNSAFE, ASM, ".library")),
-            entry(".metrics", List.of(JDK, UNSAFE, ASM, ".boot", ".counts", ".instrument", ".library", ".sites")),
+            entry(".metrics", List.of(JDK, UNSAFE, ASM, ".boot", ".counts", ".instrument", ".library..", ".sites")),
             entry(".probe", List.of(JDK, ".instrument", ".probe..", ".sites")),
             entry(".probe.io", PROBES),
             entry(

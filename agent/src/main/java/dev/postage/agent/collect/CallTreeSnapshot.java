@@ -1,7 +1,7 @@
 package dev.postage.agent.collect;
 
-import dev.postage.agent.boot.PostagePathTracker;
 import dev.postage.agent.boot.PostagePages;
+import dev.postage.agent.boot.PostagePathTracker;
 import dev.postage.agent.boot.PostageTree;
 import dev.postage.agent.boot.PostageTreeNode;
 import java.util.Arrays;

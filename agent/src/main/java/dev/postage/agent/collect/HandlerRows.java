@@ -35,7 +35,6 @@ public final class HandlerRows {
         this.requests = requests;
         this.callers = new Callers(own);
         this.underLoad = underLoad;
-        PostageHandlers.starting = underLoad;
     }
 
     /** The parameters are those of {@link PostageHandlers#begins}. */

@@ -1,6 +1,5 @@
 package dev.postage.agent.collect;
 
-import java.util.Optional;
 import dev.postage.agent.boot.PostageExecution;
 import dev.postage.agent.boot.PostageRequest;
 import dev.postage.agent.boot.PostageRequestHooks;
@@ -10,6 +9,7 @@ import dev.postage.agent.library.LibraryCheck;
 import dev.postage.agent.library.request.Hook;
 import dev.postage.agent.library.request.Hooks;
 import dev.postage.agent.library.request.Request;
+import java.util.Optional;
 
 /** Runs the hooks of frameworks, and ends each slice with the method in which it began. No failure reaches the program. Thread-safe. */
 public final class HookRunner extends PostageRequestHooks {
@@ -141,7 +141,13 @@ public final class HookRunner extends PostageRequestHooks {
 
     @Override
     protected void entersHandler(
-            PostageThread state, Object self, Object message, String method, boolean task, int classNumber, int number) {
+            PostageThread state,
+            Object self,
+            Object message,
+            String method,
+            boolean task,
+            int classNumber,
+            int number) {
         try {
             handlers.orElseThrow().enters(state, self, message, method, task, classNumber, number);
         } catch (RuntimeException | Error e) {

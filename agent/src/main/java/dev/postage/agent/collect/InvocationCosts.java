@@ -1,9 +1,9 @@
 package dev.postage.agent.collect;
 
-import dev.postage.agent.boot.PostageRequests;
 import dev.postage.agent.boot.PostageExecution;
 import dev.postage.agent.boot.PostageInside;
 import dev.postage.agent.boot.PostagePages;
+import dev.postage.agent.boot.PostageRequests;
 import dev.postage.agent.boot.PostageSlice;
 import dev.postage.agent.boot.PostageSuspendCall;
 import dev.postage.agent.boot.PostageTest;

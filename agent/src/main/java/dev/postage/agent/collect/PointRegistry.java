@@ -1,12 +1,12 @@
 package dev.postage.agent.collect;
 
-import dev.postage.agent.library.handler.HandlerNames;
 import dev.postage.agent.boot.PostageSuspendCall;
 import dev.postage.agent.counts.MethodName;
 import dev.postage.agent.counts.ServiceCounts;
 import dev.postage.agent.library.GeneratedTests;
 import dev.postage.agent.library.LambdaTest;
 import dev.postage.agent.library.Libraries;
+import dev.postage.agent.library.handler.HandlerNames;
 import dev.postage.agent.sites.ClassSites;
 import dev.postage.agent.sites.MethodSite;
 import dev.postage.agent.sites.SiteRegistry;
@@ -78,8 +78,8 @@ final class PointRegistry {
                 return places.get(place);
             }
         }
-        InvocationStatistics row =
-                row(ServiceCounts.Kind.LISTENER, lambdaName(classNumber, name(place).name()), false);
+        InvocationStatistics row = row(
+                ServiceCounts.Kind.LISTENER, lambdaName(classNumber, name(place).name()), false);
         synchronized (this) {
             places.put(place, row);
         }

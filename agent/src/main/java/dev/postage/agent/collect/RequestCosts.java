@@ -1,7 +1,7 @@
 package dev.postage.agent.collect;
 
-import dev.postage.agent.boot.PostageHandlers;
 import dev.postage.agent.boot.PostageDeliveries;
+import dev.postage.agent.boot.PostageHandlers;
 import dev.postage.agent.boot.PostagePages;
 import dev.postage.agent.boot.PostageRequest;
 import dev.postage.agent.boot.PostageRequests;

@@ -1,8 +1,8 @@
 package dev.postage.agent.instrument;
 
-import dev.postage.agent.library.handler.HandlerShape;
 import dev.postage.agent.library.GeneratedTests;
 import dev.postage.agent.library.Libraries;
+import dev.postage.agent.library.handler.HandlerShape;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;

@@ -1,7 +1,7 @@
 package dev.postage.agent.instrument;
 
-import dev.postage.agent.library.handler.OwnCode;
 import dev.postage.agent.library.Libraries;
+import dev.postage.agent.library.handler.OwnCode;
 import dev.postage.agent.library.request.Hooks;
 import java.util.ArrayList;
 import java.util.List;
@@ -39,7 +39,11 @@ public final class DeliveryPoints {
      * @param own the code in which handlers are looked for; empty if there is none
      */
     public DeliveryPoints(
-            List<DeliveryPoint> points, List<DeliveryPoint> inside, TestMethods tests, Optional<Hooks> hooks, Optional<OwnCode> own) {
+            List<DeliveryPoint> points,
+            List<DeliveryPoint> inside,
+            TestMethods tests,
+            Optional<Hooks> hooks,
+            Optional<OwnCode> own) {
         this.hooks = hooks;
         this.own = own;
         this.points = List.copyOf(points);

@@ -58,7 +58,14 @@ final class MethodCallbacks {
 
     /** Whether a callback has to run if the method throws. */
     boolean needHandler() {
-        return isPoint() || oneTime || inside || task || acceptsTasks || coroutine || requests.isPresent() || handler >= 0;
+        return isPoint()
+                || oneTime
+                || inside
+                || task
+                || acceptsTasks
+                || coroutine
+                || requests.isPresent()
+                || handler >= 0;
     }
 
     /** Emits the entry callbacks. They may switch the thread's counters, so they run before the page is fetched. */

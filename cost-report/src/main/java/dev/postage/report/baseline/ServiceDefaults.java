@@ -1,12 +1,12 @@
 package dev.postage.report.baseline;
 
-import java.util.stream.Stream;
 import dev.postage.agent.counts.LiveMemory;
 import dev.postage.report.cost.Cost;
 import dev.postage.report.cost.LimitProfile;
 import dev.postage.report.cost.MetricId;
 import dev.postage.report.runs.ServiceRow;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Chooses the {@link LimitProfile} for each row of a service. Each regression breaks the limits of only one row. */
 final class ServiceDefaults {
@@ -17,9 +17,11 @@ final class ServiceDefaults {
             return DefaultLimit.of(LimitProfile.ENDPOINT, cost.metrics());
         }
         if (!row.isTotal()) {
-            return DefaultLimit.of(metric -> unlessTimed(LimitProfile.SERVICE_BACKGROUND, metric, cost), cost.metrics());
+            return DefaultLimit.of(
+                    metric -> unlessTimed(LimitProfile.SERVICE_BACKGROUND, metric, cost), cost.metrics());
         }
-        List<MetricId> retained = MetricId.standardAnd(List.of(LiveMemory.OBJECTS, LiveMemory.BYTES, LiveMemory.DIRECT));
+        List<MetricId> retained =
+                MetricId.standardAnd(List.of(LiveMemory.OBJECTS, LiveMemory.BYTES, LiveMemory.DIRECT));
         if (!cost.runs().fingerprint().entries().containsKey(ServiceRow.CONSUMERS_ENTRY)) {
             return DefaultLimit.of(LimitProfile.SERVICE_TOTAL, retained);
         }

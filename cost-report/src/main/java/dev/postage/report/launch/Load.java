@@ -1,7 +1,7 @@
 package dev.postage.report.launch;
 
-import dev.postage.report.runs.RowRules;
 import dev.postage.report.launch.process.WindowsArguments;
+import dev.postage.report.runs.RowRules;
 import java.io.File;
 import java.nio.file.Path;
 import java.util.List;

@@ -1,12 +1,5 @@
 package dev.postage.report.measure;
 
-import java.util.stream.IntStream;
-import dev.postage.report.runs.RowRules;
-import dev.postage.report.runs.MethodKey;
-import dev.postage.report.launch.classpath.ClassFiles;
-import dev.postage.report.launch.classpath.OutermostMethods;
-import java.util.Map;
-import java.util.Optional;
 import dev.postage.agent.counts.ServiceCounts;
 import dev.postage.agent.counts.SnapshotRequest;
 import dev.postage.report.baseline.RecordedTree;
@@ -20,12 +13,16 @@ import dev.postage.report.launch.Cleanup;
 import dev.postage.report.launch.LaunchException;
 import dev.postage.report.launch.ScenarioPlan;
 import dev.postage.report.launch.Sizes;
+import dev.postage.report.launch.classpath.ClassFiles;
+import dev.postage.report.launch.classpath.OutermostMethods;
 import dev.postage.report.measure.runner.ServiceRunner;
 import dev.postage.report.measure.runner.ServiceRunner.Step;
 import dev.postage.report.runs.CallPaths;
 import dev.postage.report.runs.CallTree;
 import dev.postage.report.runs.LoadRound;
+import dev.postage.report.runs.MethodKey;
 import dev.postage.report.runs.OwnCode;
+import dev.postage.report.runs.RowRules;
 import dev.postage.report.runs.Run;
 import dev.postage.report.runs.RunSet;
 import dev.postage.report.runs.ServiceRow;
@@ -40,12 +37,14 @@ import dev.postage.report.verdict.ScenarioResult;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -70,7 +69,8 @@ record ServiceMeasurement(RunnerFactory runners, Cleanup call, ScenarioPlan plan
             throws InterruptedException {
         try {
             Counted<ServiceRuns> first = count(request.series().deliveries(), plan.sizes(), rules());
-            RowRules same = new RowRules(rules().version(), Set.copyOf(first.largest().rows()));
+            RowRules same =
+                    new RowRules(rules().version(), Set.copyOf(first.largest().rows()));
             List<ServiceRuns> jvms = new ArrayList<>(List.of(first.largest()));
             while (jvms.size() < request.series().measurements()) {
                 jvms.add(count(request.series().deliveries(), Sizes.NONE, same).largest());
@@ -88,8 +88,8 @@ record ServiceMeasurement(RunnerFactory runners, Cleanup call, ScenarioPlan plan
                 Cost cost = Cost.of(Scenario.of(row.scenario(), Expectation.OPEN), measurements, request.owners());
                 judged.add(judge.apply(first.smaller().addedTo(cost, plan.sizes(), listener), planned.limitsOf(cost)));
             }
-            List<ScenarioResult> results =
-                    new ArrayList<>(withLines(judged, request, !consumers.isEmpty(), cost -> judge.apply(cost, planned.limitsOf(cost))));
+            List<ScenarioResult> results = new ArrayList<>(withLines(
+                    judged, request, !consumers.isEmpty(), cost -> judge.apply(cost, planned.limitsOf(cost))));
             results.addAll(request.judge().vanishedEndpoints(results));
             results.addAll(planned.unmatchedEndpoints(results));
             return results;
@@ -166,7 +166,8 @@ record ServiceMeasurement(RunnerFactory runners, Cleanup call, ScenarioPlan plan
                 .filter(ServiceMeasurement::isError)
                 .forEach(row -> listener.warning(plan.name()
                         + ": some requests of the load did not succeed; see the row " + PlainText.printable(row)));
-        Stream<String> sums = reached.isEmpty() ? Stream.of(ServiceRow.TOTAL) : Stream.of(ServiceRow.BACKGROUND, ServiceRow.TOTAL);
+        Stream<String> sums =
+                reached.isEmpty() ? Stream.of(ServiceRow.TOTAL) : Stream.of(ServiceRow.BACKGROUND, ServiceRow.TOTAL);
         return Stream.concat(reached.stream(), sums)
                 .map(row -> new ServiceRow(plan.name(), row))
                 .toList();
@@ -177,7 +178,8 @@ record ServiceMeasurement(RunnerFactory runners, Cleanup call, ScenarioPlan plan
      *
      * @param withBackground whether messages are handled outside any row
      */
-    private List<Judged> withLines(List<Judged> rows, Request request, boolean withBackground, Function<Cost, Judged> judge)
+    private List<Judged> withLines(
+            List<Judged> rows, Request request, boolean withBackground, Function<Cost, Judged> judge)
             throws InterruptedException {
         Predicate<Judged> wanted = judged -> request.series().lines().isFor(judged)
                 && (withBackground || !rowOf(judged).name().equals(ServiceRow.BACKGROUND));
@@ -188,14 +190,23 @@ record ServiceMeasurement(RunnerFactory runners, Cleanup call, ScenarioPlan plan
         Sizes sizes = rows.stream().anyMatch(LineRun::needsExplaining) ? plan.sizes() : Sizes.NONE;
         try {
             List<ServiceSnapshot> snapshots = withRows(
-                    byPath(any.runs().lower().n(), any.figures().messages(), LineMeasurement.ownCode(any), sizes, withBackground),
+                    byPath(
+                            any.runs().lower().n(),
+                            any.figures().messages(),
+                            LineMeasurement.ownCode(any),
+                            sizes,
+                            withBackground),
                     rows.stream().map(row -> rowOf(row).name()).collect(Collectors.toSet()));
             LoadRound round = checked(lastFullRound(snapshots));
             SizeRounds smaller = SizeRounds.of(sizes, snapshots);
             Owners owners = request.owners().with(OwnCode.of(any.runs().fingerprint()));
             return rows.stream()
                     .map(row -> wanted.test(row)
-                            ? LineRun.apply(lines(rowOf(row), round, withBackground, owners).withSmallerSizes(smaller.lines(rowOf(row))), row, judge)
+                            ? LineRun.apply(
+                                    lines(rowOf(row), round, withBackground, owners)
+                                            .withSmallerSizes(smaller.lines(rowOf(row))),
+                                    row,
+                                    judge)
                             : row)
                     .toList();
         } catch (LaunchException e) {
@@ -214,7 +225,9 @@ record ServiceMeasurement(RunnerFactory runners, Cleanup call, ScenarioPlan plan
         if (row.isEndpoint() && !round.rows().contains(row.name())) {
             return LineCosts.failed("the load did not reach this endpoint again");
         }
-        CallTree tree = row.isEndpoint() ? round.tree(row.name()) : !withBackground ? round.tree() : row.isTotal() ? round.wholeTree() : round.backgroundTree();
+        CallTree tree = row.isEndpoint()
+                ? round.tree(row.name())
+                : !withBackground ? round.tree() : row.isTotal() ? round.wholeTree() : round.backgroundTree();
         CallTree withPaths = tree.without(CallPaths.LIMIT_REACHED);
         if (2 * withPaths.total().instructions() < tree.total().instructions()) {
             return LineCosts.failed("the requests had too many call paths. Send fewer kinds of request in one load");
@@ -237,9 +250,16 @@ record ServiceMeasurement(RunnerFactory runners, Cleanup call, ScenarioPlan plan
             round = lastFullRound(byPath(messages, messages, List.of(), Sizes.NONE, true));
         }
         Run process = round.after().process();
-        listener.note(whole ? "No endpoint or listener was recognised, so this is the whole service." : "Background work is not included.");
+        listener.note(
+                whole
+                        ? "No endpoint or listener was recognised, so this is the whole service."
+                        : "Background work is not included.");
         return new TreeRecorder(plan.name(), shape, listener)
-                .recorded(messages, process, whole ? round.wholeTree() : round.tree(), process.work().isKnown());
+                .recorded(
+                        messages,
+                        process,
+                        whole ? round.wholeTree() : round.tree(),
+                        process.work().isKnown());
     }
 
     /** Adds the lines of the startup to those that a row has. If the run fails, it has only those. */
@@ -256,7 +276,8 @@ record ServiceMeasurement(RunnerFactory runners, Cleanup call, ScenarioPlan plan
         }
     }
 
-    private List<ServiceSnapshot> byPath(long warmUp, long messages, List<String> lineClasses, Sizes sizes, boolean withBackground)
+    private List<ServiceSnapshot> byPath(
+            long warmUp, long messages, List<String> lineClasses, Sizes sizes, boolean withBackground)
             throws LaunchException, InterruptedException {
         List<Step> steps = new ArrayList<>(
                 List.of(new Step(warmUp, SnapshotRequest.ALL), new Step(messages, SnapshotRequest.ALL)));
@@ -269,7 +290,8 @@ record ServiceMeasurement(RunnerFactory runners, Cleanup call, ScenarioPlan plan
         return new LoadRound(snapshots.get(0), snapshots.get(1));
     }
 
-    private List<ServiceSnapshot> run(ServiceRunner runner, List<Step> steps, List<String> lineClasses, boolean withBackground)
+    private List<ServiceSnapshot> run(
+            ServiceRunner runner, List<Step> steps, List<String> lineClasses, boolean withBackground)
             throws LaunchException, InterruptedException {
         long n = steps.get(steps.size() - 1).n();
         Set<String> warnings = new TreeSet<>();

@@ -89,7 +89,8 @@ record SizeRounds(SortedMap<Long, LoadRound> bySize) {
         if (row.isEndpoint()) {
             bySize.forEach((size, round) -> lines.put(
                     size,
-                    ServiceMeasurement.lines(row, round, false, Owners.standard()).lines()));
+                    ServiceMeasurement.lines(row, round, false, Owners.standard())
+                            .lines()));
         }
         return lines;
     }

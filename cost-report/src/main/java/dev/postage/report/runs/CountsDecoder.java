@@ -1,6 +1,5 @@
 package dev.postage.report.runs;
 
-import dev.postage.agent.counts.ServiceCounts;
 import dev.postage.agent.counts.CountedMetric;
 import dev.postage.agent.counts.ItemCount;
 import dev.postage.agent.counts.MethodCounts;
@@ -8,6 +7,7 @@ import dev.postage.agent.counts.MethodName;
 import dev.postage.agent.counts.MetricCount;
 import dev.postage.agent.counts.PointCounts;
 import dev.postage.agent.counts.RawCounts;
+import dev.postage.agent.counts.ServiceCounts;
 import dev.postage.agent.counts.ThreadCounts;
 import dev.postage.report.runs.time.InstructionWork;
 import dev.postage.report.runs.time.Work;

@@ -1,8 +1,8 @@
 package dev.postage.report.runs;
 
-import java.util.Map;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.LongUnaryOperator;
 import java.util.function.UnaryOperator;
 
@@ -60,7 +60,10 @@ public record LoadRound(ServiceSnapshot before, ServiceSnapshot after) {
 
     /** The call paths of the whole process, if those of the background were recorded too. */
     public CallTree wholeTree() {
-        return after.process().paths().whole(false).minus(before.process().paths().whole(false));
+        return after.process()
+                .paths()
+                .whole(false)
+                .minus(before.process().paths().whole(false));
     }
 
     /** The part of the {@link #wholeTree} that is in none of the {@link #rows}. */
@@ -70,8 +73,11 @@ public record LoadRound(ServiceSnapshot before, ServiceSnapshot after) {
 
     /** How often the service's own methods were called outside its rows. */
     Map<MethodKey, Long> backgroundCalls() {
-        Map<MethodKey, Long> calls = new HashMap<>(after.calls().outside(after.handled().keySet()));
-        before.calls().outside(after.handled().keySet()).forEach((method, count) -> calls.merge(method, -count, Long::sum));
+        Map<MethodKey, Long> calls =
+                new HashMap<>(after.calls().outside(after.handled().keySet()));
+        before.calls()
+                .outside(after.handled().keySet())
+                .forEach((method, count) -> calls.merge(method, -count, Long::sum));
         return calls;
     }
 

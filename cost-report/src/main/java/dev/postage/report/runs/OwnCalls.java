@@ -30,7 +30,10 @@ public record OwnCalls(Map<String, Map<MethodKey, Long>> byThread) {
                 for (MetricCount count : method.extra()) {
                     if (count.metric() == metric) {
                         byThread.computeIfAbsent(thread.name(), name -> new HashMap<>())
-                                .merge(CountsDecoder.key(counts.methods().get(method.method())), count.value(), Long::sum);
+                                .merge(
+                                        CountsDecoder.key(counts.methods().get(method.method())),
+                                        count.value(),
+                                        Long::sum);
                     }
                 }
             }

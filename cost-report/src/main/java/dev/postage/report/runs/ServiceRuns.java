@@ -1,13 +1,13 @@
 package dev.postage.report.runs;
 
 import dev.postage.agent.library.handler.HandlerNames;
-import java.util.Set;
-import java.util.Map;
-import java.util.stream.Collectors;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /**
  * Presents the snapshots of one JVM as the runs of a scenario for each {@link ServiceRow}.
@@ -58,7 +58,9 @@ public record ServiceRuns(ServiceSnapshot cold, List<LoadRound> rounds) {
                         .filter(method -> own.declares(method) && calls.getOrDefault(method, 0L) == 0)
                         .filter(method -> !method.name().startsWith("<") && !HandlerNames.isLambda(method.className()))
                         .map(method -> background.stream()
-                                .map(round -> round.methods().getOrDefault(method, Counts.ZERO).instructions())
+                                .map(round -> round.methods()
+                                        .getOrDefault(method, Counts.ZERO)
+                                        .instructions())
                                 .distinct()
                                 .toList())
                         .anyMatch(instructions -> instructions.size() == 1 && instructions.get(0) >= n);

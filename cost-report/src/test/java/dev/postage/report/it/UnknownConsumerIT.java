@@ -84,7 +84,8 @@ final class UnknownConsumerIT {
     void givesARowToTheHandlerButNotToATimerOrAConnectionsCallback() throws IOException {
         write("", SUBSCRIBES);
         count("--save-baseline", "main").ends(0);
-        assertThat(saved()).containsOnlyKeys("shop.Shop", "shop.Shop (background)", "shop.Shop shop.Shop.main.subscribe");
+        assertThat(saved())
+                .containsOnlyKeys("shop.Shop", "shop.Shop (background)", "shop.Shop shop.Shop.main.subscribe");
         assertThat(saved().get("shop.Shop shop.Shop.main.subscribe").figures()).satisfies(figures -> {
             assertThat(figures.steady().blocks()).isEqualTo(100 * 30);
             assertThat(figures.cold().blocks()).isEqualTo(100);

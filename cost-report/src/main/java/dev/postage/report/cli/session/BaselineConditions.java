@@ -1,17 +1,17 @@
 package dev.postage.report.cli.session;
 
-import dev.postage.report.launch.Load;
-import dev.postage.report.runs.RowRules;
-import dev.postage.report.runs.ServiceRow;
-import java.util.Set;
-import java.util.stream.Collectors;
 import dev.postage.report.baseline.BaselineFile;
 import dev.postage.report.baseline.Recorded;
 import dev.postage.report.launch.Clock;
+import dev.postage.report.launch.Load;
 import dev.postage.report.launch.ScenarioPlan;
 import dev.postage.report.runs.Fingerprint;
+import dev.postage.report.runs.RowRules;
+import dev.postage.report.runs.ServiceRow;
 import dev.postage.report.runs.ThreadFilter;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * Repeats the conditions that a baseline was measured under, so that the numbers stay comparable: its choice of threads

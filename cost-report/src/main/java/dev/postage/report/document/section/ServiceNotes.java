@@ -27,8 +27,9 @@ final class ServiceNotes {
 
     private static Optional<String> withoutRows(ReportDocument report, Measured whole) {
         return report.condition(whole, ServiceRow.CONSUMERS_ENTRY)
-                .map(methods -> "no endpoint or listener was recognised, so this is the cost of the whole service for each {n}. "
-                        + advice(methods));
+                .map(methods ->
+                        "no endpoint or listener was recognised, so this is the cost of the whole service for each {n}. "
+                                + advice(methods));
     }
 
     private static Optional<String> olderRules(ReportDocument report, Measured whole) {
@@ -49,12 +50,16 @@ final class ServiceNotes {
         long inRows = Math.max(0, all - instructions(row));
         boolean sliver = inRows < all / DOMINANT_BACKGROUND_FACTOR;
         // a loop without a method to suggest may do no more than pass its messages on to the rows
-        if (!sliver && consumers.filter(methods -> !methods.isEmpty() || inRows < all / 2).isEmpty()) {
+        if (!sliver
+                && consumers
+                        .filter(methods -> !methods.isEmpty() || inRows < all / 2)
+                        .isEmpty()) {
             return Optional.empty();
         }
         long percent = 100 * inRows / Math.max(1, all);
         String finding = sliver
-                ? "its rows cover " + (percent == 0 ? "less than 1" : "only " + percent) + " % of its instructions. The rest is"
+                ? "its rows cover " + (percent == 0 ? "less than 1" : "only " + percent)
+                        + " % of its instructions. The rest is"
                 : "some of your code runs for every message, but in no row. It is";
         return Optional.of(finding + " in " + ServiceRow.BACKGROUND + ", whose default limits are loose."
                 + consumers.map(methods -> " " + advice(methods)).orElse(""));

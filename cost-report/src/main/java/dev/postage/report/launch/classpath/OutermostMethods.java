@@ -63,7 +63,8 @@ public final class OutermostMethods {
                 callees.put(MethodKey.normalised(className, name, type), called);
                 return new MethodVisitor(Opcodes.ASM9) {
                     @Override
-                    public void visitMethodInsn(int opcode, String owner, String method, String descriptor, boolean itf) {
+                    public void visitMethodInsn(
+                            int opcode, String owner, String method, String descriptor, boolean itf) {
                         called.add(method + descriptor);
                     }
                 };

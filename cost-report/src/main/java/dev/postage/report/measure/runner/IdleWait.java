@@ -32,7 +32,7 @@ final class IdleWait {
     /** The same if more work is likely to come: five to ten seconds, which is enough for a consumer to join its group. */
     private static final int PATIENT_POLLS = 40;
 
-    /** A guessed handler that a single message keeps busy in this many snapshots is a timer. */
+    /** A guessed handler is a timer if it runs between this many snapshots although there has been one message at most. */
     private static final int TIMER_POLLS = 6;
 
     /** A consumer without a row is taken to be at work if the background runs this many instructions between two snapshots. */
@@ -78,7 +78,7 @@ final class IdleWait {
     private boolean backgroundRests = true;
 
     /**
-     * Takes the first snapshot, which tells the agent that the startup is over.
+     * Takes the first snapshot, which tells the agent that the startup is over, and looks for timers.
      *
      * @throws LaunchException if the agent does not answer
      */
@@ -88,6 +88,7 @@ final class IdleWait {
         this.counts = counts;
         this.warnings = warnings;
         this.before = read(service.snapshot(counts, SnapshotRequest.ROWS));
+        poll(0);
     }
 
     private static State read(RawCounts snapshot) {
@@ -95,7 +96,8 @@ final class IdleWait {
                 .flatMap(state -> state.background().stream())
                 .mapToLong(group -> group.cost().instructions())
                 .sum();
-        boolean busy = snapshot.service().filter(state -> state.busyThreads() > 0).isPresent();
+        boolean busy =
+                snapshot.service().filter(state -> state.busyThreads() > 0).isPresent();
         return new State(HandledRequests.in(snapshot), background, busy, System.nanoTime());
     }
 
@@ -133,14 +135,14 @@ final class IdleWait {
         // a slow timer must not restart a patient wait again and again, so guessed handlers are timed apart
         int quiet = 0;
         int handlersQuiet = 0;
-        while (quiet < (expectsMore(states, n) ? PATIENT_POLLS : QUIET_POLLS) || handlersQuiet < QUIET_POLLS) {
+        while (quiet < (n > 0 && expectsMore(states, n) ? PATIENT_POLLS : QUIET_POLLS) || handlersQuiet < QUIET_POLLS) {
             Thread.sleep(POLL_MS);
             State last = states.get(states.size() - 1);
             State now = read(service.snapshot(counts, SnapshotRequest.ROWS));
             states.add(now);
             List<String> active = now.changed(last, HandledRequests::isGuessed).toList();
             active.stream()
-                    .filter(name -> activePolls.merge(name, 1, Integer::sum) >= TIMER_POLLS && n == 1)
+                    .filter(name -> isTimer(activePolls.merge(name, 1, Integer::sum), requests(now, name), n))
                     .forEach(timers::add);
             quiet = now.changed(last, row -> !row.isGuessed()).findAny().isEmpty() ? quiet + 1 : 0;
             handlersQuiet = timers.containsAll(active) ? handlersQuiet + 1 : 0;
@@ -152,11 +154,17 @@ final class IdleWait {
         return states;
     }
 
+    /** After more messages than that, a timer differs from a slow consumer only in that it never catches up. */
+    private static boolean isTimer(int activePolls, long calls, long n) {
+        return n <= 1 ? activePolls >= TIMER_POLLS : activePolls >= 3 * PATIENT_POLLS && calls > n;
+    }
+
     private boolean expectsMore(List<State> states, long n) {
         State now = states.get(states.size() - 1);
         return now.busy()
                 || isDraining(states)
-                || (n > 1 && (!reachedRow(now, n) || now.rows().keySet().stream().anyMatch(row -> lags(now, row, n))));
+                || (n > 1
+                        && (!reachedRow(now, n) || now.rows().keySet().stream().anyMatch(row -> lags(now, row, n))));
     }
 
     private boolean isDraining(List<State> states) {
@@ -176,7 +184,7 @@ final class IdleWait {
     private boolean lags(State now, String name, long n) {
         HandledRequests row = now.row(name);
         boolean listens = row.isGuessed()
-                ? !timers.contains(name) && RowRules.mayBeInStep(row.requests(), sent)
+                ? RowRules.mayBeInStep(row.requests(), sent)
                 : row.kind() == ServiceCounts.Kind.LISTENER;
         return listens && requests(now, name) < n;
     }

@@ -1,11 +1,8 @@
 package dev.postage.report.measure.runner;
 
-import dev.postage.report.runs.RowRules;
-import dev.postage.report.runs.OwnCode;
-import dev.postage.agent.library.ClassPrefixes;
-import java.util.stream.Stream;
 import dev.postage.agent.counts.RawCounts;
 import dev.postage.agent.counts.SnapshotRequest;
+import dev.postage.agent.library.ClassPrefixes;
 import dev.postage.report.launch.JvmCommands;
 import dev.postage.report.launch.LaunchException;
 import dev.postage.report.launch.Load;
@@ -17,6 +14,7 @@ import dev.postage.report.launch.Sizes;
 import dev.postage.report.launch.classpath.JavaArguments;
 import dev.postage.report.launch.process.Command;
 import dev.postage.report.runs.CallTree;
+import dev.postage.report.runs.RowRules;
 import dev.postage.report.runs.Run;
 import dev.postage.report.runs.RunException;
 import dev.postage.report.runs.RunFile;
@@ -75,7 +73,11 @@ public record ServiceRunner(SharedRunState shared, ScenarioLauncher launcher, Pr
      * @throws LaunchException if the service, the load or the agent fails
      */
     public List<ServiceSnapshot> run(
-            ScenarioPlan plan, List<Step> steps, List<String> lineClasses, boolean withBackground, Consumer<String> warnings)
+            ScenarioPlan plan,
+            List<Step> steps,
+            List<String> lineClasses,
+            boolean withBackground,
+            Consumer<String> warnings)
             throws LaunchException, InterruptedException {
         List<String> options = new ArrayList<>(withBackground ? List.of("tree=background") : List.of());
         lineClasses.forEach(name -> options.add("lines=" + name));
@@ -139,7 +141,9 @@ public record ServiceRunner(SharedRunState shared, ScenarioLauncher launcher, Pr
     /** If no package is known, the agent goes by the main class. */
     private List<String> ownCode(ScenarioPlan plan) {
         String packages = shared.ownPackages(plan);
-        return packages.isEmpty() ? List.of() : List.of((ClassPrefixes.UNNAMED_PACKAGE + " " + packages).split(" ", -1));
+        return packages.isEmpty()
+                ? List.of()
+                : List.of((ClassPrefixes.UNNAMED_PACKAGE + " " + packages).split(" ", -1));
     }
 
     /** What to do with a service once it is ready. */
@@ -181,13 +185,14 @@ public record ServiceRunner(SharedRunState shared, ScenarioLauncher launcher, Pr
             for (RawCounts raw : counts) {
                 n += steps.get(snapshots.size()).n();
                 Run process = RunConditions.addTo(
-                        Run.whole(n, raw, plan.threads()),
-                        shared.jvm(),
-                        plan,
-                        program,
-                        Optional.empty(),
-                        shared.classPathDigest(program),
-                        shared.ownPackages(plan)).withFingerprint(Map.of(RowRules.VERSION_ENTRY, Integer.toString(rowsVersion(plan))));
+                                Run.whole(n, raw, plan.threads()),
+                                shared.jvm(),
+                                plan,
+                                program,
+                                Optional.empty(),
+                                shared.classPathDigest(program),
+                                shared.ownPackages(plan))
+                        .withFingerprint(Map.of(RowRules.VERSION_ENTRY, Integer.toString(rowsVersion(plan))));
                 snapshots.add(ServiceSnapshot.of(raw, process));
             }
             return snapshots;
