@@ -176,7 +176,7 @@ public final class Engine implements AutoCloseable {
             throws InterruptedException {
         try (Cleanup.Held<Cleanup> call = cleanup.hold(Cleanup::new, Cleanup::close)) {
             if (plan.isService()) {
-                return new ServiceMeasurement(runners, call.value(), runners.withoutScript(plan, listener), listener)
+                return new ServicePaths(runners, call.value(), runners.withoutScript(plan, listener), listener)
                         .withCold(cost, classes);
             }
             ScenarioRunner runner = runners.byPath(plan, new TreeShape(true, false, false), call.value());
@@ -287,7 +287,7 @@ public final class Engine implements AutoCloseable {
         begin(List.of(plan), shape.wholeRun() || plan.isService() ? 1 : 2, listener);
         try (Cleanup.Held<Cleanup> call = cleanup.hold(Cleanup::new, Cleanup::close)) {
             if (plan.isService()) {
-                return new ServiceMeasurement(runners, call.value(), runners.withoutScript(plan, listener), listener)
+                return new ServicePaths(runners, call.value(), runners.withoutScript(plan, listener), listener)
                         .tree(messages, shape);
             }
             NotifyingRunner runs = new NotifyingRunner(runners.byPath(plan, shape, call.value()), plan, listener);

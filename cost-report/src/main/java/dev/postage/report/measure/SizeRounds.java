@@ -55,7 +55,7 @@ record SizeRounds(SortedMap<Long, LoadRound> bySize) {
                 snapshots.listIterator(snapshots.size() - 2 * sizes.smaller().size());
         for (long size : sizes.smaller()) {
             try {
-                rounds.put(size, ServiceMeasurement.checked(new LoadRound(next.next(), next.next())));
+                rounds.put(size, ServiceRounds.checked(new LoadRound(next.next(), next.next())));
             } catch (LaunchException e) {
                 throw new LaunchException("at size " + size + ", " + e.getMessage());
             }
@@ -89,8 +89,7 @@ record SizeRounds(SortedMap<Long, LoadRound> bySize) {
         if (row.isEndpoint()) {
             bySize.forEach((size, round) -> lines.put(
                     size,
-                    ServiceMeasurement.lines(row, round, false, Owners.standard())
-                            .lines()));
+                    ServicePaths.lines(row, round, false, Owners.standard()).lines()));
         }
         return lines;
     }

@@ -52,7 +52,14 @@ public record ServiceSnapshot(
             tallies.put(row, sums.tally(new Snapshot(all.mark(), own)));
             waits.put(row, Peers.items(counts, own));
         }
-        return new ServiceSnapshot(process, handled, tallies, waits, timers(counts, all), UncountedRuns.in(counts), OwnCalls.in(counts, all));
+        return new ServiceSnapshot(
+                process,
+                handled,
+                tallies,
+                waits,
+                timers(counts, all),
+                UncountedRuns.in(counts),
+                OwnCalls.in(counts, all));
     }
 
     private static Counts timers(RawCounts counts, Snapshot all) {

@@ -1,0 +1,155 @@
+package dev.postage.report.measure;
+
+import dev.postage.agent.counts.SnapshotRequest;
+import dev.postage.report.baseline.RecordedTree;
+import dev.postage.report.cost.Cost;
+import dev.postage.report.cost.LineCosts;
+import dev.postage.report.cost.Owners;
+import dev.postage.report.launch.Cleanup;
+import dev.postage.report.launch.LaunchException;
+import dev.postage.report.launch.ScenarioPlan;
+import dev.postage.report.launch.Sizes;
+import dev.postage.report.measure.runner.ServiceRunner.Step;
+import dev.postage.report.runs.CallPaths;
+import dev.postage.report.runs.CallTree;
+import dev.postage.report.runs.LoadRound;
+import dev.postage.report.runs.OwnCode;
+import dev.postage.report.runs.Run;
+import dev.postage.report.runs.ServiceRow;
+import dev.postage.report.runs.ServiceSnapshot;
+import dev.postage.report.runs.TimeEstimate;
+import dev.postage.report.verdict.Judged;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/**
+ * Measures a service by call path, for its source lines and flame graphs.
+ *
+ * @param call deletes the temporary files
+ */
+record ServicePaths(RunnerFactory runners, Cleanup call, ScenarioPlan plan, Listener listener) {
+
+    /**
+     * One further JVM gives the lines of all rows. If it fails, the verdicts stand without them.
+     *
+     * @param withBackground whether messages are handled outside any row
+     */
+    List<Judged> withLines(List<Judged> rows, Request request, boolean withBackground, Function<Cost, Judged> judge)
+            throws InterruptedException {
+        Predicate<Judged> wanted = judged -> request.series().lines().isFor(judged)
+                && (withBackground || !rowOf(judged).name().equals(ServiceRow.BACKGROUND));
+        if (rows.stream().noneMatch(wanted)) {
+            return rows;
+        }
+        Cost any = rows.get(0).cost();
+        Sizes sizes = rows.stream().anyMatch(LineRun::needsExplaining) ? plan.sizes() : Sizes.NONE;
+        try {
+            List<ServiceSnapshot> snapshots = ServiceRounds.withRows(
+                    byPath(
+                            any.runs().lower().n(),
+                            any.figures().messages(),
+                            LineMeasurement.ownCode(any),
+                            sizes,
+                            withBackground),
+                    rows.stream().map(row -> rowOf(row).name()).collect(Collectors.toSet()));
+            LoadRound round = ServiceRounds.checked(lastFullRound(snapshots));
+            SizeRounds smaller = SizeRounds.of(sizes, snapshots);
+            Owners owners = request.owners().with(OwnCode.of(any.runs().fingerprint()));
+            return rows.stream()
+                    .map(row -> wanted.test(row)
+                            ? LineRun.apply(
+                                    lines(rowOf(row), round, withBackground, owners)
+                                            .withSmallerSizes(smaller.lines(rowOf(row))),
+                                    row,
+                                    judge)
+                            : row)
+                    .toList();
+        } catch (LaunchException e) {
+            listener.warning("The source lines could not be measured: " + e.getMessage());
+            return rows.stream()
+                    .map(row -> row.withLines(LineCosts.failed(e.getMessage())))
+                    .toList();
+        }
+    }
+
+    private static ServiceRow rowOf(Judged judged) {
+        return judged.cost().serviceRow().orElseThrow();
+    }
+
+    static LineCosts lines(ServiceRow row, LoadRound round, boolean withBackground, Owners owners) {
+        if (row.isEndpoint() && !round.rows().contains(row.name())) {
+            return LineCosts.failed("the load did not reach this endpoint again");
+        }
+        CallTree tree = row.isEndpoint()
+                ? round.tree(row.name())
+                : !withBackground ? round.tree() : row.isTotal() ? round.wholeTree() : round.backgroundTree();
+        CallTree withPaths = tree.without(CallPaths.LIMIT_REACHED);
+        if (2 * withPaths.total().instructions() < tree.total().instructions()) {
+            return LineCosts.failed("the requests had too many call paths. Send fewer kinds of request in one load");
+        }
+        return LineCosts.of(LineMeasurement.priced(round.after().process(), withPaths), owners);
+    }
+
+    /**
+     * The call paths of all requests in one round.
+     *
+     * @throws LaunchException if the service or its load fails
+     */
+    RecordedTree tree(long messages, TreeShape shape) throws LaunchException, InterruptedException {
+        List<ServiceSnapshot> snapshots = byPath(messages, messages, List.of(), Sizes.NONE, false);
+        Set<String> rows = rounds().rules().rowsOf(List.of(lastFullRound(snapshots)));
+        LoadRound round = ServiceRounds.checked(lastFullRound(ServiceRounds.withRows(snapshots, rows)));
+        rounds().requireDelivery(round);
+        boolean whole = round.rows().isEmpty();
+        if (whole) {
+            round = lastFullRound(byPath(messages, messages, List.of(), Sizes.NONE, true));
+        }
+        Run process = round.after().process();
+        listener.note(
+                whole
+                        ? "No endpoint or listener was recognised, so this is the whole service."
+                        : "Background work is not included.");
+        return new TreeRecorder(plan.name(), shape, listener)
+                .recorded(
+                        messages,
+                        process,
+                        whole ? round.wholeTree() : round.tree(),
+                        process.work().isKnown());
+    }
+
+    /** Adds the lines of the startup to those that a row has. If the run fails, it has only those. */
+    LineCosts withCold(Cost row, List<String> lineClasses) throws InterruptedException {
+        long n = row.runs().cold().n();
+        try {
+            listener.runBegins(plan.name(), n);
+            CallTree tree = runners.service(true, call).startup(plan, n, lineClasses);
+            listener.runEnds(plan.name(), n);
+            return row.lines().withCold(tree.map((method, counts) -> TimeEstimate.withoutWork(counts)));
+        } catch (LaunchException e) {
+            listener.warning("The source lines of the startup could not be measured: " + e.getMessage());
+            return row.lines();
+        }
+    }
+
+    private List<ServiceSnapshot> byPath(
+            long warmUp, long messages, List<String> lineClasses, Sizes sizes, boolean withBackground)
+            throws LaunchException, InterruptedException {
+        List<Step> steps = new ArrayList<>(
+                List.of(new Step(warmUp, SnapshotRequest.ALL), new Step(messages, SnapshotRequest.ALL)));
+        steps.addAll(SizeRounds.steps(sizes, messages));
+        return rounds().byPath(steps, lineClasses, withBackground);
+    }
+
+    /** The round at the largest size, among the snapshots of {@link #byPath}. */
+    private static LoadRound lastFullRound(List<ServiceSnapshot> snapshots) {
+        return new LoadRound(snapshots.get(0), snapshots.get(1));
+    }
+
+    private ServiceRounds rounds() {
+        return new ServiceRounds(runners, call, plan, listener);
+    }
+}

@@ -1,0 +1,86 @@
+package dev.postage.report.measure;
+
+import dev.postage.agent.counts.ServiceCounts;
+import dev.postage.report.launch.Cleanup;
+import dev.postage.report.launch.LaunchException;
+import dev.postage.report.launch.ScenarioPlan;
+import dev.postage.report.measure.runner.ServiceRunner;
+import dev.postage.report.measure.runner.ServiceRunner.Step;
+import dev.postage.report.runs.LoadRound;
+import dev.postage.report.runs.RowRules;
+import dev.postage.report.runs.ServiceSnapshot;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/**
+ * Sends rounds of its load to a service, and checks that they are worth measuring.
+ *
+ * @param call deletes the temporary files
+ */
+record ServiceRounds(RunnerFactory runners, Cleanup call, ScenarioPlan plan, Listener listener) {
+
+    RowRules rules() {
+        return plan.load().orElseThrow().rows();
+    }
+
+    /** A snapshot for each step, from one JVM that counts by method. */
+    List<ServiceSnapshot> byMethod(List<Step> steps) throws LaunchException, InterruptedException {
+        return run(runners.service(false, call), steps, List.of(), false);
+    }
+
+    /** The same by call path. The other parameters are those of {@link ServiceRunner#run}. */
+    List<ServiceSnapshot> byPath(List<Step> steps, List<String> lineClasses, boolean withBackground)
+            throws LaunchException, InterruptedException {
+        return run(runners.service(true, call), steps, lineClasses, withBackground);
+    }
+
+    private List<ServiceSnapshot> run(
+            ServiceRunner runner, List<Step> steps, List<String> lineClasses, boolean withBackground)
+            throws LaunchException, InterruptedException {
+        long n = steps.get(steps.size() - 1).n();
+        Set<String> warnings = new TreeSet<>();
+        listener.runBegins(plan.name(), n);
+        List<ServiceSnapshot> snapshots = runner.run(plan, steps, lineClasses, withBackground, warnings::add);
+        listener.runEnds(plan.name(), n);
+        warnings.forEach(warning -> listener.warning(plan.name() + ": " + warning));
+        return snapshots;
+    }
+
+    static List<ServiceSnapshot> withRows(List<ServiceSnapshot> snapshots, Set<String> rows) {
+        return snapshots.stream().map(snapshot -> snapshot.withRows(rows)).toList();
+    }
+
+    /** A misspelt delivery point must not go unnoticed behind the cost of the whole service. */
+    void requireDelivery(LoadRound round) throws LaunchException {
+        if (!plan.deliveryPoints().isEmpty() && round.rows().isEmpty()) {
+            throw new LaunchException("the load reached no endpoint or listener, and "
+                    + String.join(" or ", plan.deliveryPoints()) + " was not called. Check its class and method name");
+        }
+    }
+
+    /** A request that fails skips most of its work, which must not pass for a low cost. */
+    static LoadRound checked(LoadRound round) throws LaunchException {
+        String advice = ". Check the load, and add --show-output to see the service's log";
+        if (!round.rows().isEmpty() && round.rows().stream().allMatch(ServiceRounds::isError)) {
+            throw new LaunchException("no request of the load succeeded"
+                    + round.rows().stream()
+                            .map(row -> "; " + round.requests(row) + " ended as " + row)
+                            .collect(Collectors.joining())
+                    + advice);
+        }
+        for (String row : round.rows()) {
+            // unlike an endpoint, a listener has no separate row for its failures
+            if (round.failures(row) > 0 && !isError(row)) {
+                throw new LaunchException(row + " threw an exception for " + round.failures(row) + " of "
+                        + round.requests(row) + " messages" + advice);
+            }
+        }
+        return round;
+    }
+
+    static boolean isError(String row) {
+        return row.endsWith(ServiceCounts.FAILED);
+    }
+}
